@@ -2,13 +2,16 @@
 package io.pawl.app.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 
 /** Runs the fault campaign. docs/design/testing.md describes its options. */
 @Tag("campaign")
+@EnabledOnOs(value = LINUX, disabledReason = "Needs namespaces and loop devices")
 final class CampaignTest {
 
   @Test

@@ -2,6 +2,7 @@
 package io.pawl.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import io.pawl.app.api.ValueApi;
 import io.pawl.app.cli.command.Console;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the client commands against a single-node cluster. */
@@ -302,6 +304,7 @@ These rules also match, but do not count:
 
   /** Simulates {@code pawl get app/log --out /dev/stdout >> log}. */
   @Test
+  @EnabledOnOs(value = LINUX, disabledReason = "Needs /dev/stdout to link to /proc")
   void get_does_not_truncate_a_file_that_the_shell_opened_for_appending() throws Exception {
     put("app/log", "s3cret");
     Path log = Files.writeString(directory.resolve("log"), "earlier\n");

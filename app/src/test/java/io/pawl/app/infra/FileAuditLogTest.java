@@ -2,6 +2,7 @@
 package io.pawl.app.infra;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import com.google.common.util.concurrent.MoreExecutors;
 import io.pawl.app.api.json.Json;
@@ -20,6 +21,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 
 final class FileAuditLogTest {
@@ -99,6 +101,7 @@ final class FileAuditLogTest {
   }
 
   @Test
+  @EnabledOnOs(value = LINUX, disabledReason = "Needs /dev/full")
   void counts_survive_a_full_disk_and_the_log_recovers_without_a_request() throws IOException {
     Path file = directory.resolve("audit.log");
     Files.createSymbolicLink(file, Path.of("/dev/full"));

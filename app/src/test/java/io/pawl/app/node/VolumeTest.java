@@ -2,6 +2,7 @@
 package io.pawl.app.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import io.pawl.app.cli.Shell;
 import io.pawl.app.infra.Engines;
@@ -12,6 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * numbers in the same order. Mounting them requires root.
  */
 @Tag("clients")
+@EnabledOnOs(value = LINUX, disabledReason = "Needs loop devices")
 final class VolumeTest {
   @TempDir Path home;
 

@@ -4,6 +4,7 @@ package io.pawl.app.serve.access;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -38,6 +39,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -198,6 +200,7 @@ final class AuditLogTest {
   }
 
   @Test
+  @EnabledOnOs(value = LINUX, disabledReason = "Needs /dev/full")
   void a_member_with_a_full_audit_disk_steps_aside_but_still_revokes_access() throws IOException {
     ListAppender<ILoggingEvent> serverLog = new ListAppender<>();
     Logger logger = (Logger) LoggerFactory.getLogger("io.pawl.app.server.pipeline");
@@ -246,6 +249,7 @@ final class AuditLogTest {
 
   @Test
   @Tag("faults")
+  @EnabledOnOs(value = LINUX, disabledReason = "Needs /dev/full")
   void a_node_joins_although_the_leader_has_a_full_audit_disk() throws IOException {
     try (TestCluster cluster =
         new TestCluster(directory, TestCluster.Kind.AUDITED, "mvstore", "mvstore")) {

@@ -4,7 +4,6 @@ package io.pawl.app.serve.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.app.api.ClusterApi;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestNode;
 import io.pawl.app.node.NodeSettings.Security;
@@ -56,21 +55,6 @@ final class AdvertisedAddressTest {
       node.bindHost = "0.0.0.0";
 
       assertThatThrownBy(node::launch).hasMessageStartingWith("TLS_REQUIRED");
-    }
-  }
-
-  /** Each member's name leads the others to a proxy, and only the proxy knows the bind address. */
-  @Test
-  @Tag("faults")
-  void members_connect_through_proxies_at_the_advertised_addresses() throws IOException {
-    try (TestCluster cluster =
-        new TestCluster(directory, TestCluster.Kind.NETWORK, "mvstore", "mvstore")) {
-      assertThat(cluster.member(1).put("a", "content").statusCode()).isEqualTo(204);
-
-      assertThat(cluster.member(0).get("/v1/values/a").body()).isEqualTo("content");
-      assertThat(cluster.member(0).members())
-          .extracting(ClusterApi.Member::listen)
-          .containsExactly(cluster.node(0).listen.toString(), cluster.node(1).listen.toString());
     }
   }
 

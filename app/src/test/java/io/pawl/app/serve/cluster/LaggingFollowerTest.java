@@ -3,6 +3,7 @@ package io.pawl.app.serve.cluster;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.Level;
@@ -21,10 +22,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A follower that can reach the leader, but receives no log entries. */
 @Tag("faults")
+@EnabledOnOs(value = LINUX, disabledReason = "Needs loopback addresses other than 127.0.0.1")
 final class LaggingFollowerTest {
   @TempDir Path directory;
 

@@ -2,6 +2,7 @@
 package io.pawl.app.serve.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import com.google.common.base.Stopwatch;
 import com.google.common.util.concurrent.Uninterruptibles;
@@ -25,6 +26,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dpawl.snapshot.megabytes=3000}, and allow seven times as much disk space.
  */
 @Tag("faults")
+@EnabledOnOs(value = LINUX, disabledReason = "Needs loopback addresses other than 127.0.0.1")
 final class LargeSnapshotTest {
   private static final int MEGABYTES = Integer.getInteger("pawl.snapshot.megabytes", 32);
   private static final String MEGABYTE = "x".repeat(1_000_000);

@@ -2,6 +2,7 @@
 package io.pawl.app.serve.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import io.pawl.app.harness.Network;
 import io.pawl.app.harness.TestCluster;
@@ -11,10 +12,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The leader's heartbeats arrive, so only the leader can end its term. */
 @Tag("faults")
+@EnabledOnOs(value = LINUX, disabledReason = "Needs loopback addresses other than 127.0.0.1")
 final class UnreachableLeaderTest {
   @TempDir Path directory;
 

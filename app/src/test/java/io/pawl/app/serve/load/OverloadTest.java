@@ -2,6 +2,7 @@
 package io.pawl.app.serve.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.tls.Credentials;
@@ -18,11 +19,10 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every known flood at once, against three processes with TLS and 512 MB heaps. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = LINUX, disabledReason = "Needs loopback addresses other than 127.0.0.1")
 final class OverloadTest {
   /**
    * Revocations are timed after this. On two cores, the JIT compiler needs about 35 seconds of the

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve.load;
 
+import static org.junit.jupiter.api.condition.OS.LINUX;
+
 import com.google.common.base.Stopwatch;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.app.campaign.check.DataFiles;
@@ -26,10 +28,12 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Leaves a cluster under load on small disks. docs/design/testing.md describes how to run it. */
 @Tag("soak")
+@EnabledOnOs(value = LINUX, disabledReason = "Needs /proc and loop devices")
 final class SoakTest {
 
   static final int AUDIT_LOG_MIB = 1;

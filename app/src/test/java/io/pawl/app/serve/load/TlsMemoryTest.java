@@ -4,6 +4,7 @@ package io.pawl.app.serve.load;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.math.Quantiles;
@@ -36,7 +37,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  * native.
  */
 @Tag("throughput")
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = LINUX, disabledReason = "Needs /proc")
 final class TlsMemoryTest {
   private static final int ROUNDS = 10;
   private static final int CONNECTIONS_PER_ROUND = 10_000;

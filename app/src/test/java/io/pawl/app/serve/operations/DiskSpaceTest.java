@@ -3,6 +3,7 @@ package io.pawl.app.serve.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import io.pawl.app.api.json.Json;
 import io.pawl.app.harness.TestCluster;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -141,6 +143,7 @@ final class DiskSpaceTest {
   @ParameterizedTest
   @ValueSource(strings = {"rocksdb", "mvstore"})
   @Tag("faults")
+  @EnabledOnOs(value = LINUX, disabledReason = "Needs tmpfs")
   void a_real_disk_recovers_after_purging_and_a_snapshot(String engine) throws Exception {
     Path disk = Files.createDirectory(directory.resolve("disk"));
     assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=400m", "none", disk.toString()));

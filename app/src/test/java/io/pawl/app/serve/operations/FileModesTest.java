@@ -2,6 +2,7 @@
 package io.pawl.app.serve.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import io.pawl.app.cli.Shell;
 import io.pawl.app.harness.TestHttpClient;
@@ -9,10 +10,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs Pawl in processes of its own, because a JVM cannot change its umask. */
 @Tag("faults")
+@EnabledOnOs(value = LINUX, disabledReason = "Needs GNU stat and timeout")
 final class FileModesTest {
   @Test
   void data_and_backups_are_private_whatever_the_umask(@TempDir Path home) {
