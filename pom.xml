@@ -78,7 +78,7 @@
     <google-java-format.version>1.28.0</google-java-format.version>
     <nullaway.version>0.14.3</nullaway.version>
 
-    <pawl.app.forks>2</pawl.app.forks>
+    <pawl.app.forks>3</pawl.app.forks>
     <pawl.test.timeout>5m</pawl.test.timeout>
     <!-- Tests with these tags are slow, and run only in the profile of the same name. -->
     <pawl.excluded.tags>campaign,clients,faults,fuzz,golden,models,soak,throughput,upgrade</pawl.excluded.tags>
@@ -629,7 +629,7 @@
     <profile>
       <id>faults</id>
       <properties>
-        <pawl.app.forks>1</pawl.app.forks>
+        <pawl.app.forks>2</pawl.app.forks>
         <pawl.excluded.tags/>
         <pawl.included.tags>faults</pawl.included.tags>
         <pawl.startup.cache>true</pawl.startup.cache>
@@ -683,7 +683,7 @@
     <profile>
       <id>clients</id>
       <properties>
-        <pawl.app.forks>1</pawl.app.forks>
+        <pawl.app.forks>2</pawl.app.forks>
         <pawl.excluded.tags/>
         <pawl.included.tags>clients</pawl.included.tags>
         <pawl.startup.cache>true</pawl.startup.cache>

@@ -109,6 +109,8 @@
         <configuration>
           <forkCount>${pawl.app.forks}</forkCount>
           <systemPropertyVariables>
+            <!-- With two cores, the default would start a thread for every HTTP response. -->
+            <java.util.concurrent.ForkJoinPool.common.parallelism>4</java.util.concurrent.ForkJoinPool.common.parallelism>
             <pawl.fork>0${surefire.forkNumber}</pawl.fork>
             <pawl.startup.cache>${pawl.startup.cache}</pawl.startup.cache>
           </systemPropertyVariables>
@@ -234,6 +236,37 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
+    </profile>
+
+    <!-- A test that is tagged "exclusive" saturates the machine, so it runs after the others. -->
+    <profile>
+      <id>faults</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration>
+                  <excludedGroups>exclusive</excludedGroups>
+                </configuration>
+              </execution>
+              <execution>
+                <id>exclusive</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <forkCount>1</forkCount>
+                  <groups>exclusive</groups>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
 
     <!-- Shares TestCluster with the browser tests. -->

@@ -24,6 +24,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -32,7 +35,11 @@ import org.junit.jupiter.params.provider.ValueSource;
  * prepare. {@link ClientsPageTest} runs the page about clients against a cluster with TLS.
  */
 @Tag("clients")
+@Execution(ExecutionMode.CONCURRENT)
 final class GuidesTest {
+  /** Held by the pages that start nodes, because they name the same ports. */
+  private static final String FIXED_PORTS = "fixed ports";
+
   private final Closer servers = Closer.create();
   private final Map<String, String> environment = new HashMap<>();
 
@@ -57,6 +64,7 @@ final class GuidesTest {
         "docs/how-to/move-data.md",
         "docs/how-to/upgrade.md",
       })
+  @ResourceLock(FIXED_PORTS)
   void starts_its_own_nodes(String page) throws IOException {
     Guide.of(page).run(shell());
   }
@@ -93,6 +101,7 @@ final class GuidesTest {
   }
 
   @Test
+  @ResourceLock(FIXED_PORTS)
   void kek() throws IOException {
     startVault();
 

@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -29,9 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -41,15 +38,6 @@ import org.jspecify.annotations.Nullable;
  * only on request.
  */
 public final class TestHttpClient {
-  /** Stays below the ephemeral range, where a port could be taken while its node is stopped. */
-  private static final int MIN_PORT = 10_000;
-
-  /** Each of the two Surefire forks allocates ports sequentially from its own range. */
-  private static final int PORTS_PER_FORK = 10_000;
-
-  private static final int FORK = Integer.getInteger("pawl.fork", 0) % 2;
-  private static final AtomicInteger NEXT_PORT =
-      new AtomicInteger(ThreadLocalRandom.current().nextInt(PORTS_PER_FORK));
 
   private final int port;
   private final String url;
@@ -84,14 +72,7 @@ public final class TestHttpClient {
 
   /** Returns an unused local port. */
   public static int freePort() {
-    while (true) {
-      int port = MIN_PORT + FORK * PORTS_PER_FORK + NEXT_PORT.incrementAndGet() % PORTS_PER_FORK;
-      try (ServerSocket free = new ServerSocket(port)) {
-        return free.getLocalPort();
-      } catch (IOException taken) {
-        // Try another one.
-      }
-    }
+    return PortRange.OF_THIS_JVM.next();
   }
 
   public int port() {

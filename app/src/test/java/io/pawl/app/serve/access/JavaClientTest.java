@@ -39,7 +39,7 @@ final class JavaClientTest {
 
   @BeforeAll
   void start(@TempDir Path directory) throws IOException {
-    cluster = new TestCluster(directory, TestCluster.Kind.TLS, "mvstore");
+    cluster = new TestCluster(directory, TestCluster.Kind.AUDITED, "mvstore");
     operator = cluster.client(0);
     admin = operator.vaultApi();
     admin.write(

@@ -15,8 +15,11 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Nodes whose bind addresses differ from those that they advertise. */
+@Execution(ExecutionMode.CONCURRENT)
 final class AdvertisedAddressTest {
   private static final String UNRESOLVABLE = "pawl-0.pawl.invalid";
 

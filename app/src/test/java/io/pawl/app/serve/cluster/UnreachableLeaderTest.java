@@ -10,6 +10,8 @@ import io.pawl.app.harness.TestHttpClient;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -19,38 +21,45 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("faults")
 @EnabledOnOs(value = LINUX, disabledReason = "Needs loopback addresses other than 127.0.0.1")
 final class UnreachableLeaderTest {
-  @TempDir Path directory;
+  @TempDir static Path directory;
 
-  @Test
-  void a_leader_that_nobody_can_connect_to_transfers_leadership() throws IOException {
-    try (TestCluster cluster =
-        new TestCluster(directory, TestCluster.Kind.NETWORK, "mvstore", "mvstore", "mvstore")) {
-      int leader = cluster.leader();
-      TestHttpClient follower = cluster.member((leader + 1) % 3);
+  /** Each test leaves it healthy. */
+  private static TestCluster cluster;
 
-      Network.Rule firewall =
-          cluster.network().stall(flow -> flow.initiator() != leader && flow.involves(leader));
+  @BeforeAll
+  static void start() throws IOException {
+    cluster = new TestCluster(directory, TestCluster.Kind.NETWORK, "mvstore", "mvstore", "mvstore");
+  }
 
-      Deadline.await(
-          () -> "a follower accepts a write",
-          () -> follower.send("PUT", "/v1/values/a", "1").statusCode() == 204);
-      firewall.remove();
-      cluster.awaitReady();
-    }
+  @AfterAll
+  static void close() throws IOException {
+    cluster.close();
   }
 
   @Test
-  void a_follower_that_can_open_no_connection_reports_that_it_is_not_ready() throws IOException {
-    try (TestCluster cluster =
-        new TestCluster(directory, TestCluster.Kind.NETWORK, "mvstore", "mvstore", "mvstore")) {
-      int follower = (cluster.leader() + 1) % 3;
+  void a_leader_that_nobody_can_connect_to_transfers_leadership() {
+    int leader = cluster.leader();
+    TestHttpClient follower = cluster.member((leader + 1) % 3);
 
-      Network.Rule firewall = cluster.network().stall(flow -> flow.initiator() == follower);
+    Network.Rule firewall =
+        cluster.network().stall(flow -> flow.initiator() != leader && flow.involves(leader));
 
-      assertThat(cluster.member(follower).notReadyReason()).isNotEmpty();
-      assertThat(cluster.member(follower).get("/metrics").body()).contains("pawl_ready 0");
-      firewall.remove();
-      cluster.awaitReady();
-    }
+    Deadline.await(
+        () -> "a follower accepts a write",
+        () -> follower.send("PUT", "/v1/values/a", "1").statusCode() == 204);
+    firewall.remove();
+    cluster.awaitReady();
+  }
+
+  @Test
+  void a_follower_that_can_open_no_connection_reports_that_it_is_not_ready() {
+    int follower = (cluster.leader() + 1) % 3;
+
+    Network.Rule firewall = cluster.network().stall(flow -> flow.initiator() == follower);
+
+    assertThat(cluster.member(follower).notReadyReason()).isNotEmpty();
+    assertThat(cluster.member(follower).get("/metrics").body()).contains("pawl_ready 0");
+    firewall.remove();
+    cluster.awaitReady();
   }
 }

@@ -20,9 +20,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Damages the files of real members, which must step aside and repair themselves. */
 @Tag("faults")
+@Execution(ExecutionMode.CONCURRENT)
 final class CorruptionTest {
   private static final int VALUES = 8;
 

@@ -16,11 +16,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pawl 1.0 emptied the files with a member's vote and configuration if its disk was full. */
 @Tag("faults")
+@Execution(ExecutionMode.CONCURRENT)
 final class LostVoteTest {
   @TempDir Path directory;
 

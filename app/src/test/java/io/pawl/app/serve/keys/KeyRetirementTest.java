@@ -33,11 +33,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Retires a real cluster's first keys, which authenticated its first entries and configurations.
  */
 @Tag("faults")
+@Execution(ExecutionMode.CONCURRENT)
 final class KeyRetirementTest {
   @TempDir Path directory;
   private TestCluster cluster;

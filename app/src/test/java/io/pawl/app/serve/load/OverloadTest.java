@@ -44,6 +44,7 @@ final class OverloadTest {
 
   @Test
   @Tag("faults")
+  @Tag("exclusive")
   void a_client_is_served_and_a_token_is_revoked_during_every_flood_at_once() throws IOException {
     var unused = surviveFlood();
   }

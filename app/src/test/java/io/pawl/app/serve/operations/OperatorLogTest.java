@@ -21,9 +21,12 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What real processes log by default. */
 @Tag("faults")
+@Execution(ExecutionMode.CONCURRENT)
 final class OperatorLogTest {
   private static final List<String> FAR_FROM_UTC = List.of("-Duser.timezone=Asia/Tokyo");
 

@@ -19,12 +19,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Every data directory of a cluster has been copied. The copy of n3 is stale, and the others have
  * an acknowledged write that is in their logs but not in their stores.
  */
 @Tag("faults")
+@Execution(ExecutionMode.CONCURRENT)
 final class MovedDataTest {
   private static final String RECOVER = "/v1/cluster?from=data";
 

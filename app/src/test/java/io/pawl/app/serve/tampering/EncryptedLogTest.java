@@ -26,9 +26,12 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The encrypted log in a real cluster. */
 @Tag("faults")
+@Execution(ExecutionMode.CONCURRENT)
 final class EncryptedLogTest {
   private static final String PREFIX = "distinctive-name/";
   private static final int ROTATIONS = 3;

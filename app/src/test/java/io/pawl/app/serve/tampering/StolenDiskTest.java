@@ -24,11 +24,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What someone finds in the files of a node, without its KEK. */
 @Tag("faults")
+@Execution(ExecutionMode.CONCURRENT)
 final class StolenDiskTest {
   private static final String NAME = "public-name";
   private static final String PLANTED = "planted";

@@ -30,14 +30,15 @@ public interface KekContract {
 
   @Test
   default void unwrap_returns_the_original_key() {
-    for (KeyBinding binding : KekFixtures.boundaryBindings()) {
-      for (byte value : new byte[] {0, 1, Byte.MAX_VALUE, Byte.MIN_VALUE, -1}) {
-        try (Kek kek = open();
-            Kek reopened = open();
-            SecretBytes dek = KekFixtures.dek(value);
-            SecretBytes unwrapped =
-                reopened.unwrap(binding, kek.wrap(binding, dek)).orElseThrow()) {
-          assertThat(unwrapped.isSameAs(dek)).as("%s", binding).isTrue();
+    try (Kek kek = open();
+        Kek reopened = open()) {
+      for (KeyBinding binding : KekFixtures.boundaryBindings()) {
+        for (byte value : new byte[] {0, 1, Byte.MAX_VALUE, Byte.MIN_VALUE, -1}) {
+          try (SecretBytes dek = KekFixtures.dek(value);
+              SecretBytes unwrapped =
+                  reopened.unwrap(binding, kek.wrap(binding, dek)).orElseThrow()) {
+            assertThat(unwrapped.isSameAs(dek)).as("%s", binding).isTrue();
+          }
         }
       }
     }
