@@ -1,74 +1,84 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.fault;
 
+import static io.pawl.domain.fault.RefusalCode.code;
+
 /** The refusals of the writer registry and the key ring. */
 public enum CoreRefusal implements RefusalCode {
-  KEY_REPLACED(6, 0, 2, CoreError.KEY_REPLACED, "Encrypted under key %d, but key %d is active."),
-  NO_ACTIVE_KEY(7, 0, 1, CoreError.KEY_REPLACED, "Encrypted under key %d, but no key is active."),
+  KEY_REPLACED(
+      code(6).withNumbers("key", "active"),
+      CoreError.KEY_REPLACED,
+      "Encrypted under key {key}, but key {active} is active."),
+  NO_ACTIVE_KEY(
+      code(7).withNumbers("key"),
+      CoreError.KEY_REPLACED,
+      "Encrypted under key {key}, but no key is active."),
   WRITER_KEY_UNKNOWN(
-      20,
-      0,
-      2,
+      code(20).withNumbers("node", "key"),
       CoreError.KEY_UNKNOWN,
-      "Node %016x cannot register under key %d, which is unknown, retired or from a backup."),
+      "Node {node:hex} cannot register under key {key}, which is unknown, retired or from a backup."),
   WRITER_KEY_NOT_ADDED(
-      21,
-      0,
-      2,
+      code(21).withNumbers("node", "key"),
       CoreError.KEY_UNKNOWN,
-      "Node %016x cannot register under key %d, which this command does not add."),
-  // The registry's refusals take the node, key and epoch, then the slot's owner and last epoch.
+      "Node {node:hex} cannot register under key {key}, which this command does not add."),
   SLOT_TAKEN(
-      22,
-      0,
-      5,
+      code(22).withNumbers("node", "key", "epoch", "owner", "lastEpoch"),
       CoreError.SLOT_TAKEN,
-      "Node %016x cannot register under key %d: its slot belongs to node %4$016x."),
+      "Node {node:hex} cannot register under key {key}: its slot belongs to node {owner:hex}."),
   EPOCH_ROLLBACK(
-      23,
-      0,
-      5,
+      code(23).withNumbers("node", "key", "epoch", "owner", "lastEpoch"),
       CoreError.EPOCH_ROLLBACK,
-      "Node %016x requested epoch %3$d under key %2$d, but has already registered epoch %5$d."),
+      "Node {node:hex} requested epoch {epoch} under key {key}, but has already registered epoch {lastEpoch}."),
   WRITER_CLONED(
-      24,
-      0,
-      5,
+      code(24).withNumbers("node", "key", "epoch", "owner", "lastEpoch"),
       CoreError.WRITER_CLONED,
-      "Another incarnation of node %016x has already registered epoch %3$d under key %2$d."),
+      "Another incarnation of node {node:hex} has already registered epoch {epoch} under key {key}."),
   ALREADY_BOOTSTRAPPED(
-      40,
-      0,
-      2,
+      code(40).withNumbers("storage", "raft"),
       CoreError.ALREADY_BOOTSTRAPPED,
-      "The cluster already has keys: %d for storage and %d for Raft."),
-  NOT_BOOTSTRAPPED(41, 0, 0, CoreError.NOT_BOOTSTRAPPED, "There is no key ring to change."),
-  KEY_EMPTY(42, 0, 1, CoreError.KEY_SIZE, "Wrapped key %d is empty."),
-  KEY_ID_IN_USE(43, 0, 1, CoreError.KEY_CONFLICT, "Key id %d is already in use."),
-  KEY_BYTES_IN_USE(44, 0, 2, CoreError.KEY_CONFLICT, "Wrapped key %d is identical to key %d."),
+      "The cluster already has keys: {storage} for storage and {raft} for Raft."),
+  NOT_BOOTSTRAPPED(code(41), CoreError.NOT_BOOTSTRAPPED, "There is no key ring to change."),
+  KEY_EMPTY(code(42).withNumbers("key"), CoreError.KEY_SIZE, "Wrapped key {key} is empty."),
+  KEY_ID_IN_USE(
+      code(43).withNumbers("key"), CoreError.KEY_CONFLICT, "Key id {key} is already in use."),
+  KEY_BYTES_IN_USE(
+      code(44).withNumbers("key", "existing"),
+      CoreError.KEY_CONFLICT,
+      "Wrapped key {key} is identical to key {existing}."),
   ROTATION_UNSUPPORTED(
-      45, 0, 2, CoreError.ENTRY_SUBTAG_UNKNOWN, "Unsupported rotation kind %d for key %d."),
+      code(45).withNumbers("kind", "key"),
+      CoreError.ENTRY_SUBTAG_UNKNOWN,
+      "Unsupported rotation kind {kind} for key {key}."),
   KEY_RING_FULL(
-      46, 0, 1, CoreError.KEY_RING_FULL, "The key ring already has the maximum of %d keys."),
+      code(46).withNumbers("limit"),
+      CoreError.KEY_RING_FULL,
+      "The key ring already has the maximum of {limit} keys."),
   KEY_RING_CHANGED(
-      47,
-      0,
-      2,
+      code(47).withNumbers("rewrapped", "size"),
       CoreError.KEY_RING_CHANGED,
-      "The key ring changed during the rewrap: %d keys were rewrapped, and it has %d."),
-  REWRAP_DUPLICATE(48, 0, 0, CoreError.KEY_CONFLICT, "Two of the rewrapped keys are identical."),
-  KEY_NOT_IN_RING(130, 0, 1, CoreError.KEY_UNKNOWN, "Key %d is not in the key ring."),
+      "The key ring changed during the rewrap: {rewrapped} keys were rewrapped, and it has {size}."),
+  REWRAP_DUPLICATE(code(48), CoreError.KEY_CONFLICT, "Two of the rewrapped keys are identical."),
+  KEY_NOT_IN_RING(
+      code(130).withNumbers("key"), CoreError.KEY_UNKNOWN, "Key {key} is not in the key ring."),
   STORAGE_KEY_ACTIVE(
-      131, 0, 1, CoreError.KEY_ACTIVE, "Key %d is active. Run `pawl rotate --purpose storage`."),
+      code(131).withNumbers("key"),
+      CoreError.KEY_ACTIVE,
+      "Key {key} is active. Run `pawl rotate --purpose storage`."),
   RAFT_KEY_ACTIVE(
-      132, 0, 1, CoreError.KEY_ACTIVE, "Key %d is active. Run `pawl rotate --purpose raft`."),
-  KEY_HAS_CIPHERTEXTS(133, 0, 2, CoreError.KEY_IN_USE, "Key %d still encrypts %d ciphertexts."),
-  KEY_ALREADY_ROTATED(134, 0, 1, CoreError.KEY_REPLACED, "Key %d is no longer active.");
+      code(132).withNumbers("key"),
+      CoreError.KEY_ACTIVE,
+      "Key {key} is active. Run `pawl rotate --purpose raft`."),
+  KEY_HAS_CIPHERTEXTS(
+      code(133).withNumbers("key", "count"),
+      CoreError.KEY_IN_USE,
+      "Key {key} still encrypts {count} ciphertexts."),
+  KEY_ALREADY_ROTATED(
+      code(134).withNumbers("key"), CoreError.KEY_REPLACED, "Key {key} is no longer active.");
 
   private final Format format;
 
-  CoreRefusal(int code, int names, int numbers, Sentinel sentinel, String template) {
-    this.format = new Format(code, names, numbers, sentinel, template);
+  CoreRefusal(Layout layout, Sentinel sentinel, String template) {
+    this.format = new Format(layout, sentinel, template);
   }
 
   @Override

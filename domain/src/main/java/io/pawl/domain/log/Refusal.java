@@ -24,7 +24,8 @@ public final class Refusal implements StoredResult {
 
   private Refusal(RefusalCode code, List<String> names, List<Long> numbers) {
     checkArgument(
-        names.size() == code.format().names() && numbers.size() == code.format().numbers(),
+        names.size() == code.format().layout().names().size()
+            && numbers.size() == code.format().layout().numbers().size(),
         "Wrong number of arguments for %s.",
         code);
     this.code = code;
@@ -44,19 +45,19 @@ public final class Refusal implements StoredResult {
     int stored = in.u16("code");
     RefusalCode code =
         known
-            .filter(candidate -> candidate.format().code() == stored)
+            .filter(candidate -> candidate.format().layout().code() == stored)
             .findFirst()
             .orElseThrow(
                 () -> new IllegalArgumentException("Unknown refusal code " + stored + "."));
     return new Refusal(
         code,
-        in.list(code.format().names(), each -> each.string("name")),
-        in.list(code.format().numbers(), each -> each.u64("number")));
+        in.list(code.format().layout().names().size(), each -> each.string("name")),
+        in.list(code.format().layout().numbers().size(), each -> each.u64("number")));
   }
 
   @Override
   public Bytes encode() {
-    ByteWriter out = new ByteWriter().u8(2).u16(code.format().code());
+    ByteWriter out = new ByteWriter().u8(2).u16(code.format().layout().code());
     names.forEach(out::string);
     numbers.forEach(out::u64);
     return out.toBytes();
@@ -65,6 +66,6 @@ public final class Refusal implements StoredResult {
   @Override
   public Result toResult() {
     Object[] arguments = Stream.concat(names.stream(), numbers.stream()).toArray();
-    return new Result.Refused(code.format().sentinel(), code.message(arguments));
+    return new Result.Refused(code.format().sentinel(), code.format().message(arguments));
   }
 }

@@ -47,7 +47,9 @@ public final class Catalog {
           .commands(slices)
           .forEach((opcode, decoder) -> claim("Opcode", commands, opcode, decoder));
       slice.guards(slices).forEach((kind, decoder) -> claim("Guard", guards, kind, decoder));
-      slice.refusals().forEach(it -> claim("Refusal code", refusals, it.format().code(), it));
+      slice
+          .refusals()
+          .forEach(it -> claim("Refusal code", refusals, it.format().layout().code(), it));
       slice.tables(slices).forEach(this::claim);
       slice.validate(slices);
     }

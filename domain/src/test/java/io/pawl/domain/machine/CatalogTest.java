@@ -144,6 +144,10 @@ class CatalogTest {
   }
 
   private static RefusalCode refusal(int code) {
-    return () -> new RefusalCode.Format(code, 0, 1, CoreError.INPUT_MALFORMED, "%d is too high.");
+    return () ->
+        new RefusalCode.Format(
+            RefusalCode.code(code).withNumbers("total"),
+            CoreError.INPUT_MALFORMED,
+            "{total} is too high.");
   }
 }

@@ -247,7 +247,8 @@ class StoredResultTest {
         StateMachine.dryRun(sample.state().view(), sample.commands().get(last)).result();
 
     assertThat(refusal.encode()).isEqualTo(sample.bytes());
-    assertThat(sample.bytes().toHex()).startsWith("02%04x".formatted(code.format().code()));
+    assertThat(sample.bytes().toHex())
+        .startsWith("02%04x".formatted(code.format().layout().code()));
     assertThat(StoredResult.decode(sample.bytes(), codes()).orElseThrow().toResult())
         .isEqualTo(refusal.toResult())
         .isInstanceOfSatisfying(
@@ -255,14 +256,14 @@ class StoredResultTest {
             refused -> assertThat(refused.sentinel()).isEqualTo(code.format().sentinel()));
   }
 
-  /** A template that disagrees with its declared arguments would throw while it is formatted. */
   @ParameterizedTest
   @MethodSource("io.pawl.app.features.state.RowCodecs#codes")
   void a_message_formats_its_declared_arguments_into_a_sentence(RefusalCode code) {
-    List<Object> arguments = new ArrayList<>(nCopies(code.format().names(), "app/db"));
-    arguments.addAll(nCopies(code.format().numbers(), 7L));
+    List<Object> arguments =
+        new ArrayList<>(nCopies(code.format().layout().names().size(), "app/db"));
+    arguments.addAll(nCopies(code.format().layout().numbers().size(), 7L));
 
-    assertThat(code.message(arguments.toArray())).endsWith(".").doesNotContain("%");
+    assertThat(code.format().message(arguments.toArray())).endsWith(".").doesNotContain("%", "{");
   }
 
   /** A retry would only find the stored refusal again. {@code KEY_REPLACED} is never stored. */

@@ -96,7 +96,7 @@ public record AppRoleService(LoginService logins, Entropy entropy) {
                         () ->
                             new Fault(
                                 LoginError.LOGIN_FAILED,
-                                AppRoleRefusal.SECRET_ID_INVALID.message()))));
+                                AppRoleRefusal.SECRET_ID_INVALID.format().message()))));
   }
 
   /** Keeps wrong credentials out of the log. Apply checks again, because logins may race. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.kv.state;
 
+import static io.pawl.domain.fault.RefusalCode.code;
+
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.error.KvError;
 import io.pawl.domain.fault.CoreError;
@@ -9,26 +11,42 @@ import io.pawl.domain.fault.Sentinel;
 
 /** The refusals of changes to values. */
 public enum KvRefusal implements RefusalCode {
-  VALUE_UNKNOWN(1, 1, 0, KvError.VALUE_UNKNOWN, "%s does not exist."),
-  ETAG_MISMATCH(2, 1, 2, KvError.VERSION_MISMATCH, "%s has ETag \"%d\", not \"%d\"."),
-  VALUE_EXISTS(3, 1, 1, KvError.VERSION_MISMATCH, "%s already exists, with ETag \"%d\"."),
-  VALUE_MISSING(4, 1, 1, KvError.VERSION_MISMATCH, "%s does not exist; expected ETag \"%d\"."),
-  NO_EARLIER_VERSION(5, 1, 1, KvError.VERSION_UNKNOWN, "%s has no version before %d to restore."),
+  VALUE_UNKNOWN(code(1).withNames("name"), KvError.VALUE_UNKNOWN, "{name} does not exist."),
+  ETAG_MISMATCH(
+      code(2).withNames("name").withNumbers("actual", "expected"),
+      KvError.VERSION_MISMATCH,
+      "{name} has ETag \"{actual}\", not \"{expected}\"."),
+  VALUE_EXISTS(
+      code(3).withNames("name").withNumbers("actual"),
+      KvError.VERSION_MISMATCH,
+      "{name} already exists, with ETag \"{actual}\"."),
+  VALUE_MISSING(
+      code(4).withNames("name").withNumbers("expected"),
+      KvError.VERSION_MISMATCH,
+      "{name} does not exist; expected ETag \"{expected}\"."),
+  NO_EARLIER_VERSION(
+      code(5).withNames("name").withNumbers("version"),
+      KvError.VERSION_UNKNOWN,
+      "{name} has no version before {version} to restore."),
   CREATE_DENIED(
-      8, 1, 0, AccessError.NOT_PERMITTED, "%s does not exist, and no policy grants create."),
-  UPDATE_DENIED(9, 1, 0, AccessError.NOT_PERMITTED, "%s exists, and no policy grants update."),
-  CONDITION_REQUIRED(10, 1, 0, KvError.CONDITION_REQUIRED, "cas_required is set for %s."),
+      code(8).withNames("name"),
+      AccessError.NOT_PERMITTED,
+      "{name} does not exist, and no policy grants create."),
+  UPDATE_DENIED(
+      code(9).withNames("name"),
+      AccessError.NOT_PERMITTED,
+      "{name} exists, and no policy grants update."),
+  CONDITION_REQUIRED(
+      code(10).withNames("name"), KvError.CONDITION_REQUIRED, "cas_required is set for {name}."),
   METADATA_TOO_LARGE(
-      11,
-      1,
-      2,
+      code(11).withNames("name").withNumbers("maxKeys", "maxBytes"),
       CoreError.INPUT_MALFORMED,
-      "The custom_metadata of %s would exceed %d keys or %d bytes.");
+      "The custom_metadata of {name} would exceed {maxKeys} keys or {maxBytes} bytes.");
 
   private final Format format;
 
-  KvRefusal(int code, int names, int numbers, Sentinel sentinel, String template) {
-    this.format = new Format(code, names, numbers, sentinel, template);
+  KvRefusal(Layout layout, Sentinel sentinel, String template) {
+    this.format = new Format(layout, sentinel, template);
   }
 
   @Override

@@ -144,6 +144,6 @@ public record TransitKeyService(TransitCipher cipher) {
 
   static Fault unknownKey() {
     return new Fault(
-        TransitError.TRANSIT_KEY_UNKNOWN, TransitRefusal.TRANSIT_KEY_UNKNOWN.message());
+        TransitError.TRANSIT_KEY_UNKNOWN, TransitRefusal.TRANSIT_KEY_UNKNOWN.format().message());
   }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.transit.state;
 
+import static io.pawl.domain.fault.RefusalCode.code;
+
 import io.pawl.app.api.error.TransitError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.RefusalCode;
@@ -9,33 +11,29 @@ import io.pawl.domain.fault.Sentinel;
 /** The refusals of changes to transit keys. */
 public enum TransitRefusal implements RefusalCode {
   // Vault's clients look for the phrases that these start with.
-  TRANSIT_KEY_UNKNOWN(120, 0, 0, TransitError.TRANSIT_KEY_UNKNOWN, "encryption key not found."),
+  TRANSIT_KEY_UNKNOWN(code(120), TransitError.TRANSIT_KEY_UNKNOWN, "encryption key not found."),
   TRANSIT_DELETION_FORBIDDEN(
-      121,
-      0,
-      0,
+      code(121),
       CoreError.INPUT_MALFORMED,
       "deletion is not allowed for this key. Set deletion_allowed in its config first."),
   TRANSIT_VERSIONS_TRIMMED(
-      122,
-      0,
-      1,
+      code(122).withNumbers("oldest"),
       CoreError.INPUT_MALFORMED,
-      "min_available_version cannot be lowered: the versions below %d have been destroyed."),
+      "min_available_version cannot be lowered: the versions below {oldest} have been destroyed."),
   TRANSIT_VERSIONS_UNORDERED(
-      123,
-      0,
-      4,
+      code(123).withNumbers("available", "decryption", "encryption", "latest"),
       CoreError.INPUT_MALFORMED,
-      "min_available_version (%d), min_decryption_version (%d), min_encryption_version (%d) and"
-          + " latest_version (%d) must be in ascending order. min_encryption_version may be 0 until the key is trimmed."),
+      "min_available_version ({available}), min_decryption_version ({decryption}), min_encryption_version ({encryption}) and"
+          + " latest_version ({latest}) must be in ascending order. min_encryption_version may be 0 until the key is trimmed."),
   TRANSIT_KEYS_FULL(
-      124, 0, 1, TransitError.TRANSIT_KEYS_FULL, "The mount's keys would exceed %d bytes.");
+      code(124).withNumbers("limit"),
+      TransitError.TRANSIT_KEYS_FULL,
+      "The mount's keys would exceed {limit} bytes.");
 
   private final Format format;
 
-  TransitRefusal(int code, int names, int numbers, Sentinel sentinel, String template) {
-    this.format = new Format(code, names, numbers, sentinel, template);
+  TransitRefusal(Layout layout, Sentinel sentinel, String template) {
+    this.format = new Format(layout, sentinel, template);
   }
 
   @Override

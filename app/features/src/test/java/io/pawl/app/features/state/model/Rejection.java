@@ -19,7 +19,7 @@ final class Rejection extends Exception {
   private final transient RefusalCode code;
 
   Rejection(RefusalCode code, Object... arguments) {
-    super(code.message(arguments));
+    super(code.format().message(arguments));
     this.code = code;
   }
 
