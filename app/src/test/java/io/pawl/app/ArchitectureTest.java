@@ -2,10 +2,8 @@
 package io.pawl.app;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
-import static com.tngtech.archunit.base.DescribedPredicate.not;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.be;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -22,6 +20,8 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
+import io.pawl.app.api.Problems;
+import io.pawl.app.cli.command.CliError;
 import io.pawl.app.features.jwt.io.NimbusJwtVerifier;
 import io.pawl.app.features.login.io.ProviderClient;
 import io.pawl.app.features.oidc.io.NimbusOidcProvider;
@@ -34,6 +34,7 @@ import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.ports.AuditLog;
 import io.pawl.app.server.state.policy.Acl;
 import io.pawl.app.server.state.policy.Permission;
+import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
@@ -48,7 +49,6 @@ import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.support.GuardedStore;
 import io.pawl.ports.support.StreamingCipher;
 import io.pawl.ports.support.SystemEntropy;
-import java.io.Serializable;
 import java.time.InstantSource;
 import java.util.Random;
 import java.util.Set;
@@ -81,9 +81,6 @@ class ArchitectureTest {
     "io.pawl.app..service..", "io.pawl.app.server.pipeline.."
   };
 
-  /** The code that applies commands. */
-  private static final String[] STATE_MACHINE = {"io.pawl.domain..", "io.pawl.app..state.."};
-
   static final class WithoutTestSupport implements ImportOption {
     @Override
     public boolean includes(Location location) {
@@ -94,41 +91,24 @@ class ArchitectureTest {
   @ArchTest static final ArchTests modules = ArchTests.in(ModuleRules.class);
   @ArchTest static final ArchTests commands = ArchTests.in(CommandRules.class);
   @ArchTest static final ArchTests structure = ArchTests.in(StructureRules.class);
+  @ArchTest static final ArchTests allowlists = ArchTests.in(AllowlistRules.class);
 
-  /** The domain can be read on its own, and tested without any infrastructure. */
+  /** The client would report any other error as unknown, and the error reference would omit it. */
   @ArchTest
-  static final ArchRule the_domain_uses_no_io_and_no_randomness =
+  static final ArchRule the_client_knows_every_error_of_a_node =
       classes()
           .that()
-          .resideInAnyPackage(STATE_MACHINE)
-          .should()
-          .onlyDependOnClassesThat(
-              resideInAnyPackage(
-                      "io.pawl.domain..",
-                      "io.pawl.app..state..",
-                      "io.pawl.app.api.error",
-                      "java.lang..",
-                      "java.nio",
-                      "java.nio.charset",
-                      "java.security..",
-                      "java.util..",
-                      "javax.crypto..",
-                      "com.google..",
-                      "org.jspecify..")
-                  .or(belongToAnyOf(Serializable.class))
-                  .and(not(assignableTo(Random.class))));
-
-  /** Every member must reach the same result for a command, regardless of its environment. */
-  @ArchTest
-  static final ArchRule the_domain_reads_neither_the_clock_nor_the_environment =
-      classes()
-          .that()
-          .resideInAnyPackage(STATE_MACHINE)
-          .should()
-          .onlyAccessMembersThat(
-              describe(
-                  "are deterministic",
-                  member -> !NONDETERMINISTIC_METHODS.contains(member.getName())));
+          .implement(Sentinel.class)
+          .and()
+          .doNotBelongToAnyOf(CliError.class)
+          .should(
+              be(
+                  describe(
+                      "listed in Problems.SENTINELS",
+                      type ->
+                          Problems.SENTINELS.stream()
+                              .map(Sentinel::getClass)
+                              .anyMatch(type::isEquivalentTo))));
 
   /** Replicas stay identical only if every write comes from the log or a snapshot. */
   @ArchTest

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import io.pawl.adapters.ratis.ReflectionViolations;
@@ -23,9 +24,11 @@ import io.pawl.app.server.http.StoreViolations;
 import io.pawl.app.server.http.v1.RouteViolations;
 import io.pawl.app.server.http.vault.VaultApi;
 import io.pawl.app.server.service.UseCaseViolations;
+import io.pawl.domain.machine.DeterminismViolations;
 import io.pawl.domain.machine.TransactionViolations;
 import io.pawl.domain.seal.NonceViolations;
 import io.pawl.ports.Applier;
+import io.pawl.ports.PortViolations;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.stream.Stream;
@@ -42,6 +45,9 @@ public final class ArchitectureViolationsTest {
               StoreViolations.class,
               ReflectionViolations.class,
               NonceViolations.class,
+              DeterminismViolations.class,
+              PortViolations.class,
+              PortViolations.Unlisted.class,
               UseCaseViolations.class,
               RouteViolations.class,
               VaultApi.class,
@@ -67,7 +73,11 @@ public final class ArchitectureViolationsTest {
     Stream.Builder<ArchRule> rules = Stream.builder();
     for (Class<?> holder :
         List.of(
-            ArchitectureTest.class, ModuleRules.class, CommandRules.class, StructureRules.class)) {
+            ArchitectureTest.class,
+            AllowlistRules.class,
+            ModuleRules.class,
+            CommandRules.class,
+            StructureRules.class)) {
       for (Field field : holder.getDeclaredFields()) {
         if (field.getType() == ArchRule.class) {
           rules.add((ArchRule) field.get(null));
@@ -89,6 +99,10 @@ public final class ArchitectureViolationsTest {
   static Stream<Arguments> rulesWithSeveralClauses() {
     return Stream.of(
         arguments(
+            AllowlistRules.deterministic_code_uses_only_the_allowlist,
+            methodsOf(DeterminismViolations.class)),
+        arguments(AllowlistRules.ports_use_only_the_allowlist, methodsOf(PortViolations.class)),
+        arguments(
             ArchitectureTest.only_the_pipeline_authorizes_and_audits,
             List.of("Permission.isGrantedTo", "Acl.permits")),
         arguments(
@@ -107,5 +121,9 @@ public final class ArchitectureViolationsTest {
   void a_rule_detects_each_kind_of_violation(ArchRule rule, List<String> methods) {
     assertThat(String.join("\n", rule.evaluate(VIOLATIONS).getFailureReport().getDetails()))
         .contains(methods);
+  }
+
+  private static List<String> methodsOf(Class<?> fixture) {
+    return VIOLATIONS.get(fixture).getMethods().stream().map(JavaMethod::getFullName).toList();
   }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app;
 
-import static com.google.common.base.Preconditions.checkState;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.containAnyCodeUnitsThat;
@@ -21,9 +20,6 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.machine.Transaction;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
 /** How commands are dispatched and change the state. Part of {@link ArchitectureTest}. */
@@ -93,19 +89,7 @@ final class CommandRules {
         .anyMatch(equivalentTo(Transaction.class));
   }
 
-  /** ArchUnit does not import casts, so this disassembles the class. */
   private static boolean castsToTransaction(JavaClass type) {
-    StringWriter listing = new StringWriter();
-    PrintWriter out = new PrintWriter(listing);
-    String file = type.getSource().orElseThrow().getUri().toString();
-    // The default class path would make each run open every jar of this JVM.
-    int status =
-        ToolProvider.findFirst("javap").orElseThrow().run(out, out, "-c", "-p", "-cp", ".", file);
-    checkState(status == 0, "Cannot disassemble %s: %s", file, listing);
-    String target = Transaction.class.getName().replace('.', '/');
-    return listing
-        .toString()
-        .lines()
-        .anyMatch(line -> line.contains("checkcast") && line.endsWith(target));
+    return Bytecode.of(type).casts().contains(Transaction.class.getName());
   }
 }

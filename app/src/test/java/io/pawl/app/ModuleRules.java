@@ -32,7 +32,7 @@ final class ModuleRules {
           .optionalLayer("domain")
           .definedBy("io.pawl.domain..")
           .optionalLayer("ports")
-          .definedBy("io.pawl.ports")
+          .definedBy("io.pawl.ports", "io.pawl.ports.error")
           .optionalLayer("support")
           .definedBy("io.pawl.ports.support..")
           .optionalLayer("adapters")
@@ -72,7 +72,7 @@ final class ModuleRules {
           .whereLayer("features")
           .mayOnlyAccessLayers("domain", "ports", "support", "api", "replica", "server")
           .whereLayer("console")
-          .mayOnlyAccessLayers("domain", "server");
+          .mayOnlyAccessLayers("domain", "api", "server");
 
   @ArchTest
   static final ArchRule the_core_uses_no_http_library =

@@ -3,17 +3,12 @@ package io.pawl.domain.seal;
 
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.writer.Registration;
-import java.security.SecureRandom;
 
-/**
- * Violates three rules: it uses randomness, reads the clock, and creates a nonce sequence without a
- * receipt.
- */
+/** Creates a nonce sequence without a receipt. */
 public final class NonceViolations {
   private NonceViolations() {}
 
   static NonceSequence open(ClusterId cluster, Registration registration) {
-    return new NonceSequence(
-        cluster, registration, new SecureRandom().nextLong() ^ System.nanoTime());
+    return new NonceSequence(cluster, registration, 1);
   }
 }

@@ -9,7 +9,7 @@ import com.google.common.collect.Streams;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -123,7 +123,7 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys)
   }
 
   private static boolean hasDuplicateBytes(List<RingKey> keys) {
-    Set<WrappedDek> seen = new HashSet<>();
+    Set<WrappedDek> seen = new LinkedHashSet<>();
     return !keys.stream().map(RingKey::wrapped).allMatch(seen::add);
   }
 

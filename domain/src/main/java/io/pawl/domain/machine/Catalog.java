@@ -13,7 +13,7 @@ import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 public final class Catalog {
   private final Slices slices;
   private final Sentinels sentinels;
-  private final Map<Integer, Function<ByteReader, Command>> commands = new HashMap<>();
-  private final Map<Integer, Function<ByteReader, Guard>> guards = new HashMap<>();
+  private final Map<Integer, Function<ByteReader, Command>> commands = new LinkedHashMap<>();
+  private final Map<Integer, Function<ByteReader, Guard>> guards = new LinkedHashMap<>();
   private final NavigableMap<Bytes, Table> tables = new TreeMap<>();
 
   /**

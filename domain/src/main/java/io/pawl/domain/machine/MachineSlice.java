@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
+import com.google.common.collect.ImmutableMap;
 import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.row.Table;
@@ -13,7 +14,7 @@ import java.util.function.Function;
 final class MachineSlice implements Slice {
   @Override
   public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
-    return Map.of(
+    return ImmutableMap.of(
         Command.Noop.OPCODE, Command.Noop::read, Command.Upgrade.OPCODE, Command.Upgrade::read);
   }
 

@@ -3,7 +3,7 @@ package io.pawl.domain.machine;
 
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -15,7 +15,7 @@ import java.util.function.BiPredicate;
  */
 record WriteBuffer(OrderedBytes base, Map<Bytes, Optional<Bytes>> writes) implements OrderedBytes {
   WriteBuffer(OrderedBytes base) {
-    this(base, new HashMap<>());
+    this(base, new LinkedHashMap<>());
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.pawl.domain.registry;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
 import io.pawl.domain.fault.CoreRefusal;
 import io.pawl.domain.key.ClusterId;
@@ -24,7 +25,6 @@ import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.writer.Registration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** A change to the key ring. {@link RegistryCodec} describes the encoding. */
@@ -238,7 +238,7 @@ public sealed interface KeyChange extends Command {
           return Refusal.of(CoreRefusal.KEY_EMPTY, key.id().value());
         }
       }
-      if (Set.copyOf(wrapped).size() < wrapped.size()) {
+      if (ImmutableSet.copyOf(wrapped).size() < wrapped.size()) {
         return Refusal.of(CoreRefusal.REWRAP_DUPLICATE);
       }
       KeyTable.put(tx, existing.rewrapped(wrapped));

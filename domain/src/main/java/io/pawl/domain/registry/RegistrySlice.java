@@ -3,6 +3,7 @@ package io.pawl.domain.registry;
 
 import static io.pawl.domain.machine.CommandHeader.requireVersion2;
 
+import com.google.common.collect.ImmutableMap;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.CoreRefusal;
 import io.pawl.domain.fault.RefusalCode;
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
 public final class RegistrySlice implements Slice {
   @Override
   public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
-    return Map.of(
+    return ImmutableMap.of(
         Register.OPCODE, Register::read,
         Bootstrap.OPCODE, in -> readBootstrap(in, ClusterVersion.INITIAL),
         Bootstrap.OPCODE_WITH_VERSION, RegistrySlice::readBootstrapWithVersion,

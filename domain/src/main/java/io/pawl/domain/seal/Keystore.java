@@ -3,6 +3,7 @@ package io.pawl.domain.seal;
 
 import static com.google.common.base.Preconditions.checkState;
 
+import com.google.common.collect.ImmutableSet;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
@@ -77,7 +78,7 @@ public final class Keystore implements AutoCloseable {
   }
 
   public Set<DekId> ids() {
-    return Set.copyOf(keys.keySet());
+    return ImmutableSet.copyOf(keys.keySet());
   }
 
   /** Zeroes and forgets a key, if it has been added. */

@@ -3,6 +3,7 @@ package io.pawl.app.features.jwt.state;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import io.pawl.app.features.login.state.RoleName;
 import io.pawl.domain.wire.ByteReader;
@@ -10,7 +11,6 @@ import io.pawl.domain.wire.ByteWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -33,7 +33,7 @@ public record ClaimMapping(String groupsClaim, SortedMap<String, String> metadat
     metadataKeys = ImmutableSortedMap.copyOf(metadataKeys);
     checkArgument(
         !metadataKeys.containsValue(ROLE)
-            && Set.copyOf(metadataKeys.values()).size() == metadataKeys.size(),
+            && ImmutableSet.copyOf(metadataKeys.values()).size() == metadataKeys.size(),
         "claim_mappings must map each claim to a different key, and none to role.");
   }
 

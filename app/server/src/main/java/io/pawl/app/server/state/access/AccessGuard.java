@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.state.access;
 
+import com.google.common.collect.ImmutableMap;
 import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.succession.SuccessionSlice;
 import io.pawl.app.server.state.token.Token;
@@ -149,7 +150,7 @@ public sealed interface AccessGuard extends Guard {
   }
 
   static Map<Integer, Function<ByteReader, Guard>> decoders(Slices slices) {
-    return Map.of(
+    return ImmutableMap.of(
         1, in -> new ByRules(in.u64("rules_version")),
         2, in -> new ByToken(in.u64("rules_version"), TokenCodec.readDigest(in), in.u64("at_ms")),
         3, in -> ByPremises.read(in, slices));

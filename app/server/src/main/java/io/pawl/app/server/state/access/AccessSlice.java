@@ -4,6 +4,7 @@ package io.pawl.app.server.state.access;
 import static com.google.common.base.Preconditions.checkArgument;
 import static io.pawl.domain.machine.CommandHeader.requireVersion2;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Streams;
 import io.pawl.app.server.state.AccessRefusal;
 import io.pawl.app.server.state.Rules;
@@ -28,7 +29,7 @@ import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +41,7 @@ import java.util.stream.Stream;
 public final class AccessSlice implements Slice, Rules.Owner, Sweepable {
   @Override
   public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
-    return Map.of(
+    return ImmutableMap.of(
         TokenChange.OPCODE, TokenChange::read,
         PolicyChange.Put.OPCODE, in -> new PolicyChange.Put(PolicyCodec.read(requireVersion2(in))),
         PolicyChange.Delete.OPCODE,
@@ -79,8 +80,8 @@ public final class AccessSlice implements Slice, Rules.Owner, Sweepable {
         all.implementing(Mountable.class).stream().flatMap(it -> it.initialMount().stream()).count()
             <= 1,
         "Only one slice can have an initial mount.");
-    Set<Integer> codes = new HashSet<>();
-    Set<String> names = new HashSet<>();
+    Set<Integer> codes = new LinkedHashSet<>();
+    Set<String> names = new LinkedHashSet<>();
     for (MountType type : Mountable.allTypes(all)) {
       checkArgument(
           codes.add(type.code()) && names.add(type.toString()),

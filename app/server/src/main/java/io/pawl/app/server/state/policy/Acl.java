@@ -6,7 +6,6 @@ import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +23,7 @@ public final class Acl {
   /** Permits nothing, not even what any authenticated client may do. */
   static final Acl SUSPENDED = new Acl(List.of());
 
-  private final Map<String, Match> exact = new HashMap<>();
+  private final Map<String, Match> exact = new LinkedHashMap<>();
 
   /** In order of precedence. */
   private final List<Match> wildcards = new ArrayList<>();

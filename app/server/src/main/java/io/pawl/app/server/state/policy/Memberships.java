@@ -49,7 +49,7 @@ public record Memberships(long mountId, SortedSet<String> aliases) {
   public static Optional<Memberships> among(List<String> claimed, long mountId, State state) {
     List<String> known =
         claimed.stream()
-            .filter(alias -> lookUp(state, mountId, alias).findAny().isPresent())
+            .filter(alias -> lookUp(state, mountId, alias).findFirst().isPresent())
             .toList();
     return known.isEmpty()
         ? Optional.empty()

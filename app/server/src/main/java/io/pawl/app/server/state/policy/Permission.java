@@ -3,6 +3,7 @@ package io.pawl.app.server.state.policy;
 
 import static java.util.stream.Collectors.joining;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.pawl.domain.writer.NodeName;
 import java.util.Set;
@@ -20,7 +21,7 @@ public sealed interface Permission {
 
   /** Any one of these capabilities on a path. */
   static Permission on(String path, Capability... anyOf) {
-    return new OnPath(path, Set.of(anyOf));
+    return new OnPath(path, ImmutableSet.copyOf(anyOf));
   }
 
   /**

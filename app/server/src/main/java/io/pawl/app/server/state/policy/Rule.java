@@ -3,6 +3,7 @@ package io.pawl.app.server.state.policy;
 
 import static java.util.stream.Collectors.joining;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import java.util.Set;
 
@@ -13,7 +14,7 @@ public record Rule(PathPattern pattern, Set<Capability> capabilities) {
   }
 
   public static Rule of(String pattern, Capability... capabilities) {
-    return new Rule(new PathPattern(pattern), Set.of(capabilities));
+    return new Rule(new PathPattern(pattern), ImmutableSet.copyOf(capabilities));
   }
 
   /** The rule in HCL. */

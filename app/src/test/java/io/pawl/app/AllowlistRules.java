@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app;
+
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.have;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import java.util.regex.Pattern;
+
+/** What the innermost layers may use. Part of {@link ArchitectureTest}. */
+final class AllowlistRules {
+  /** The code that applies commands, and the errors with which it refuses them. */
+  private static final String[] DETERMINISTIC = {
+    "io.pawl.domain..", "io.pawl.app..state..", "io.pawl.app.api.error"
+  };
+
+  /** The conversions of a format string that use the locale, the line separator or a hash code. */
+  private static final Pattern PLATFORM_CONVERSION = Pattern.compile("%[-#+,(<$.\\d]*[defghntA-Z]");
+
+  /** Every member must reach the same result for a command, regardless of its environment. */
+  @ArchTest
+  static final ArchRule deterministic_code_uses_only_the_allowlist =
+      classes().that().resideInAnyPackage(DETERMINISTIC).should(new Allowlist(DETERMINISTIC));
+
+  /** For example, {@code %d} prints the digits of the default locale, and {@code %s} does not. */
+  @ArchTest
+  static final ArchRule deterministic_code_formats_alike_on_every_platform =
+      classes()
+          .that()
+          .resideInAnyPackage(DETERMINISTIC)
+          .should(
+              have(
+                  describe(
+                      "only portable format strings",
+                      type ->
+                          Bytecode.of(type).strings().stream()
+                              .noneMatch(PLATFORM_CONVERSION.asPredicate()))));
+
+  @ArchTest
+  static final ArchRule ports_use_only_the_allowlist =
+      classes()
+          .that()
+          .resideInAPackage("io.pawl.ports..")
+          .and()
+          .resideOutsideOfPackage("io.pawl.ports.support..")
+          .should(new Allowlist("io.pawl.domain..", "io.pawl.ports.."));
+
+  private AllowlistRules() {}
+}
