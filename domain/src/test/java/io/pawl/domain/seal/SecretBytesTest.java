@@ -12,12 +12,18 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretBytesTest {
   private static final SecretAccess ACCESS = SecretAccess.granted();
+
+  @AutoClose("shutdownNow")
+  private final ExecutorService copier = Executors.newSingleThreadExecutor();
 
   @Test
   void a_secret_makes_defensive_copies() {
@@ -91,7 +97,7 @@ class SecretBytesTest {
       SecretBytes secret = secret(7);
       CountDownLatch started = new CountDownLatch(1);
       CompletableFuture<byte[]> last =
-          CompletableFuture.supplyAsync(() -> lastCopy(secret, started::countDown));
+          CompletableFuture.supplyAsync(() -> lastCopy(secret, started::countDown), copier);
       Uninterruptibles.awaitUninterruptibly(started);
       secret.close();
       assertThat(last.join()).containsOnly(7);

@@ -3,7 +3,6 @@ package io.pawl.app.features.state;
 
 import static io.pawl.app.features.TestFeatures.CATALOG;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
@@ -16,20 +15,14 @@ import io.pawl.app.server.state.TestState;
 import io.pawl.app.server.state.access.AccessGuard;
 import io.pawl.app.server.state.access.Premise;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
-import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Guard;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.registry.KeyChange.Bootstrap;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
-import io.pawl.domain.writer.Incarnation;
-import io.pawl.domain.writer.LocalEpoch;
-import io.pawl.domain.writer.NodeId;
-import io.pawl.domain.writer.Registration;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;
@@ -43,9 +36,7 @@ import net.jqwik.api.constraints.Size;
 import net.jqwik.api.domains.Domain;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The codecs for log entries and rows are strict: corrupt input is either rejected, or decodes to a
@@ -86,21 +77,6 @@ class CodecsTest {
 
     assertThatThrownBy(() -> CATALOG.decodeCommand(padded).orElseThrow())
         .hasMessageContaining("must be omitted");
-  }
-
-  /** Version 1 of the format has neither, and version 2 has both. */
-  @Test
-  void a_key_change_with_a_timestamp_but_no_incarnation_cannot_be_encoded() {
-    Registration old =
-        new Registration(TestState.STORAGE, new NodeId(1), new LocalEpoch(0), Incarnation.ABSENT);
-    Command change =
-        new Bootstrap(
-            TestState.TIME,
-            TestState.key(TestState.STORAGE),
-            TestState.key(TestState.RAFT),
-            List.of(old));
-
-    assertThatIllegalArgumentException().isThrownBy(() -> change.encode());
   }
 
   /** Length fields are corrupted too, so a decoder must check them before it allocates. */
@@ -174,31 +150,5 @@ class CodecsTest {
             }
           });
     }
-  }
-
-  @Test
-  void a_request_id_is_scoped_to_its_principal() {
-    RequestId id = RequestId.of("alice", "17-f81d4fae");
-
-    assertThat(id.seenRevision()).isEqualTo(17);
-    assertThat(RequestId.of("alice", "17-f81d4fae")).isEqualTo(id);
-    assertThat(RequestId.of("bob", "17-f81d4fae")).isNotEqualTo(id);
-    assertThat(RequestId.of("alice", "17-f81d4faf")).isNotEqualTo(id);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"", "17", "17-short", "-1-f81d4fae", "x-f81d4fae", "17-f81d 4fae"})
-  void a_malformed_request_id_is_rejected(String text) {
-    assertThatIllegalArgumentException().isThrownBy(() -> RequestId.of("", text));
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "03 01 00000000 0000000000000001 0001, KEY_ID_RESERVED",
-    "03 01 00000001 0000000000000000 0001, NODE_ID_RESERVED"
-  })
-  void a_reserved_id_is_reported_with_its_own_sentinel(String hex, CoreError expected) {
-    assertThatThrownBy(() -> CATALOG.decodeCommand(Bytes.ofHex(hex.replace(" ", ""))).orElseThrow())
-        .hasMessageStartingWith(expected.name());
   }
 }

@@ -4,7 +4,6 @@ package io.pawl.app.features.state;
 import static io.pawl.app.features.TestFeatures.CATALOG;
 import static io.pawl.app.features.kv.ValueFixtures.put;
 import static io.pawl.app.features.kv.ValueFixtures.write;
-import static io.pawl.domain.machine.StateMachine.RESULT_RETENTION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.api.error.KvError;
@@ -23,20 +22,12 @@ import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.log.LogPosition;
-import io.pawl.domain.log.RequestId;
-import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.registry.KeyChange;
-import io.pawl.domain.registry.KeyTable;
-import io.pawl.domain.registry.Register;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.wire.Bytes;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -53,8 +44,8 @@ import net.jqwik.api.domains.Domain;
 import org.junit.jupiter.api.Test;
 
 /**
- * What {@link StateMachineProperties} cannot reach or does not specify: cleanup, repeated restores,
- * the digest, and independence from the environment.
+ * What {@link StateMachineProperties} cannot reach or does not specify: cleanup, admission and
+ * independence from the environment.
  */
 @Domain(FeatureArbitraries.class)
 class StateMachineTest {
@@ -85,31 +76,6 @@ class StateMachineTest {
   }
 
   @Test
-  void the_digest_covers_the_position_the_writes_and_all_earlier_entries() {
-    LogPosition position = new LogPosition(2, 3);
-    StateMachine withEarlierEntry = new StateMachine(TestState.bootstrapped(CATALOG).view());
-    withEarlierEntry.apply(new LogPosition(1, 1), List.of());
-    long digest = digestAfter(TestState.bootstrapped(CATALOG).view(), position, "a");
-
-    assertThat(digestAfter(TestState.bootstrapped(CATALOG).view(), position, "a"))
-        .isEqualTo(digest);
-    assertThat(
-            List.of(
-                digestAfter(TestState.bootstrapped(CATALOG).view(), position, "b"),
-                digestAfter(TestState.bootstrapped(CATALOG).view(), new LogPosition(3, 3), "a"),
-                digestAfter(TestState.bootstrapped(CATALOG).view(), new LogPosition(2, 4), "a"),
-                digestAfter(withEarlierEntry.state(), position, "a")))
-        .doesNotContain(digest);
-  }
-
-  private static long digestAfter(State state, LogPosition position, String name) {
-    StateMachine machine = new StateMachine(state);
-    machine.apply(position, List.of(proposal(new RequestId(0, 0, 0), name)));
-    assertThat(machine.state().applied()).isEqualTo(position);
-    return machine.state().digest();
-  }
-
-  @Test
   void an_etag_mismatch_names_the_value_and_both_etags() {
     TestState state = TestState.bootstrapped(CATALOG);
     state.execute(write(put("a")));
@@ -118,46 +84,6 @@ class StateMachineTest {
             state.execute(
                 write(new ValueChange.Delete(new ValueName("a"), new Condition(1), false))))
         .isEqualTo(new Refused(KvError.VERSION_MISMATCH, "a has ETag \"2\", not \"1\"."));
-  }
-
-  @Test
-  void cleanup_keeps_the_oldest_result_that_a_retry_can_still_ask_for() {
-    TestState state = TestState.bootstrapped(CATALOG);
-    state.skipTo(1000);
-    Proposal proposal = proposal(new RequestId(1000, 0, 0), "a");
-    state.apply(List.of(proposal));
-
-    state.skipTo(RESULT_RETENTION + 999);
-    state.apply(List.of(proposal(new RequestId(RESULT_RETENTION, 0, 0), "b")));
-
-    assertThat(state.apply(List.of(proposal))).containsExactly(new Done(1001, 1));
-  }
-
-  /** The worst case: a thousand ids share each revision, and it is about to be forgotten. */
-  @Test
-  void cleanup_removes_results_as_fast_as_they_expire() {
-    TestState state = new TestState(CATALOG);
-    state.skipTo(RESULT_RETENTION);
-    Command refused = new Register(TestState.registration(TestState.STORAGE, 1));
-    long requests = 0;
-    while (requests < 20_000) {
-      List<Proposal> entry = new ArrayList<>();
-      for (int i = 0; i < 7; i++) {
-        long digest = requests * 0x9e37_79b9_7f4a_7c15L;
-        entry.add(new Proposal(new RequestId(requests / 1000 * 1000 + 999, digest, 0), refused));
-        requests++;
-      }
-      state.apply(entry);
-    }
-
-    List<Long> revisionsInIds =
-        state.rows("!result|").keySet().stream()
-            .map(key -> Long.parseLong(key.suffix(8).prefix(8).toHex(), 16))
-            .toList();
-    assertThat(revisionsInIds)
-        .isNotEmpty()
-        .hasSizeLessThan(3000)
-        .allMatch(revision -> revision >= 18_000);
   }
 
   @Test
@@ -182,22 +108,6 @@ class StateMachineTest {
         .containsExactly(1001L, ChangeTable.RETENTION + 1000);
   }
 
-  /** Envelopes are bound to the cluster that generated their key, however many restores ago. */
-  @Test
-  void a_key_keeps_its_origin_across_repeated_restores() {
-    TestState state = TestState.bootstrapped(CATALOG);
-    ClusterId first = new ClusterId(1, 2);
-    ClusterId second = new ClusterId(3, 4);
-
-    state.restore(newKeys(9, 10), first, true);
-    state.restore(newKeys(11, 12), second, true);
-
-    assertThat(KeyTable.ring(state.view()).orElseThrow().keys())
-        .extracting(key -> key.origin().orElse(null))
-        .containsExactly(first, first, second, second, null, null);
-    assertThat(state.view().applied()).isEqualTo(new LogPosition(1, 1));
-  }
-
   @Test
   void a_restore_drops_more_than_a_page_of_tokens() {
     TestState state = TestState.bootstrapped(CATALOG);
@@ -208,15 +118,6 @@ class StateMachineTest {
     state.restore(newKeys(9, 10), new ClusterId(1, 2), false);
 
     assertThat(state.rows("!token")).isEmpty();
-  }
-
-  @Test
-  void only_results_are_exempt_from_caching() {
-    TestState state = TestState.bootstrapped(CATALOG);
-
-    assertThat(state.rows().keySet().stream().filter(StateMachine::isReadOnce))
-        .isNotEmpty()
-        .containsExactlyElementsOf(state.rows("!result|").keySet());
   }
 
   @Test
@@ -280,9 +181,5 @@ class StateMachineTest {
         TestState.key(new DekId(storage)),
         TestState.key(new DekId(raft)),
         List.of());
-  }
-
-  private static Proposal proposal(RequestId id, String name) {
-    return new Proposal(id, new Write(5, List.of(put(name))));
   }
 }

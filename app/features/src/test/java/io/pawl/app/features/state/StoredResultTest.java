@@ -50,7 +50,6 @@ import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
-import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
@@ -62,27 +61,20 @@ import io.pawl.domain.registry.KeyChange.Rotate;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.wire.Decoded;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.Registration;
-import io.pawl.domain.writer.RegistrationOutcome.Advanced;
-import io.pawl.domain.writer.RegistrationOutcome.Inserted;
-import io.pawl.domain.writer.RegistrationOutcome.Replayed;
-import io.pawl.domain.writer.WriterRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Pins the stored bytes of every result. They are part of the state digest, so members that
+ * Pins the stored bytes of every refusal. They are part of the state digest, so members that
  * disagree on them halt. Add samples, but never edit one.
  */
 class StoredResultTest {
@@ -272,29 +264,6 @@ class StoredResultTest {
     assertThat(codes().map(code -> code.format().sentinel()))
         .filteredOn(sentinel -> sentinel.kind().retry() != Kind.Retry.NEVER)
         .containsOnly(CoreError.KEY_REPLACED);
-  }
-
-  @Test
-  void a_success_is_stored_as_its_revision_and_version() {
-    assertThat(new Done(3, 2).encode()).isEqualTo(hex("01 0000000000000003 0000000000000002"));
-  }
-
-  @Test
-  void an_accepted_registration_is_stored_as_its_outcome_revision_and_row() {
-    WriterRow row =
-        new WriterRow(new NodeId(0xabcd), new LocalEpoch(1), new LocalEpoch(2), Incarnation.ABSENT);
-    String revisionAndRow = "0000000000000003 000000000000abcd 0001 0002";
-
-    assertThat(Stream.of(new Inserted(row), new Advanced(row), new Replayed(row)))
-        .map(outcome -> Done.registered(3, outcome).encode())
-        .containsExactly(
-            hex("03" + revisionAndRow), hex("04" + revisionAndRow), hex("05" + revisionAndRow));
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"06", "03", "02 ffff", "02 002a", "02 0029 0000000000000001"})
-  void an_unknown_code_or_a_wrong_number_of_arguments_is_malformed(String row) {
-    assertThat(StoredResult.decode(hex(row), codes())).isInstanceOf(Decoded.Malformed.class);
   }
 
   private static Sample bootstrapped(String refusal, Command... commands) {

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.arbitrary;
+
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.registry.KeyChange.Bootstrap;
+import io.pawl.domain.registry.KeyChange.Rotate;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.writer.Incarnation;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.Registration;
+import java.util.List;
+
+/** Keys and key commands, for tests that never unwrap a key. */
+public final class KeyFixtures {
+  public static final DekId STORAGE = new DekId(7);
+  public static final DekId RAFT = new DekId(8);
+  public static final CreatedAt.Recorded TIME = new CreatedAt.Recorded(5);
+
+  private KeyFixtures() {}
+
+  public static Bootstrap bootstrap(DekId storage, DekId raft) {
+    return new Bootstrap(TIME, key(storage), key(raft), List.of());
+  }
+
+  public static WrappedKey key(DekId id) {
+    return new WrappedKey(id, new WrappedDek(Bytes.ofHex("%016x".formatted(id.value()))));
+  }
+
+  public static Rotate rotation(Purpose purpose, DekId id) {
+    return new Rotate(TIME, Rotate.Kind.ROTATE, purpose, key(id), registration(id, 1));
+  }
+
+  public static Registration registration(DekId key, int epoch) {
+    return new Registration(
+        key, new NodeId(0xabcd), new LocalEpoch(epoch), new Incarnation.Present(1, epoch));
+  }
+}

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.machine;
+
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.wire.ByteWriter;
+import java.util.function.Consumer;
+
+/** A command that gives a test a transaction. It cannot be replicated. */
+public record Edit(ClusterVersion since, Consumer<Transaction> changes) implements Command {
+  public Edit(Consumer<Transaction> changes) {
+    this(ClusterVersion.INITIAL, changes);
+  }
+
+  @Override
+  public StoredResult decide(Transaction tx) {
+    changes.accept(tx);
+    return tx.done();
+  }
+
+  @Override
+  public void writeTo(ByteWriter out) {
+    throw new UnsupportedOperationException("A function has no encoding.");
+  }
+}
