@@ -431,6 +431,52 @@
           <artifactId>maven-resources-plugin</artifactId>
           <version>3.4.0</version>
         </plugin>
+        <!-- A module opts in with a profile named mutation. Its report is in target/pit-reports. -->
+        <plugin>
+          <groupId>org.pitest</groupId>
+          <artifactId>pitest-maven</artifactId>
+          <version>${pitest.version}</version>
+          <configuration>
+            <skipTests>false</skipTests>
+            <mutationThreshold>90</mutationThreshold>
+            <!-- PIT reruns the tests for every mutant, so the slow ones are left out. -->
+            <excludedGroups>
+              <excludedGroup>faults</excludedGroup>
+              <excludedGroup>golden</excludedGroup>
+              <excludedGroup>models</excludedGroup>
+            </excludedGroups>
+            <jvmArgs>
+              <jvmArg>-Xmx512m</jvmArg>
+              <jvmArg>-XX:+UseSerialGC</jvmArg>
+              <jvmArg>-XX:TieredStopAtLevel=1</jvmArg>
+              <jvmArg>-Djqwik.tries.default=25</jvmArg>
+              <jvmArg>-Djqwik.reporting.onlyfailures=true</jvmArg>
+              <!-- Any failure kills a mutant, so there is no need to shrink it or to record its seed. -->
+              <jvmArg>-Djqwik.shrinking.default=OFF</jvmArg>
+              <jvmArg>-Djqwik.database=</jvmArg>
+            </jvmArgs>
+            <outputFormats>
+              <outputFormat>HTML</outputFormat>
+              <outputFormat>XML</outputFormat>
+            </outputFormats>
+            <verbosity>QUIET_WITH_PROGRESS</verbosity>
+          </configuration>
+          <dependencies>
+            <dependency>
+              <groupId>org.pitest</groupId>
+              <artifactId>pitest-junit5-plugin</artifactId>
+              <version>${pitest-junit5.version}</version>
+            </dependency>
+          </dependencies>
+          <executions>
+            <execution>
+              <goals>
+                <goal>mutationCoverage</goal>
+              </goals>
+              <phase>test</phase>
+            </execution>
+          </executions>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>

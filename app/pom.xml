@@ -290,7 +290,7 @@
       </build>
     </profile>
 
-    <!-- Mutates the deterministic code of all modules. The report is in target/pit-reports. -->
+    <!-- Mutates the state packages of the server and the features, whose golden histories are in this module. -->
     <profile>
       <id>mutation</id>
       <build>
@@ -298,64 +298,16 @@
           <plugin>
             <groupId>org.pitest</groupId>
             <artifactId>pitest-maven</artifactId>
-            <version>${pitest.version}</version>
             <configuration>
               <crossModule>true</crossModule>
-              <skipTests>false</skipTests>
-              <targetClasses>
-                <param>io.pawl.domain.*</param>
-                <param>io.pawl.app.*.state.*</param>
-              </targetClasses>
-              <targetTests>
-                <param>io.pawl.domain.*</param>
-                <param>io.pawl.app.state.*</param>
-                <param>io.pawl.app.*.state.*</param>
-              </targetTests>
+              <targetClasses>io.pawl.app.*.state.*</targetClasses>
+              <targetTests>io.pawl.app.state.*,io.pawl.app.*.state.*</targetTests>
+              <excludedTestClasses>*.StateMachineProperties</excludedTestClasses>
               <additionalClasspathElements>
-                <element>${project.basedir}/../domain/target/test-classes</element>
                 <element>${project.basedir}/server/target/test-classes</element>
                 <element>${project.basedir}/features/target/test-classes</element>
               </additionalClasspathElements>
-              <mutationThreshold>90</mutationThreshold>
-              <!-- PIT reruns the tests for every mutant, so the slow ones are left out. -->
-              <excludedGroups>
-                <excludedGroup>faults</excludedGroup>
-                <excludedGroup>golden</excludedGroup>
-                <excludedGroup>models</excludedGroup>
-              </excludedGroups>
-              <excludedTestClasses>
-                <excludedTestClass>io.pawl.domain.exploration.*</excludedTestClass>
-                <excludedTestClass>io.pawl.app.features.state.StateMachineProperties</excludedTestClass>
-              </excludedTestClasses>
-              <jvmArgs>
-                <jvmArg>-Djqwik.tries.default=25</jvmArg>
-                <jvmArg>-Djqwik.reporting.onlyfailures=true</jvmArg>
-                <!-- Any failure kills a mutant, so there is no need to shrink it or to record its seed. -->
-                <jvmArg>-Djqwik.shrinking.default=OFF</jvmArg>
-                <jvmArg>-Djqwik.database=</jvmArg>
-              </jvmArgs>
-              <outputFormats>
-                <outputFormat>HTML</outputFormat>
-                <outputFormat>XML</outputFormat>
-              </outputFormats>
-              <threads>2</threads>
-              <verbosity>QUIET_WITH_PROGRESS</verbosity>
             </configuration>
-            <dependencies>
-              <dependency>
-                <groupId>org.pitest</groupId>
-                <artifactId>pitest-junit5-plugin</artifactId>
-                <version>${pitest-junit5.version}</version>
-              </dependency>
-            </dependencies>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>mutationCoverage</goal>
-                </goals>
-                <phase>test</phase>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

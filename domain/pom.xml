@@ -57,4 +57,23 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Mutates this module, and runs only its own tests. -->
+    <profile>
+      <id>mutation</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <configuration>
+              <targetClasses>io.pawl.domain.*</targetClasses>
+              <excludedTestClasses>io.pawl.domain.exploration.*</excludedTestClasses>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
