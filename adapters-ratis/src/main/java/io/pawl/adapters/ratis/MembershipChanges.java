@@ -3,6 +3,7 @@ package io.pawl.adapters.ratis;
 
 import com.google.common.collect.ImmutableList;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
+import io.pawl.adapters.ratis.patched.reflect.SoloTerms;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.ClusterVersion;
@@ -66,6 +67,7 @@ final class MembershipChanges {
   private final RaftServer server;
   private final RaftServer.Division division;
   private final ReadConfirmation confirmation;
+  private final SoloTerms soloTerms;
   private final Supplier<ClusterVersion> appliedVersion;
   private final ClientId clientId = ClientId.randomId();
   private CompletableFuture<?> pending = CompletableFuture.completedFuture(null);
@@ -89,6 +91,7 @@ final class MembershipChanges {
     this.server = server;
     this.division = division;
     this.confirmation = confirmation;
+    this.soloTerms = new SoloTerms(division);
   }
 
   /**
@@ -212,7 +215,7 @@ final class MembershipChanges {
 
   /**
    * Returns the current members, provided that this member is the leader and no change is in
-   * progress.
+   * progress. Adding the second member ends with an election, which this method starts.
    */
   private List<RaftPeer> stableMembers() {
     if (!division.getInfo().isLeader() || !division.getInfo().isLeaderReady()) {
@@ -220,6 +223,12 @@ final class MembershipChanges {
     }
     RaftConfiguration members = division.getRaftConf();
     if (!pending.isDone() || !members.getPreviousPeers().isEmpty()) {
+      throw changeInProgress(members.getCurrentPeers());
+    }
+    if (soloTerms.needsReelection()) {
+      LOG.info("Starting an election, because this member is no longer the only one.");
+      // On another thread, because storing the vote waits for the disk.
+      pending = CompletableFuture.runAsync(soloTerms::reelect);
       throw changeInProgress(members.getCurrentPeers());
     }
     return List.copyOf(members.getCurrentPeers());

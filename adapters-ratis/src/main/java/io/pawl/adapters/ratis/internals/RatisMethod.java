@@ -20,6 +20,8 @@ public enum RatisMethod {
   START_AS_PEER("server.impl.RaftServerImpl", "startAsPeer(RaftPeerRole)"),
   CHANGE_TO_FOLLOWER(
       "server.impl.RaftServerImpl", "changeToFollowerAndPersistMetadata(long, boolean, Object)"),
+  CHANGE_TO_CANDIDATE("server.impl.RaftServerImpl", "changeToCandidate(boolean)"),
+  UPDATE_CURRENT_TERM("server.impl.ServerState", "updateCurrentTerm(long)"),
   GET_LAST_ENTRY("server.impl.ServerState", "getLastEntry()"),
   GET_VOTED_FOR("server.impl.ServerState", "getVotedFor()"),
   GRANT_VOTE("server.impl.ServerState", "grantVote(RaftPeerId)"),

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.server.RaftConfiguration;
@@ -94,7 +95,11 @@ public final class AuthenticatedHistory {
    * another history, which this member would then impose on the cluster.
    */
   public Optional<String> notReadyReason(RaftConfiguration current) {
-    return current.equals(outdated)
+    RaftConfiguration loaded = outdated;
+    // The previous members are not compared, because SoloTerms may have dropped them.
+    return loaded != null
+            && loaded.getLogEntryIndex() == current.getLogEntryIndex()
+            && Set.copyOf(loaded.getCurrentPeers()).equals(Set.copyOf(current.getCurrentPeers()))
         ? Optional.of("Its configuration is older than its last entry.")
         : Optional.empty();
   }

@@ -2,7 +2,6 @@
 package io.pawl.app.serve.tampering;
 
 import static io.pawl.app.harness.TestCluster.SECRET;
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.client.PawlClient;
@@ -20,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
@@ -98,6 +98,82 @@ final class ForgedConfigurationTest {
 
     cluster.node(1).awaitReady();
     assertThat(cluster.member(1).get("/v1/values/committed").body()).isEqualTo(SECRET);
+  }
+
+  /** In the cluster's own term, the longer log would win the next election. */
+  @Test
+  void the_first_member_cannot_fork_the_history_in_the_current_term() throws IOException {
+    cluster.stopAll();
+    cluster.start(0);
+    cluster.start(1);
+    cluster.start(2);
+    cluster.awaitReady();
+    try (PawlClient pawl = cluster.client(0)) {
+      pawl.put("committed", SECRET);
+    }
+    cluster.stopAll();
+    TestNode first = cluster.node(0);
+    LogEntryProto allMembers = latestConfiguration(first);
+    forkHistory(allMembers.getTerm() - 1);
+    Files.write(logOf(first).resolve("raft-meta.conf"), allMembers.toByteArray());
+
+    assertThatOthersKeepTheirState(allMembers.getTerm());
+  }
+
+  /** Under the configuration that adds the second member, Ratis elects the first without a vote. */
+  @Test
+  void the_first_member_cannot_impose_a_fork_by_replaying_the_first_join() throws IOException {
+    try (PawlClient pawl = cluster.client(0)) {
+      pawl.put("committed", SECRET);
+    }
+    cluster.stopAll();
+    TestNode first = cluster.node(0);
+    LogEntryProto firstJoin =
+        LogFiles.read(first.data).stream()
+            .filter(entry -> entry.getConfigurationEntry().getOldPeersCount() == 1)
+            .findFirst()
+            .orElseThrow();
+    forkHistory(FORGED_TERM);
+    Files.write(logOf(first).resolve("raft-meta.conf"), firstJoin.toByteArray());
+
+    assertThatOthersKeepTheirState(FORGED_TERM);
+  }
+
+  /** Starts the third member last, so that the first has the best chance of being elected. */
+  private void assertThatOthersKeepTheirState(long forkTerm) throws IOException {
+    cluster.start(0);
+    cluster.start(1);
+    Deadline.await(
+        () -> "the second member hears from the first",
+        () -> cluster.member(1).status().toStatus().log().term() > forkTerm);
+    cluster.start(2);
+    for (int member : List.of(1, 2)) {
+      cluster.node(member).awaitReady();
+      assertThat(cluster.member(member).get("/v1/values/committed").body()).isEqualTo(SECRET);
+    }
+  }
+
+  /**
+   * Leaves the first member with only a snapshot, of a longer history that it has written alone.
+   */
+  private void forkHistory(long afterTerm) throws IOException {
+    TestNode first = cluster.node(0);
+    int genuineEntries = LogFiles.read(first.data).size();
+    rewindToBootstrap(first);
+    setTerm(first, afterTerm);
+    cluster.start(0);
+    first.awaitReady();
+    try (PawlClient pawl = cluster.client(0)) {
+      for (int i = 0; i < 2 * genuineEntries; i++) {
+        pawl.put("forked", SECRET);
+      }
+      var unused = pawl.cluster().takeSnapshot();
+    }
+    cluster.stop(0);
+    Files.delete(logOf(first).resolve("sync-mark"));
+    for (Path segment : LogFiles.segments(first.data)) {
+      Files.delete(segment);
+    }
   }
 
   /** It would otherwise vote again in a term in which it has already voted. */
@@ -311,6 +387,8 @@ final class ForgedConfigurationTest {
   }
 
   private static Path logOf(TestNode node) throws IOException {
-    return requireNonNull(LogFiles.segments(node.data).get(0).getParent());
+    try (Stream<Path> files = Files.walk(node.memberDirectory().resolve("log"), 2)) {
+      return files.filter(file -> file.endsWith("current")).findAny().orElseThrow();
+    }
   }
 }

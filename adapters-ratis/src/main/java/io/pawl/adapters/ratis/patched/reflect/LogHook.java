@@ -125,6 +125,7 @@ public final class LogHook {
    */
   private RaftStorageMetadata writeVote() throws IOException {
     synchronized (division) {
+      new SoloTerms(division).checkElection();
       RaftStorageMetadata vote = new RaftState(division).vote();
       try {
         storedLog(division).voteFile().write(vote);
@@ -160,6 +161,8 @@ public final class LogHook {
 
     @Override
     public RaftStorageMetadata loadMetadata() throws IOException {
+      // Ratis calls this once, after it has read the log and before its first election.
+      new SoloTerms(division).checkStoredConfiguration();
       return readVote(log);
     }
 

@@ -65,6 +65,16 @@ public final class RaftState {
     RatisMethod.CHANGE_TO_FOLLOWER.call(division, term, false, "election");
   }
 
+  /** Advances to a later term in memory, without a vote in it, and keeps the role. */
+  void advanceTerm(long term) throws IOException {
+    RatisMethod.UPDATE_CURRENT_TERM.call(state, term);
+  }
+
+  /** Makes a follower stand for election in the next term, without a pre-vote. */
+  void startElection() throws IOException {
+    RatisMethod.CHANGE_TO_CANDIDATE.call(division, true);
+  }
+
   /** Makes an entry the latest configuration, in memory. */
   public void configure(LogEntryProto configuration) throws IOException {
     RatisMethod.UPDATE_CONFIGURATION.call(state, List.of(configuration));
