@@ -89,7 +89,10 @@ public final class Routes {
   public void addWithLookup(
       String method, String pattern, BiFunction<Call, MountLookup, Operation<Response>> handler) {
     Route added = new Route(method, new RoutePattern(pattern), handler);
-    int general = Iterables.indexOf(table, route -> added.toString().startsWith(route + "?"));
+    int general =
+        pattern.contains("?")
+            ? Iterables.indexOf(table, route -> added.toString().startsWith(route + "?"))
+            : -1;
     table.add(general < 0 ? table.size() : general, added);
   }
 
