@@ -4,23 +4,27 @@ package io.pawl.app.server.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.type;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import com.google.common.base.Splitter;
-import com.google.common.collect.Lists;
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import com.google.common.io.MoreFiles;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import io.pawl.app.Features;
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.Api;
 import io.pawl.app.api.Level;
 import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.api.json.Json;
-import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.api.tls.TestCa;
+import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.console.ConsoleFiles;
 import io.pawl.app.harness.TestCluster;
-import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.ScriptedFollower;
 import io.pawl.app.server.Server;
@@ -33,7 +37,7 @@ import io.pawl.app.server.service.cluster.StandbyService;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
-import java.net.http.HttpResponse;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,6 +49,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -61,9 +66,10 @@ final class RouteAccessTest {
   @TempDir static Path directory;
   private static TestCluster cluster;
   private static PawlClient operator;
-  private static String revokedToken;
+
   private static final Map<Sender, String> TOKENS = new HashMap<>();
-  private static final Map<String, TestHttpClient> CONNECTIONS = new HashMap<>();
+  private static final Map<Sender, SSLContext> TLS = new HashMap<>();
+  private static final Map<String, BlockingConnection> CONNECTIONS = new HashMap<>();
 
   /**
    * A kind of caller: the principal it is audited as, and whether it presents a certificate. Few
@@ -123,7 +129,8 @@ final class RouteAccessTest {
     operator = cluster.client(0);
     AccessApi.CreateTokenResponse revoked =
         operator.access().createToken("ops", true, Optional.empty());
-    revokedToken = revoked.token();
+    TOKENS.put(Sender.REVOKED_TOKEN, revoked.token());
+    TOKENS.put(Sender.INVALID_TOKEN, "pawl_invalid");
     operator.access().revokeToken(revoked.id());
     operator.access().deny(Sender.DENIED_OPERATOR.principal);
     operator.access().forceDenial(Sender.DENIED_TOKEN.principal);
@@ -137,10 +144,10 @@ final class RouteAccessTest {
         .forEach(sender -> TOKENS.put(sender, issue(sender)));
     mount("mounts/kv1", "kv");
     mount("mounts/transit", "transit");
-    connection(0, Sender.OPERATOR).send("POST", "/v1/transit/keys/k", "");
+    cluster.node(0).http().send("POST", "/v1/transit/keys/k", "");
     mount("auth/taken", "jwt");
     mount("auth/approle", "approle");
-    connection(0, Sender.OPERATOR).send("POST", "/v1/auth/approle/role/web", "");
+    cluster.node(0).http().send("POST", "/v1/auth/approle/role/web", "");
     mount("auth/jwt", "jwt");
     mount("auth/oidc", "oidc");
     mount("auth/kubernetes", "kubernetes");
@@ -148,12 +155,15 @@ final class RouteAccessTest {
 
   private static void mount(String path, String type) {
     String body = Json.write(Map.of("type", type));
-    assertThat(connection(0, Sender.OPERATOR).send("POST", "/v1/sys/" + path, body).statusCode())
+    assertThat(cluster.node(0).http().send("POST", "/v1/sys/" + path, body).statusCode())
         .isEqualTo(204);
   }
 
   @AfterAll
   static void stop() throws IOException {
+    for (BlockingConnection connection : CONNECTIONS.values()) {
+      connection.close();
+    }
     operator.close();
     cluster.close();
   }
@@ -192,57 +202,95 @@ final class RouteAccessTest {
                       // A rotation starts work in the background, which must not be blamed on a
                       // denial.
                       checkDenials(expected);
-                      checkAll(expected, true);
+                      checkAdmissions(expected);
                       Deadline.await(
                           () -> "re-encryption ends", () -> operator.keys().leftToReencrypt() == 0);
                     }));
-  }
-
-  private static void checkDenials(RouteExpectation expected) throws IOException {
-    long before = revision();
-    checkAll(expected, false);
-    if (expected.audit().equals("write")) {
-      assertThat(revision())
-          .as("The revision after denying %s", expected.route())
-          .isEqualTo(before);
-    }
-  }
-
-  private static void checkAll(RouteExpectation expected, boolean authorized) throws IOException {
-    for (int member = 0; member < cluster.size(); member++) {
-      for (Sender sender : Sender.values()) {
-        if (isAuthorized(expected, sender) == authorized) {
-          check(expected, member, sender);
-        }
-      }
-    }
   }
 
   private static boolean isAuthorized(RouteExpectation expected, Sender sender) {
     return sender.name().matches(requireNonNull(AUDIENCES.get(expected.audience())));
   }
 
-  private static void check(RouteExpectation expected, int member, Sender sender)
-      throws IOException {
-    boolean isAuthorized = isAuthorized(expected, sender);
-    boolean ignoresTokens = expected.audience().endsWith("-cert");
-    if (isAuthorized && expected.audience().equals("owner")) {
-      operator.put("app/a", "1");
-      operator.put("app/a", "2");
+  /** Sends a member all its requests at once, so that they share read barriers. */
+  private static void checkDenials(RouteExpectation expected) throws IOException {
+    boolean isWrite = expected.audit().equals("write");
+    long before = isWrite ? revision() : 0;
+    for (int member = 0; member < cluster.size(); member++) {
+      check(expected, member, senders(expected, false));
     }
-    String[] headers = headers(sender, expected);
+    if (isWrite) {
+      assertThat(revision())
+          .as("The revision after denying %s", expected.route())
+          .isEqualTo(before);
+    }
+  }
+
+  private static void checkAdmissions(RouteExpectation expected) throws IOException {
+    boolean needsValue = expected.audience().equals("owner");
+    boolean isValueIntact = false;
+    for (int member = 0; member < cluster.size(); member++) {
+      for (Sender sender : senders(expected, true)) {
+        if (needsValue && !isValueIntact) {
+          operator.put("app/a", "1");
+          operator.put("app/a", "2");
+        }
+        check(expected, member, List.of(sender));
+        isValueIntact = !expected.audit().equals("write");
+      }
+    }
+  }
+
+  private static List<Sender> senders(RouteExpectation expected, boolean authorized) {
+    return Stream.of(Sender.values())
+        .filter(it -> isAuthorized(expected, it) == authorized)
+        .toList();
+  }
+
+  private static void check(RouteExpectation expected, int member, List<Sender> senders)
+      throws IOException {
+    List<Optional<String>> tokens =
+        senders.stream().map(sender -> token(sender, expected)).toList();
     Path auditLog = requireNonNull(cluster.node(member).auditLog);
     long auditedBefore = Files.size(auditLog);
 
-    HttpResponse<?> response =
-        connection(member, sender)
-            .open(
-                expected.method(),
-                expected.target().replace("SENDER", sender.name()),
-                expected.body().replace("SENDER", sender.name()),
-                headers);
+    for (int i = 0; i < senders.size(); i++) {
+      Sender sender = senders.get(i);
+      connection(member, sender)
+          .send(
+              expected.method(),
+              expected.target().replace("SENDER", sender.name()),
+              tokens.get(i),
+              expected.body().replace("SENDER", sender.name()));
+    }
+    ListMultimap<String, String> outcomes = ArrayListMultimap.create();
+    for (Sender sender : senders) {
+      outcomes.putAll(principal(expected, sender), checkResponse(expected, member, sender));
+    }
 
-    String principal = ignoresTokens && !sender.hasCertificate ? "" : sender.principal;
+    ListMultimap<String, String> audited = ArrayListMultimap.create();
+    String description = "%s as %s on member %s".formatted(expected.route(), senders, member);
+    for (AuditRecord record : recordsAfter(auditLog, auditedBefore)) {
+      audited.put(record.principal(), record.outcome());
+      assertThat(record.operation()).as(description).isEqualTo(expected.operation());
+      if (expected.audience().equals("owner")) {
+        assertThat(record.resources().get(0)).as(description).matches("(secret/)?app.*");
+      }
+    }
+    assertThat(audited).as(description).isEqualTo(outcomes);
+  }
+
+  private static String principal(RouteExpectation expected, Sender sender) {
+    boolean ignoresTokens = expected.audience().endsWith("-cert");
+    return ignoresTokens && !sender.hasCertificate ? "" : sender.principal;
+  }
+
+  /** Receives and checks a response, and returns the outcomes that must have been audited. */
+  private static List<String> checkResponse(RouteExpectation expected, int member, Sender sender)
+      throws IOException {
+    BlockingConnection.Head response = connection(member, sender).receive(expected.method());
+    boolean isAuthorized = isAuthorized(expected, sender);
+    String principal = principal(expected, sender);
     List<String> result =
         isAuthorized ? result(expected, member, sender) : denial(expected, sender, principal);
     List<String> outcomes = new ArrayList<>();
@@ -255,22 +303,11 @@ final class RouteAccessTest {
       outcomes.add(result.get(1));
     }
     String description = "%s as %s on member %s".formatted(expected.route(), sender, member);
-    assertThat(response.statusCode()).as(description).hasToString(result.get(0));
-    assertThat(response.headers().allValues("Cache-Control"))
+    assertThat(response.status()).as(description).hasToString(result.get(0));
+    assertThat(response.headers().getAll("Cache-Control"))
         .as(description)
         .containsExactly("no-store");
-    List<AuditRecord> records = recordsAfter(auditLog, auditedBefore);
-    if (expected.audience().equals("owner")) {
-      assertThat(records)
-          .as(description)
-          .allMatch(record -> record.resources().get(0).matches("(secret/)?app.*"));
-    }
-    assertThat(records)
-        .as(description)
-        .map(record -> List.of(record.principal(), record.operation(), record.outcome()))
-        .isEqualTo(
-            Lists.transform(
-                outcomes, outcome -> List.of(principal, expected.operation(), outcome)));
+    return outcomes;
   }
 
   private static long revision() {
@@ -307,20 +344,12 @@ final class RouteAccessTest {
         Splitter.on('?').splitToList(target).get(0).substring("/v1/".length()));
   }
 
-  private static String[] headers(Sender sender, RouteExpectation expected) {
+  private static Optional<String> token(Sender sender, RouteExpectation expected) {
     if (sender.hasCertificate || sender == Sender.ANONYMOUS) {
-      return new String[0];
+      return Optional.empty();
     }
-    String token =
-        switch (sender) {
-          case INVALID_TOKEN -> "pawl_invalid";
-          case REVOKED_TOKEN -> revokedToken;
-          default ->
-              expected.result().equals("consumes") && isAuthorized(expected, sender)
-                  ? issue(sender)
-                  : requireNonNull(TOKENS.get(sender));
-        };
-    return new String[] {"Authorization", "Bearer " + token};
+    boolean isConsumed = expected.result().equals("consumes") && isAuthorized(expected, sender);
+    return Optional.of(isConsumed ? issue(sender) : requireNonNull(TOKENS.get(sender)));
   }
 
   private static String issue(Sender sender) {
@@ -328,19 +357,34 @@ final class RouteAccessTest {
     return operator.access().createToken(sender.principal, isOperator, Optional.empty()).token();
   }
 
-  private static TestHttpClient connection(int member, Sender sender) {
-    return CONNECTIONS.computeIfAbsent(
-        member + " " + (sender.hasCertificate ? sender : "no certificate"),
-        any -> new TestHttpClient(cluster.node(member).port(), tls(sender)));
+  private static BlockingConnection connection(int member, Sender sender) throws IOException {
+    String key = member + " " + sender;
+    BlockingConnection connection = CONNECTIONS.get(key);
+    if (connection == null || connection.isClosed()) {
+      connection =
+          new BlockingConnection(
+              cluster.node(member).port(), TLS.computeIfAbsent(sender, RouteAccessTest::tls));
+      CONNECTIONS.put(key, connection);
+    }
+    return connection;
   }
 
   private static SSLContext tls(Sender sender) {
-    if (!sender.hasCertificate) {
-      return Credentials.trusting(cluster.memberCa().file());
+    SslContextBuilder tls =
+        SslContextBuilder.forClient()
+            .sslProvider(SslProvider.JDK)
+            .keyStoreType("JKS")
+            .trustManager(cluster.memberCa().file().toFile());
+    if (sender.hasCertificate) {
+      TestCa ca = sender == Sender.MEMBER ? cluster.memberCa() : cluster.clientCa();
+      TlsFiles files = ca.issue(sender.principal);
+      tls.keyManager(files.certificate().toFile(), files.key().toFile());
     }
-    TestCa ca = sender == Sender.MEMBER ? cluster.memberCa() : cluster.clientCa();
-    return Credentials.of(ca.issue(sender.principal).withAuthorities(cluster.memberCa().file()))
-        .context();
+    try {
+      return ((JdkSslContext) tls.build()).context();
+    } catch (SSLException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static List<AuditRecord> recordsAfter(Path auditLog, long offset) throws IOException {
