@@ -8,7 +8,7 @@ import com.google.common.base.Splitter;
 import io.pawl.app.Features;
 import io.pawl.app.features.TestFeatures;
 import io.pawl.app.features.state.model.InMemoryMachine;
-import io.pawl.app.features.state.model.Tables;
+import io.pawl.app.features.state.model.RowCheck;
 import io.pawl.app.server.Server;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Proposal;
@@ -69,7 +69,7 @@ class GoldenHistoriesTest {
                     catalog.decodeCommand(Bytes.ofHex(words.get(2))).orElseThrow(),
                 Boolean.parseBoolean(words.get(1)));
         default -> {
-          Tables.verifyAgainst(catalog, system.rows());
+          new RowCheck(catalog).verify(system.rows());
           assertThat(GoldenHistories.fingerprint(system.rows()))
               .as("line %s", i + 1)
               .isEqualTo(words.get(1));

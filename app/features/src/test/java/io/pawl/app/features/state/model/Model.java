@@ -4,6 +4,7 @@ package io.pawl.app.features.state.model;
 import static io.pawl.app.features.TestFeatures.CATALOG;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Sets;
 import io.pawl.app.features.approle.state.SecretIdChange;
 import io.pawl.app.features.groups.state.GroupChange;
 import io.pawl.app.features.kv.state.Write;
@@ -33,7 +34,8 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.row.OrderedBytes;
-import java.nio.ByteBuffer;
+import io.pawl.domain.row.Rows;
+import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -41,8 +43,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Specifies guards, retries and revisions, and dispatches each command to its feature's model. */
 final class Model {
@@ -50,6 +50,7 @@ final class Model {
   static final long RETRY_WINDOW = 1_000_000;
 
   private static final long REVISIONS_SKIPPED_BY_RESTORE = 1L << 32;
+  private static final Bytes RESULTS = Bytes.utf8("!result|");
 
   final KeysModel keys = new KeysModel();
   final ValuesModel values = new ValuesModel(keys);
@@ -63,6 +64,7 @@ final class Model {
 
   private final List<Proposal> history = new ArrayList<>();
   private final Map<RequestId, Result> results = new HashMap<>();
+  private final RowCheck rowCheck = new RowCheck(CATALOG);
   private long revision;
   private long rulesVersion;
   private int clusterVersion = 1;
@@ -268,7 +270,7 @@ final class Model {
     assertThat(state.revision()).as("revision").isEqualTo(revision);
     assertThat(state.clusterVersion().value()).isEqualTo(clusterVersion);
     assertThat(Rules.version(state)).as("rules version").isEqualTo(rulesVersion);
-    Tables.verifyAgainst(CATALOG, rows);
+    rowCheck.verify(rows);
     keys.verify(rows);
     transit.verify(rows);
     values.verify(state, Tables.rows(rows, "!envelope|").size());
@@ -278,18 +280,21 @@ final class Model {
     flows.verify(rows);
     policies.verify(rows);
     mounts.verify(rows);
-
-    // Forgotten results are garbage-collected lazily, so they may or may not still be stored.
-    Stream<RequestId> stored =
-        Tables.rows(rows, "!result|").keySet().stream()
-            .map(key -> ByteBuffer.wrap(key.suffix("!result|".length()).toArray()))
-            .map(key -> new RequestId(key.getLong(), key.getLong(), key.getLong()));
-    assertThat(remembered(stored))
-        .as("ids with a stored result")
-        .isEqualTo(remembered(results.keySet().stream()));
+    verifyResults(rows);
   }
 
-  private Set<RequestId> remembered(Stream<RequestId> ids) {
-    return ids.filter(id -> !isForgotten(id)).collect(Collectors.toSet());
+  /** Forgotten results are garbage-collected lazily, so they may or may not still be stored. */
+  private void verifyResults(OrderedBytes rows) {
+    Set<RequestId> stored = Sets.newHashSetWithExpectedSize(results.size());
+    rows.scan(
+        RESULTS,
+        (key, row) ->
+            key.startsWith(RESULTS)
+                && stored.add(Rows.parse(key.suffix(RESULTS.length()), RequestId::read)));
+    if (!stored.equals(results.keySet())) {
+      assertThat(Sets.symmetricDifference(stored, results.keySet()))
+          .as("ids whose result is missing or unexpected")
+          .allMatch(this::isForgotten);
+    }
   }
 }

@@ -4,17 +4,10 @@ package io.pawl.app.features.state.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.key.KeyRing;
-import io.pawl.domain.key.RingKey;
-import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.registry.EnvelopeOwner;
-import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.Bytes;
-import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -42,33 +35,6 @@ public final class Tables {
                     Rows.parse(key.suffix(prefix.length()), in -> new DekId(in.u32("dek_id"))),
                     Rows.number(row)));
     return counts;
-  }
-
-  /**
-   * Checks what the offline tools and key retirement rely on: a table claims and decodes every row,
-   * and the slices count exactly the envelopes in their rows.
-   */
-  public static void verifyAgainst(Catalog catalog, OrderedBytes store) {
-    State state = catalog.state(store);
-    Map<DekId, Long> envelopes = new TreeMap<>();
-    rows(state, "")
-        .forEach(
-            (key, row) -> {
-              Table table =
-                  catalog
-                      .tableOf(key)
-                      .orElseThrow(() -> new AssertionError("No table claims row " + key.toHex()));
-              assertThat(table.decode(key, row)).isNotNull();
-              for (EnvelopeOwner slice : state.slices().implementing(EnvelopeOwner.class)) {
-                slice
-                    .envelopeIn(key, row)
-                    .ifPresent(it -> envelopes.merge(it.key(), 1L, Long::sum));
-              }
-            });
-    for (RingKey key : KeyTable.ring(state).map(KeyRing::keys).orElse(List.of())) {
-      assertThat(KeyTable.ciphertextsUnder(state, key.id()))
-          .isEqualTo(envelopes.getOrDefault(key.id(), 0L));
-    }
   }
 
   /** Returns the rows under a prefix except their counter, and checks that it holds their size. */
