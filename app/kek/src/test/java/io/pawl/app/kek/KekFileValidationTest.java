@@ -16,6 +16,8 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -123,6 +125,7 @@ final class KekFileValidationTest {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "When run as root, it needs a file in /proc")
   void a_file_without_read_permission_is_unavailable() throws IOException {
     Path writeOnly = TestFiles.withMode(files.file("kek", 32), "-w-------");
     // Root can read any ordinary file, but not a write-only setting of the kernel.
