@@ -585,6 +585,8 @@
             <jqwik.tries.default>${pawl.jqwik.tries}</jqwik.tries.default>
             <!-- Parallel tests log while SLF4J is still starting, which it handles but warns about. -->
             <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
+            <!-- Otherwise, each response of the JDK's HTTP server waits 40 ms for a delayed ACK. -->
+            <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
           </systemPropertyVariables>
           <environmentVariables>
             <!-- SoftHSM2 reads its configuration from this file, which the tests write. -->

@@ -12,12 +12,13 @@ import io.pawl.app.features.kubernetes.service.TokenReviewer;
 import io.pawl.app.features.kubernetes.state.KubernetesConfig;
 import io.pawl.app.features.kubernetes.state.ServiceAccount;
 import io.pawl.app.features.login.io.ProviderClient;
+import io.pawl.app.features.login.io.ProviderFixture;
 import io.pawl.app.features.oidc.io.NimbusOidcProvider;
 import io.pawl.app.features.oidc.service.Flow;
 import io.pawl.app.features.oidc.service.OidcProvider;
+import io.pawl.app.features.oidc.service.OidcProvider.Tokens;
 import io.pawl.app.features.oidc.service.RelyingParty;
 import io.pawl.app.features.oidc.state.OidcConfig;
-import io.pawl.ports.testkit.Deadline;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** The real adapters, for members in virtual time: each call returns only when it is complete. */
 public final class SynchronousProviders implements JwtVerifier, TokenReviewer, OidcProvider {
-  private final ProviderClient client = new ProviderClient(Runnable::run, Deadline.TIMEOUT);
+  private final ProviderClient client = ProviderFixture.CLIENT;
   private final JwtVerifier verifier =
       new NimbusJwtVerifier(client, Runnable::run, Ticker.systemTicker());
   private final TokenReviewer reviewer =

@@ -44,7 +44,9 @@ final class PlainPortTest {
             Credentials.of(clients.issue("ops").withAuthorities(members.file())).context());
     node.security =
         new Security(
-            members.issueForServer("n1", TestCa.keys("RSA", 2048)).withAuthorities(clients.file()),
+            members
+                .issueForServer("n1", TestCa.sharedKeys("RSA", 2048))
+                .withAuthorities(clients.file()),
             members.file(),
             Set.of("ops"),
             false,

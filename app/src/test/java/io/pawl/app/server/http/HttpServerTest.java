@@ -28,12 +28,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@TestMethodOrder(OrderAnnotation.class)
 final class HttpServerTest {
   @TempDir static Path directory;
   private static TestNode node;
@@ -270,7 +274,9 @@ final class HttpServerTest {
     assertThat(http.send("LIST", "/v1/secret/metadata/list/", "").body()).contains("[\"a/\"]");
   }
 
+  /** Runs first, so that the large values of the other tests do not slow down each backup. */
   @Test
+  @Order(1)
   void concurrent_backups_are_either_complete_or_refused() throws IOException {
     http.put("large", "x".repeat(1 << 20));
     assertThat(IntStream.range(0, 4).parallel().map(HttpServerTest::downloadBackups).sum())

@@ -56,7 +56,7 @@ final class MutualTlsTest {
     clientCa = provider.newCa(directory);
     memberCa = new TestCa(directory, "members-ca");
     node = new TestNode(directory, files("ops").context());
-    nodeTls = memberCa.issueForServer("n1", TestCa.keys("RSA", 2048));
+    nodeTls = memberCa.issueForServer("n1", TestCa.sharedKeys("RSA", 2048));
     node.security =
         new Security(
             nodeTls.withAuthorities(clientCa.file()), memberCa.file(), Set.of("ops"), false);

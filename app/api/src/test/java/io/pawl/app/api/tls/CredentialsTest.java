@@ -45,7 +45,7 @@ class CredentialsTest {
 
   @Test
   void private_keys_are_read_in_pkcs8_pkcs1_and_sec1_format() {
-    for (KeyPair keys : List.of(TestCa.keys("RSA", 2048), TestCa.keys("EC", 256))) {
+    for (KeyPair keys : List.of(TestCa.sharedKeys("RSA", 2048), TestCa.keys("EC", 256))) {
       TlsFiles files = ca.issue("CN=alpha,O=Example", keys, TestCa.YEAR);
       assertThat(Credentials.of(files).name().value()).isEqualTo("alpha");
 
@@ -154,7 +154,7 @@ class CredentialsTest {
     try (Server server = new Server(Credentials.of(ca.issueForServer("beta")).context())) {
       assertThat(server.authenticate(context)).isEqualTo("alpha");
       Files.writeString(files.key(), "half written");
-      ca.issue("CN=alpha", TestCa.keys("RSA", 2048), TestCa.YEAR);
+      ca.issue("CN=alpha", TestCa.sharedKeys("RSA", 2048), TestCa.YEAR);
       while (!credentials.expiry().isAfter(expiry)) {
         LockSupport.parkNanos(10_000_000);
       }

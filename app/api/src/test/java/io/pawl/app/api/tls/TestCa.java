@@ -21,6 +21,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.security.auth.x500.X500Principal;
 
@@ -32,6 +34,7 @@ public final class TestCa {
   static final Duration YEAR = Duration.ofDays(365);
 
   private static final AtomicLong SERIAL = new AtomicLong(1);
+  private static final Map<String, KeyPair> SHARED_KEYS = new ConcurrentHashMap<>();
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMddHHmmss'Z'").withZone(ZoneOffset.UTC);
 
@@ -144,6 +147,11 @@ public final class TestCa {
         "CERTIFICATE",
         signed(new X500Principal(subject), subjectKey.getPublic(), validity, extensions));
     return files;
+  }
+
+  /** Like {@link #keys}, but generates only one pair of each kind, because RSA takes seconds. */
+  public static KeyPair sharedKeys(String algorithm, int bits) {
+    return SHARED_KEYS.computeIfAbsent(algorithm + bits, kind -> keys(algorithm, bits));
   }
 
   public static KeyPair keys(String algorithm, int bits) {

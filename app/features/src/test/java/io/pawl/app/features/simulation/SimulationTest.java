@@ -26,9 +26,10 @@ final class SimulationTest {
   @Test
   void the_guarantees_hold_under_faults_and_every_event_occurs() {
     Multiset<Event> events = EnumMultiset.create(Event.class);
-    for (long seed = 0; seed < DEFAULT_SEEDS; seed++) {
-      events.addAll(simulate(seed).events());
-    }
+    LongStream.range(0, DEFAULT_SEEDS)
+        .parallel()
+        .mapToObj(seed -> simulate(seed).events())
+        .forEachOrdered(events::addAll);
 
     assertThat(EnumSet.complementOf(EnumSet.copyOf(events)))
         .as("Events that never occurred")

@@ -3,6 +3,8 @@ package io.pawl.app.features.simulation;
 
 import static io.pawl.app.features.kv.ValueFixtures.path;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.error.KvError;
 import io.pawl.app.features.kv.service.Edit;
@@ -45,7 +47,7 @@ final class Workload {
   private final World world;
   private final Client client;
   private final Operator operator;
-  private final List<Call> calls = new ArrayList<>();
+  private final ListMultimap<ValueName, Call> calls = ArrayListMultimap.create();
 
   private int invocations;
   private int writes;
@@ -92,7 +94,7 @@ final class Workload {
   }
 
   private long newestVersionSeen(ValueName name) {
-    return callsOn(name).stream()
+    return calls.get(name).stream()
         .flatMap(call -> call.version().stream())
         .mapToLong(Version::number)
         .max()
@@ -125,7 +127,7 @@ final class Workload {
             ? Optional.of(InMemoryMember.resultOf(response.outcome()))
             : Optional.empty();
     Call call = new Call(invocation, status, version, world.now());
-    calls.add(call);
+    calls.put(invocation.name(), call);
     world.record(status.event, call);
   }
 
@@ -154,7 +156,7 @@ final class Workload {
   List<History> histories() {
     List<History> histories = new ArrayList<>();
     for (int i = 0; i < VALUES; i++) {
-      histories.add(new History(callsOn(nameOf(i)), readVersions(nameOf(i))));
+      histories.add(new History(calls.get(nameOf(i)), readVersions(nameOf(i))));
     }
     return histories;
   }
@@ -178,10 +180,6 @@ final class Workload {
                     .await(client.callAsOperator(it -> reads(it).get(path(name.value()), number))))
         .map(History.Stored::of)
         .toList();
-  }
-
-  private List<Call> callsOn(ValueName name) {
-    return calls.stream().filter(call -> call.invocation().name().equals(name)).toList();
   }
 
   private static ValueName nameOf(int index) {

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -44,6 +45,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Domain(FeatureArbitraries.class)
 class CodecsTest {
+  private static final Pattern DECODING_ERROR = Pattern.compile(".*_(MALFORMED|VERSION_UNKNOWN)");
+
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
   /** Far more than a decoder needs to allocate for the inputs of these tests. */
@@ -146,7 +149,7 @@ class CodecsTest {
             try {
               assertThat(RowCodecs.reencode(row.getKey(), bytes)).isEqualTo(bytes);
             } catch (Fault fault) {
-              assertThat(fault.sentinel().name()).matches(".*_(MALFORMED|VERSION_UNKNOWN)");
+              assertThat(fault.sentinel().name()).matches(DECODING_ERROR);
             }
           });
     }

@@ -38,6 +38,8 @@ import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +47,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Handshakes in memory, between the JDK's client and each provider. */
 @ParameterizedClass
 @CsvSource({"BORINGSSL, TLSv1.3", "BORINGSSL, TLSv1.2", "JDK, TLSv1.3", "JDK, TLSv1.2"})
+@Execution(ExecutionMode.CONCURRENT)
 final class TlsHandlerTest {
   private final TlsProvider provider;
   private final String protocol;
@@ -163,7 +166,7 @@ final class TlsHandlerTest {
   @CsvSource({"RSA, 2048, true", "EC, 384, true", "EC, 521, false", "EdDSA, 255, false"})
   void the_jdk_serves_the_key_types_that_boringssl_cannot(
       String algorithm, int bits, boolean isSupported) throws IOException {
-    KeyPair keys = TestCa.keys(algorithm, bits);
+    KeyPair keys = TestCa.sharedKeys(algorithm, bits);
     TlsIdentity identity = Credentials.of(clientCa.issueForServer("billing", keys)).current();
     SslContext client = anonymous().keyManager(identity.key(), identity.chain()).build();
     server.engines().close();
