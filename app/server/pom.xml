@@ -160,6 +160,12 @@
         </dependency>
         <dependency>
           <groupId>io.pawl</groupId>
+          <artifactId>pawl-domain</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.pawl</groupId>
           <artifactId>pawl-replica</artifactId>
           <type>test-jar</type>
           <scope>test</scope>

@@ -22,6 +22,7 @@ import io.pawl.app.server.state.succession.Predecessors;
 import io.pawl.app.server.state.succession.Succession;
 import io.pawl.app.server.state.succession.Successor;
 import io.pawl.app.server.state.token.Token;
+import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
@@ -67,10 +68,10 @@ class FormatsPageTest {
   @Test
   void the_documented_tables_are_exactly_the_stored_ones() throws IOException {
     TestState state = TestState.bootstrapped(Features.CATALOG);
-    state.execute(new Register(TestState.registration(TestState.STORAGE, 1)));
+    state.execute(new Register(KeyFixtures.registration(KeyFixtures.STORAGE, 1)));
     state.execute(write(ValueFixtures.put("a".repeat(512)), ValueFixtures.put("b".repeat(512))));
-    state.execute(TestState.rotation(Purpose.RAFT, new DekId(9)));
-    state.execute(new KeyChange.Retire(TestState.RAFT));
+    state.execute(KeyFixtures.rotation(Purpose.RAFT, new DekId(9)));
+    state.execute(new KeyChange.Retire(KeyFixtures.RAFT));
     state.execute(new KeyChange.ScheduleRotation(0));
     state.execute(new Command.Upgrade(new ClusterVersion(2), List.of()));
     state.execute(new PolicyChange.Put(Policy.DEFAULT));
@@ -89,7 +90,7 @@ class FormatsPageTest {
             TransitFixtures.createKey(100))
         .forEach(state::execute);
     SignOnFixtures.commands(
-            state.view().revision() + 1, UnencryptedEnvelope.of(TestState.STORAGE, Bytes.EMPTY))
+            state.view().revision() + 1, UnencryptedEnvelope.of(KeyFixtures.STORAGE, Bytes.EMPTY))
         .forEach(command -> state.execute(command).orThrow());
     state.execute(new Succession.TakeOver(new Predecessors(List.of())));
     state.execute(new Succession.HandOver(new Successor(new ClusterId(1, 2), "n1")));
@@ -101,7 +102,7 @@ class FormatsPageTest {
         List.of(
             new Proposal(
                 new RequestId(999, 0, 0),
-                new Register(TestState.registration(TestState.STORAGE, 2)))));
+                new Register(KeyFixtures.registration(KeyFixtures.STORAGE, 2)))));
 
     String layouts = String.join("\n", layoutsLinkedFrom(page()));
     assertThat(new TreeSet<>(findAll("(?m)^\"(![a-z|-]+)\"", layouts)))

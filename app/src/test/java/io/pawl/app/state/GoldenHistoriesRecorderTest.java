@@ -3,7 +3,7 @@ package io.pawl.app.state;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.pawl.app.features.state.model.InMemoryMachine;
+import io.pawl.app.features.state.model.InMemorySystem;
 import io.pawl.app.features.state.model.ModelRun;
 import io.pawl.app.features.state.model.SystemUnderTest;
 import io.pawl.domain.key.ClusterId;
@@ -56,7 +56,7 @@ class GoldenHistoriesRecorderTest {
   }
 
   static final class Recorder implements SystemUnderTest {
-    private final SystemUnderTest system = new InMemoryMachine();
+    private final SystemUnderTest system = new InMemorySystem();
     private final List<String> steps = new ArrayList<>(List.of("start"));
 
     @Override

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Splitter;
 import io.pawl.app.Features;
 import io.pawl.app.features.TestFeatures;
-import io.pawl.app.features.state.model.InMemoryMachine;
+import io.pawl.app.features.state.model.InMemorySystem;
 import io.pawl.app.features.state.model.RowCheck;
 import io.pawl.app.server.Server;
 import io.pawl.domain.machine.Catalog;
@@ -57,11 +57,11 @@ class GoldenHistoriesTest {
     assertThat(lines).last().asString().startsWith("end ");
 
     Catalog catalog = Server.catalogOf(Features.ALL);
-    InMemoryMachine system = new InMemoryMachine();
+    InMemorySystem system = new InMemorySystem();
     for (int i = 0; i < lines.size(); i++) {
       List<String> words = Splitter.on(' ').splitToList(lines.get(i));
       switch (words.get(0)) {
-        case "start" -> system = new InMemoryMachine();
+        case "start" -> system = new InMemorySystem();
         case "entry" -> system.apply(decode(Bytes.ofHex(words.get(1)), catalog));
         case "restore" ->
             system.restoreFromBackup(

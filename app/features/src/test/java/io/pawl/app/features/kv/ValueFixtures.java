@@ -10,7 +10,7 @@ import io.pawl.app.features.kv.state.ValueChange;
 import io.pawl.app.features.kv.state.ValueName;
 import io.pawl.app.features.kv.state.Write;
 import io.pawl.app.server.AccessFixtures;
-import io.pawl.app.server.state.TestState;
+import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.wire.Bytes;
@@ -28,13 +28,13 @@ public final class ValueFixtures {
     return new ValuePrefix(KvMounts.DEFAULT, text);
   }
 
-  /** An unconditional put of an empty value under the {@link TestState#STORAGE} key. */
+  /** An unconditional put of an empty value under the {@link KeyFixtures#STORAGE} key. */
   public static ValueChange.Put put(String name) {
     return new ValueChange.Put(
         new ValueName(name),
         ValueChange.Condition.NONE,
         "",
-        UnencryptedEnvelope.of(TestState.STORAGE, Bytes.EMPTY));
+        UnencryptedEnvelope.of(KeyFixtures.STORAGE, Bytes.EMPTY));
   }
 
   public static Write write(ValueChange... changes) {

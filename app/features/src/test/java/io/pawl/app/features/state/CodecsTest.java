@@ -14,6 +14,7 @@ import io.pawl.app.features.login.state.TokenSettings;
 import io.pawl.app.server.state.TestState;
 import io.pawl.app.server.state.access.AccessGuard;
 import io.pawl.app.server.state.access.Premise;
+import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.ClusterVersion;
@@ -61,7 +62,7 @@ class CodecsTest {
   }
 
   static List<Command> signOnCommands() {
-    return SignOnFixtures.commands(3, UnencryptedEnvelope.of(TestState.STORAGE, Bytes.EMPTY));
+    return SignOnFixtures.commands(3, UnencryptedEnvelope.of(KeyFixtures.STORAGE, Bytes.EMPTY));
   }
 
   @ParameterizedTest

@@ -45,6 +45,7 @@ import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.token.Lifetime;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
+import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.fault.CoreRefusal;
 import io.pawl.domain.log.ClusterVersion;
@@ -263,21 +264,21 @@ class LimitsTest {
             32,
             n ->
                 new KeyMaterial(
-                    TestState.RAFT, 0, UnencryptedEnvelope.of(TestState.STORAGE, bytes(n)))),
+                    KeyFixtures.RAFT, 0, UnencryptedEnvelope.of(KeyFixtures.STORAGE, bytes(n)))),
         new Limit(
             "key creation",
             0,
             NO_LIMIT,
             n ->
                 new KeyMaterial(
-                    TestState.RAFT, n, UnencryptedEnvelope.of(TestState.STORAGE, bytes(32)))),
+                    KeyFixtures.RAFT, n, UnencryptedEnvelope.of(KeyFixtures.STORAGE, bytes(32)))),
         new Limit(
             "automatic rotation",
             HOUR,
             NO_LIMIT,
             n ->
                 new TransitChange.Create(
-                    TransitFixtures.KEY, n, TransitFixtures.material(1, TestState.STORAGE))));
+                    TransitFixtures.KEY, n, TransitFixtures.material(1, KeyFixtures.STORAGE))));
   }
 
   @ParameterizedTest

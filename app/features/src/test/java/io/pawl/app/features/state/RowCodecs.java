@@ -2,7 +2,7 @@
 package io.pawl.app.features.state;
 
 import static io.pawl.app.features.TestFeatures.CATALOG;
-import static io.pawl.app.server.state.TestState.key;
+import static io.pawl.domain.arbitrary.KeyFixtures.key;
 
 import io.pawl.app.features.approle.state.SecretId;
 import io.pawl.app.features.approle.state.SecretIdCodec;

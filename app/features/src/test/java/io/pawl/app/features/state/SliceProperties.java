@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.server.state.Reencryptable;
 import io.pawl.app.server.state.TestState;
+import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
@@ -38,7 +39,7 @@ class SliceProperties {
   void one_pass_of_reencryption_moves_every_envelope(@ForAll @Size(30) List<Command> commands) {
     TestState state = stateAfter(commands);
     List<BoundEnvelope> before = envelopesIn(state);
-    state.execute(TestState.rotation(Purpose.STORAGE, NEW_KEY)).orThrow();
+    state.execute(KeyFixtures.rotation(Purpose.STORAGE, NEW_KEY)).orThrow();
     List<BoundEnvelope> resealed = new ArrayList<>();
     Function<BoundEnvelope, Optional<Bytes>> reseal =
         old -> {

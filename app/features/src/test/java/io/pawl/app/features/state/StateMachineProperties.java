@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.state;
 
-import io.pawl.app.features.state.model.InMemoryMachine;
+import io.pawl.app.features.state.model.InMemorySystem;
 import io.pawl.app.features.state.model.ModelRun;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
@@ -19,7 +19,7 @@ class StateMachineProperties {
   @Property(tries = 60, seed = "1")
   @StatisticsReport(StatisticsReportMode.OFF)
   void the_state_machine_matches_the_model(
-      @ForAll("chains") ActionChain<ModelRun<InMemoryMachine>> chain) {
+      @ForAll("chains") ActionChain<ModelRun<InMemorySystem>> chain) {
     ModelRun.check(chain);
   }
 
@@ -27,12 +27,12 @@ class StateMachineProperties {
   @Property(tries = 500)
   @StatisticsReport(StatisticsReportMode.OFF)
   void the_state_machine_matches_the_model_for_a_random_seed(
-      @ForAll("chains") ActionChain<ModelRun<InMemoryMachine>> chain) {
+      @ForAll("chains") ActionChain<ModelRun<InMemorySystem>> chain) {
     ModelRun.check(chain);
   }
 
   @Provide
-  Arbitrary<ActionChain<ModelRun<InMemoryMachine>>> chains() {
-    return ModelRun.chains(InMemoryMachine::new);
+  Arbitrary<ActionChain<ModelRun<InMemorySystem>>> chains() {
+    return ModelRun.chains(InMemorySystem::new);
   }
 }

@@ -20,6 +20,7 @@ import io.pawl.app.server.state.policy.PolicyChange;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
+import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.Result.Refused;
@@ -177,9 +178,9 @@ class StateMachineTest {
 
   private static KeyChange.Bootstrap newKeys(long storage, long raft) {
     return new KeyChange.Bootstrap(
-        TestState.TIME,
-        TestState.key(new DekId(storage)),
-        TestState.key(new DekId(raft)),
+        KeyFixtures.TIME,
+        KeyFixtures.key(new DekId(storage)),
+        KeyFixtures.key(new DekId(raft)),
         List.of());
   }
 }

@@ -11,12 +11,12 @@ import static io.pawl.app.features.state.SignOnFixtures.group;
 import static io.pawl.app.features.state.TransitFixtures.createKey;
 import static io.pawl.app.features.state.TransitFixtures.deleteKey;
 import static io.pawl.app.features.state.TransitFixtures.setMinimums;
-import static io.pawl.app.server.state.TestState.RAFT;
-import static io.pawl.app.server.state.TestState.STORAGE;
-import static io.pawl.app.server.state.TestState.TIME;
-import static io.pawl.app.server.state.TestState.key;
-import static io.pawl.app.server.state.TestState.registration;
-import static io.pawl.app.server.state.TestState.rotation;
+import static io.pawl.domain.arbitrary.KeyFixtures.RAFT;
+import static io.pawl.domain.arbitrary.KeyFixtures.STORAGE;
+import static io.pawl.domain.arbitrary.KeyFixtures.TIME;
+import static io.pawl.domain.arbitrary.KeyFixtures.key;
+import static io.pawl.domain.arbitrary.KeyFixtures.registration;
+import static io.pawl.domain.arbitrary.KeyFixtures.rotation;
 import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 

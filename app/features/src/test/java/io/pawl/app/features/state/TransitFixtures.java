@@ -5,7 +5,7 @@ import io.pawl.app.features.transit.state.KeyMaterial;
 import io.pawl.app.features.transit.state.TransitChange;
 import io.pawl.app.features.transit.state.TransitKey;
 import io.pawl.app.features.transit.state.TransitName;
-import io.pawl.app.server.state.TestState;
+import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.Command;
@@ -34,7 +34,7 @@ public final class TransitFixtures {
   }
 
   public static Command createKey(TransitName name, long id) {
-    return new TransitChange.Create(name, 0, material(id, TestState.STORAGE));
+    return new TransitChange.Create(name, 0, material(id, KeyFixtures.STORAGE));
   }
 
   public static Command rotateKey(KeyMaterial material) {

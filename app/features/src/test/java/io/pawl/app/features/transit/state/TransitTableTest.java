@@ -8,10 +8,10 @@ import static io.pawl.app.features.state.TransitFixtures.createKey;
 import static io.pawl.app.features.state.TransitFixtures.material;
 import static io.pawl.app.features.state.TransitFixtures.rotateKey;
 import static io.pawl.app.features.state.TransitFixtures.setMinimums;
-import static io.pawl.app.server.state.TestState.STORAGE;
-import static io.pawl.app.server.state.TestState.TIME;
-import static io.pawl.app.server.state.TestState.key;
-import static io.pawl.app.server.state.TestState.registration;
+import static io.pawl.domain.arbitrary.KeyFixtures.STORAGE;
+import static io.pawl.domain.arbitrary.KeyFixtures.TIME;
+import static io.pawl.domain.arbitrary.KeyFixtures.key;
+import static io.pawl.domain.arbitrary.KeyFixtures.registration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

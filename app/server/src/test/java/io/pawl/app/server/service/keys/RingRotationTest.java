@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.server.http.InMemoryApi;
 import io.pawl.app.server.http.InMemoryApi.Client;
-import io.pawl.app.server.state.TestState;
+import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
@@ -70,7 +70,7 @@ final class RingRotationTest {
   }
 
   private void register(DekId key, int epoch) {
-    api.commit(List.of(new Register(TestState.registration(key, epoch))));
+    api.commit(List.of(new Register(KeyFixtures.registration(key, epoch))));
   }
 
   private KeyRing ring() {

@@ -12,7 +12,7 @@ import io.pawl.domain.row.OrderedBytes;
 import java.util.List;
 
 /** The state machine alone, on a sorted map. */
-public final class InMemoryMachine implements SystemUnderTest {
+public final class InMemorySystem implements SystemUnderTest {
   private final TestState state = new TestState(CATALOG);
 
   @Override
