@@ -79,6 +79,7 @@
     <nullaway.version>0.14.3</nullaway.version>
 
     <pawl.app.forks>3</pawl.app.forks>
+    <pawl.test.agent/>
     <pawl.test.timeout>5m</pawl.test.timeout>
     <!-- Tests with these tags are slow, and run only in the profile of the same name. -->
     <pawl.excluded.tags>campaign,clients,faults,fuzz,golden,models,soak,throughput,upgrade</pawl.excluded.tags>
@@ -407,9 +408,14 @@
     <pluginManagement>
       <plugins>
         <plugin>
+          <groupId>net.nicoulaj.maven.plugins</groupId>
+          <artifactId>checksum-maven-plugin</artifactId>
+          <version>1.11</version>
+        </plugin>
+        <plugin>
           <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.2.0</version>
+          <artifactId>maven-assembly-plugin</artifactId>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -476,6 +482,11 @@
               <phase>test</phase>
             </execution>
           </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -556,7 +567,7 @@
             <include>**/*Properties.java</include>
           </includes>
           <!-- Most test JVMs exit before the optimizing JIT compiler would pay off. -->
-          <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${pawl.jit.level}</argLine>
+          <argLine>@{pawl.test.agent} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${pawl.jit.level}</argLine>
           <excludedGroups>${pawl.excluded.tags}</excludedGroups>
           <groups>${pawl.included.tags}</groups>
           <failIfNoTests>false</failIfNoTests>
@@ -601,11 +612,25 @@
         <version>3.5.0</version>
         <configuration>
           <archive>
+            <!-- The modes of these files would make the jar depend on the umask. -->
+            <addMavenDescriptor>false</addMavenDescriptor>
             <manifest>
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
           </archive>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-jar</id>
+            <configuration>
+              <archive>
+                <manifestEntries>
+                  <Automatic-Module-Name>${pawl.module}</Automatic-Module-Name>
+                </manifestEntries>
+              </archive>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
@@ -666,6 +691,95 @@
                   <goal>check</goal>
                 </goals>
                 <phase>validate</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- Adds what only a release needs: source and Javadoc jars, and the archive in app/target. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <!-- A jar records the modes of its files, which must not depend on the umask. -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>3.6.4</version>
+            <executions>
+              <execution>
+                <id>file-modes</id>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <phase>prepare-package</phase>
+                <configuration>
+                  <workingDirectory>${project.build.outputDirectory}</workingDirectory>
+                  <executable>chmod</executable>
+                  <commandlineArgs>-R u=rwX,go=rX .</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.4.0</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <configuration>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <doclint>all,-missing</doclint>
+              <!-- Otherwise, the automatic module names would put the jars on the module path. -->
+              <legacyMode>true</legacyMode>
+              <quiet>true</quiet>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- Measures the coverage of the tests. Processes that they start are not measured. -->
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.16</version>
+            <executions>
+              <execution>
+                <id>agent</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>io.pawl.*</include>
+                  </includes>
+                  <propertyName>pawl.test.agent</propertyName>
+                </configuration>
               </execution>
             </executions>
           </plugin>

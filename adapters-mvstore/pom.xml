@@ -13,6 +13,10 @@
   <name>Pawl :: adapters-mvstore</name>
   <description>A pure-Java storage engine backed by H2's MVStore.</description>
 
+  <properties>
+    <pawl.module>io.pawl.adapters.mvstore</pawl.module>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.guava</groupId>

@@ -13,6 +13,10 @@
   <name>Pawl :: adapters-ratis</name>
   <description>The replicated log, implemented with Apache Ratis.</description>
 
+  <properties>
+    <pawl.module>io.pawl.adapters.ratis</pawl.module>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.guava</groupId>

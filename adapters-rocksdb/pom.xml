@@ -13,6 +13,10 @@
   <name>Pawl :: adapters-rocksdb</name>
   <description>A storage engine backed by RocksDB.</description>
 
+  <properties>
+    <pawl.module>io.pawl.adapters.rocksdb</pawl.module>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.guava</groupId>

@@ -13,6 +13,10 @@
   <name>Pawl :: app</name>
   <description>The node, its HTTP server, and the command-line interface.</description>
 
+  <properties>
+    <pawl.module>io.pawl.app</pawl.module>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.guava</groupId>
@@ -116,57 +120,54 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
-      <!-- Assembles the distribution in target/pawl, which the app/pawl script runs, and packs the release archive. -->
+      <!-- The assembly plugin only adds files, so it would ship old jars and class data archives. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
+        <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <id>release</id>
+            <id>distribution</id>
             <goals>
-              <goal>run</goal>
+              <goal>clean</goal>
+            </goals>
+            <phase>prepare-package</phase>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>pawl/</include>
+                    <include>pawl-*.cdx.json</include>
+                    <include>pawl-*.tar.gz</include>
+                    <include>SHA256SUMS</include>
+                    <include>rocksdb.zip</include>
+                  </includes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <configuration>
+          <appendAssemblyId>false</appendAssemblyId>
+          <attach>false</attach>
+        </configuration>
+        <executions>
+          <execution>
+            <id>distribution</id>
+            <goals>
+              <goal>single</goal>
             </goals>
             <phase>package</phase>
             <configuration>
-              <target>
-                <property name="pawl.home" value="${project.build.directory}/pawl"/>
-                <property name="pawl.release" value="pawl-${project.version}"/>
-                <property name="pawl.archive" value="${project.build.directory}/${pawl.release}.tar.gz"/>
-
-                <!-- Start from nothing, so that old jars and class data archives are never shipped. -->
-                <delete dir="${pawl.home}"/>
-                <delete file="${pawl.archive}"/>
-                <copy todir="${pawl.home}">
-                  <fileset dir="${project.basedir}/.." includes="LICENSE"/>
-                  <fileset dir="${project.basedir}/src/main/package"/>
-                  <fileset dir="${project.basedir}/deploy" includes="monitoring/,systemd/"/>
-                </copy>
-                <java classpathref="maven.runtime.classpath" failonerror="true" fork="true" jvm="${java.home}/bin/java" sourcefile="${project.basedir}/src/build/java/release/Libraries.java">
-                  <jvmarg line="-Duser.timezone=UTC -XX:TieredStopAtLevel=1"/>
-                  <arg value="${pawl.home}"/>
-                  <arg value="${settings.localRepository}"/>
-                  <arg value="${project.version}"/>
-                  <arg value="${project.build.directory}/${project.build.finalName}.jar:${toString:maven.runtime.classpath}"/>
-                </java>
-
-                <!-- Times, modes and owners must not depend on who builds the archive, or when. -->
-                <touch datetime="${project.build.outputTimestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssX">
-                  <fileset dir="${pawl.home}"/>
-                  <dirset dir="${pawl.home}"/>
-                </touch>
-                <chmod dir="${pawl.home}" includes="**" perm="u=rwX,go=rX" type="both"/>
-                <chmod file="${pawl.home}/bin/pawl" perm="755"/>
-                <tar compression="gzip" destfile="${pawl.archive}" longfile="fail">
-                  <tarfileset dir="${project.build.directory}" fullpath="${pawl.release}" group="root" includes="pawl" username="root"/>
-                  <tarfileset dir="${pawl.home}" excludes="bin/pawl" group="root" prefix="${pawl.release}" username="root"/>
-                  <tarfileset dir="${pawl.home}" filemode="755" group="root" includes="bin/pawl" prefix="${pawl.release}" username="root"/>
-                </tar>
-
-                <copy file="${pawl.home}/${pawl.release}.cdx.json" overwrite="true" todir="${project.build.directory}"/>
-                <checksum algorithm="SHA-256" fileext=".sha256" forceoverwrite="true" format="MD5SUM">
-                  <fileset dir="${project.build.directory}" includes="${pawl.release}.tar.gz,${pawl.release}.cdx.json"/>
-                </checksum>
-              </target>
+              <descriptors>
+                <descriptor>src/assembly/distribution.xml</descriptor>
+              </descriptors>
+              <finalName>pawl</finalName>
             </configuration>
           </execution>
         </executions>
@@ -261,6 +262,119 @@
                 <configuration>
                   <forkCount>1</forkCount>
                   <groups>exclusive</groups>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- Packs the release archive, with its SBOM and checksums. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <phase>prepare-package</phase>
+                <configuration>
+                  <outputFormat>json</outputFormat>
+                  <outputName>pawl-${project.version}.cdx</outputName>
+                  <projectType>application</projectType>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-assembly-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>rocksdb</id>
+                <goals>
+                  <goal>single</goal>
+                </goals>
+                <phase>package</phase>
+                <configuration>
+                  <descriptors>
+                    <descriptor>src/assembly/rocksdb.xml</descriptor>
+                  </descriptors>
+                  <finalName>rocksdb</finalName>
+                </configuration>
+              </execution>
+              <execution>
+                <id>release</id>
+                <goals>
+                  <goal>single</goal>
+                </goals>
+                <phase>package</phase>
+                <configuration>
+                  <descriptors>
+                    <descriptor>src/assembly/release.xml</descriptor>
+                  </descriptors>
+                  <finalName>pawl-${project.version}</finalName>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>net.nicoulaj.maven.plugins</groupId>
+            <artifactId>checksum-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>files</goal>
+                </goals>
+                <phase>package</phase>
+                <configuration>
+                  <algorithms>
+                    <algorithm>SHA-256</algorithm>
+                  </algorithms>
+                  <csvSummary>false</csvSummary>
+                  <individualFiles>false</individualFiles>
+                  <shasumSummary>true</shasumSummary>
+                  <shasumSummaryFile>SHA256SUMS</shasumSummaryFile>
+                  <fileSets>
+                    <fileSet>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>pawl-*.cdx.json</include>
+                        <include>pawl-*.tar.gz</include>
+                      </includes>
+                    </fileSet>
+                  </fileSets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- Reports the coverage of all modules in target/site/jacoco-aggregate. -->
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>report</id>
+                <goals>
+                  <goal>report-aggregate</goal>
+                </goals>
+                <phase>verify</phase>
+                <configuration>
+                  <includeCurrentProject>true</includeCurrentProject>
                 </configuration>
               </execution>
             </executions>

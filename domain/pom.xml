@@ -13,6 +13,10 @@
   <name>Pawl :: domain</name>
   <description>The state machine, codecs and sentinels. Deterministic: no I/O, clock or randomness.</description>
 
+  <properties>
+    <pawl.module>io.pawl.domain</pawl.module>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.guava</groupId>

@@ -13,6 +13,10 @@
   <name>Pawl :: ports</name>
   <description>The interfaces between the application and its adapters.</description>
 
+  <properties>
+    <pawl.module>io.pawl.ports</pawl.module>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.guava</groupId>

@@ -14,6 +14,10 @@
   <name>Pawl :: API</name>
   <description>JSON, TLS and the bodies of the native API, shared by the server, the client and the KEK providers.</description>
 
+  <properties>
+    <pawl.module>io.pawl.app.api</pawl.module>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

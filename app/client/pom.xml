@@ -14,6 +14,10 @@
   <name>Pawl :: client</name>
   <description>The Java client. Its only third-party dependencies are Guava, jackson-core and Tink.</description>
 
+  <properties>
+    <pawl.module>io.pawl.app.client</pawl.module>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.crypto.tink</groupId>

@@ -14,6 +14,10 @@
   <name>Pawl :: console</name>
   <description>The static files of the web console, and the routes that serve them.</description>
 
+  <properties>
+    <pawl.module>io.pawl.app.console</pawl.module>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.guava</groupId>

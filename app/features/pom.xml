@@ -14,6 +14,10 @@
   <name>Pawl :: features</name>
   <description>The secrets engines and login methods, one package each.</description>
 
+  <properties>
+    <pawl.module>io.pawl.app.features</pawl.module>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>

@@ -14,6 +14,10 @@
   <name>Pawl :: KEK providers</name>
   <description>Opens a key encryption key (KEK). Does not depend on the server.</description>
 
+  <properties>
+    <pawl.module>io.pawl.app.kek</pawl.module>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.guava</groupId>

@@ -14,6 +14,10 @@
   <name>Pawl :: replica</name>
   <description>Runs an encrypted, replicated state machine on any store and log.</description>
 
+  <properties>
+    <pawl.module>io.pawl.app.replica</pawl.module>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.carrotsearch</groupId>

@@ -14,6 +14,10 @@
   <name>Pawl :: server</name>
   <description>The request pipeline, the HTTP server, access control and cluster administration.</description>
 
+  <properties>
+    <pawl.module>io.pawl.app.server</pawl.module>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>

@@ -14,6 +14,10 @@
   <name>Pawl :: support</name>
   <description>File, cipher and concurrency helpers that the adapters and the application share.</description>
 
+  <properties>
+    <pawl.module>io.pawl.ports.support</pawl.module>
+  </properties>
+
   <dependencies>
     <dependency>
       <!-- A module that uses StreamingCipher declares it too. -->

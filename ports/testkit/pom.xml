@@ -14,6 +14,10 @@
   <name>Pawl :: testkit</name>
   <description>Contract tests and in-memory fakes for the ports.</description>
 
+  <properties>
+    <pawl.module>io.pawl.ports.testkit</pawl.module>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.guava</groupId>
