@@ -52,6 +52,15 @@ final class SessionCookieTest {
     node.close();
   }
 
+  @Test
+  void a_node_serves_the_sign_in_page_before_it_joins_a_cluster(@TempDir Path directory) {
+    try (TestNode waiting = new TestNode(directory)) {
+      waiting.launch();
+
+      assertThat(waiting.http().get("/ui/").body()).contains("<title>Pawl</title>");
+    }
+  }
+
   @ParameterizedTest
   @CsvSource({"GET, lookup-self", "POST, renew-self"})
   void a_session_acts_as_its_token_but_never_sees_it(String method, String endpoint) {

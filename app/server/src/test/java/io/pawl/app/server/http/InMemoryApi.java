@@ -62,6 +62,7 @@ public final class InMemoryApi {
   private final VirtualTime time = new VirtualTime();
   private final List<Node> nodes = new ArrayList<>();
   private final InMemoryCluster cluster = new InMemoryCluster(time, new Random(1), MEMBERS);
+  private final List<Routes> otherRoutes;
   private int requests;
   private boolean allClaimToLead;
   private Optional<Runnable> rival = Optional.empty();
@@ -143,7 +144,7 @@ public final class InMemoryApi {
     }
 
     /** Sends a request to any path. The body of a stream is its first chunk. */
-    Response exchange(String method, String target, String body) {
+    public Response exchange(String method, String target, String body) {
       Response response = time.await(serve(method, target, body));
       Bytes content = response.chunks().map(it -> time.await(it.get())).orElse(response.body());
       return new Response(response.status(), response.headers(), content, Optional.empty());
@@ -161,6 +162,12 @@ public final class InMemoryApi {
   }
 
   public InMemoryApi(List<Feature> features, ClusterVersion version) {
+    this(features, version, List.of());
+  }
+
+  /** Starts a cluster that also serves other routes, which take precedence over the APIs. */
+  public InMemoryApi(List<Feature> features, ClusterVersion version, List<Routes> otherRoutes) {
+    this.otherRoutes = otherRoutes;
     MEMBERS.forEach(member -> nodes.add(start(features, member)));
     time.runUntil(() -> nodes.get(0).log().leader().isPresent());
     KeyChange.Bootstrap keys = nodes.get(0).member().firstKeys();
@@ -188,12 +195,10 @@ public final class InMemoryApi {
             },
             time,
             new SystemEntropy());
+    List<Routes> routes = new ArrayList<>(otherRoutes);
+    routes.addAll(List.of(member.server.vaultRoutes(), member.server.nativeRoutes()));
     Router router =
-        new Router(
-            member.pipeline,
-            List.of(member.server.vaultRoutes(), member.server.nativeRoutes()),
-            new OriginCheck(Optional.empty()),
-            response -> {});
+        new Router(member.pipeline, routes, new OriginCheck(Optional.empty()), response -> {});
     return new Node(started.get(0), store, member.replica.applier(), member, router);
   }
 
@@ -330,7 +335,7 @@ public final class InMemoryApi {
   }
 
   Routes nativeRoutes() {
-    return nodes.get(0).router().apis().get(1);
+    return nodes.get(0).member().server.nativeRoutes();
   }
 
   /** What each member has applied. */

@@ -3,40 +3,25 @@ package io.pawl.app.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.harness.TestHttpClient;
-import io.pawl.app.harness.TestNode;
+import io.pawl.app.server.http.InMemoryApi;
+import io.pawl.app.server.http.Response;
+import io.pawl.domain.log.ClusterVersion;
 import java.io.IOException;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Uses a node that belongs to no cluster, which must serve the console all the same. */
 final class ConsoleFilesTest {
-  private static final Path SOURCES = Path.of("console/src/main/resources/io/pawl/app/console");
+  private static final Path SOURCES = Path.of("src/main/resources/io/pawl/app/console");
 
-  private static TestNode node;
-  private static TestHttpClient http;
-
-  @BeforeAll
-  static void start(@TempDir Path directory) {
-    node = new TestNode(directory);
-    node.launch();
-    http = node.http();
-  }
-
-  @AfterAll
-  static void stop() {
-    node.close();
-  }
+  private final InMemoryApi.Client browser =
+      new InMemoryApi(List.of(), ClusterVersion.SUPPORTED, List.of(ConsoleFiles.routes()))
+          .anonymous("10.0.0.7");
 
   @Test
   void every_file_is_served_with_the_security_headers() throws IOException {
@@ -47,10 +32,10 @@ final class ConsoleFilesTest {
 
     assertThat(files).isNotEmpty();
     for (Path file : files) {
-      HttpResponse<String> response = http.get("/ui/" + SOURCES.relativize(file));
-      assertThat(response.body())
+      Response response = get(browser, "/ui/" + SOURCES.relativize(file));
+      assertThat(response.body().decodeUtf8())
           .as("%s, which ConsoleFiles must list", file)
-          .isEqualTo(Files.readString(file));
+          .hasValue(Files.readString(file));
       assertThat(header(response, "Content-Security-Policy"))
           .contains("default-src 'none'", "frame-ancestors 'none'", "require-trusted-types-for")
           .doesNotContain("unsafe");
@@ -62,19 +47,19 @@ final class ConsoleFilesTest {
   @ParameterizedTest
   @ValueSource(strings = {"ConsoleFiles.class", "lib/../main.js", "%2e%2e/Routes.class", "lib"})
   void nothing_else_on_the_class_path_is_served(String name) {
-    assertThat(http.get("/ui/" + name).statusCode()).isEqualTo(404);
+    assertThat(get(browser, "/ui/" + name).status()).isEqualTo(404);
   }
 
   @Test
   void a_cached_file_is_used_only_while_its_content_is_current() {
-    HttpResponse<String> script = http.get("/ui/main.js");
+    Response script = get(browser, "/ui/main.js");
     String current = header(script, "ETag");
-    String other = header(http.get("/ui/lib/api.js"), "ETag");
+    String other = header(get(browser, "/ui/lib/api.js"), "ETag");
 
     assertThat(header(script, "Cache-Control")).isEqualTo("no-cache");
-    assertThat(http.send("GET", "/ui/main.js", "", "If-None-Match", current).statusCode())
+    assertThat(get(browser.withHeader("If-None-Match", current), "/ui/main.js").status())
         .isEqualTo(304);
-    assertThat(http.send("GET", "/ui/main.js", "", "If-None-Match", other).statusCode())
+    assertThat(get(browser.withHeader("If-None-Match", other), "/ui/main.js").status())
         .isEqualTo(200);
   }
 
@@ -91,13 +76,21 @@ final class ConsoleFilesTest {
     "/ui/../v1/values/a, document, 403",
   })
   void another_site_may_only_link_to_the_page(String path, String destination, int status) {
-    HttpResponse<String> response =
-        http.send("GET", path, "", "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Dest", destination);
+    Response response =
+        get(
+            browser
+                .withHeader("Sec-Fetch-Site", "cross-site")
+                .withHeader("Sec-Fetch-Dest", destination),
+            path);
 
-    assertThat(response.statusCode()).isEqualTo(status);
+    assertThat(response.status()).isEqualTo(status);
   }
 
-  private static String header(HttpResponse<?> response, String name) {
-    return response.headers().firstValue(name).orElseThrow();
+  private static Response get(InMemoryApi.Client client, String path) {
+    return client.exchange("GET", path, "");
+  }
+
+  private static String header(Response response, String name) {
+    return response.headers().get(name);
   }
 }
