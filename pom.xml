@@ -80,6 +80,8 @@
 
     <pawl.app.forks>3</pawl.app.forks>
     <pawl.test.agent/>
+    <!-- Surefire starts a JVM to filter by tag, unless a module has no test in these packages. -->
+    <pawl.test.packages>**</pawl.test.packages>
     <pawl.test.timeout>5m</pawl.test.timeout>
     <!-- Tests with these tags are slow, and run only in the profile of the same name. -->
     <pawl.excluded.tags>campaign,clients,faults,fuzz,golden,models,soak,throughput,upgrade</pawl.excluded.tags>
@@ -563,11 +565,14 @@
         <version>3.5.6</version>
         <configuration>
           <includes>
-            <include>**/*Test.java</include>
-            <include>**/*Properties.java</include>
+            <include>${pawl.test.packages}/*Test.java</include>
+            <include>${pawl.test.packages}/*Properties.java</include>
           </includes>
-          <!-- Most test JVMs exit before the optimizing JIT compiler would pay off. -->
-          <argLine>@{pawl.test.agent} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${pawl.jit.level}</argLine>
+          <!--
+            Most test JVMs exit before the optimizing JIT compiler would pay off. The sizes keep
+            class loading from triggering full collections, and compiled code from being evicted.
+          -->
+          <argLine>@{pawl.test.agent} -Xmx1g -XX:+UseSerialGC -XX:MetaspaceSize=128m -XX:ReservedCodeCacheSize=128m -XX:TieredStopAtLevel=${pawl.jit.level}</argLine>
           <excludedGroups>${pawl.excluded.tags}</excludedGroups>
           <groups>${pawl.included.tags}</groups>
           <failIfNoTests>false</failIfNoTests>
@@ -816,6 +821,7 @@
         <pawl.app.forks>1</pawl.app.forks>
         <pawl.excluded.tags/>
         <pawl.included.tags>campaign</pawl.included.tags>
+        <pawl.test.packages>io/pawl/app/campaign/**</pawl.test.packages>
         <pawl.startup.cache>true</pawl.startup.cache>
         <pawl.test.timeout>7d</pawl.test.timeout>
       </properties>
@@ -862,6 +868,7 @@
       <properties>
         <pawl.excluded.tags/>
         <pawl.included.tags>browser</pawl.included.tags>
+        <pawl.test.packages>io/pawl/app/browser/**</pawl.test.packages>
       </properties>
     </profile>
 
