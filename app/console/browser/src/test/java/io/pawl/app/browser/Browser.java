@@ -288,8 +288,8 @@ final class Browser implements AutoCloseable {
   }
 
   /**
-   * Checks the current screen in every layout with axe-core and for horizontal overflow, and saves
-   * screenshots for a person to look at.
+   * Checks the current screen in every layout with axe-core and for horizontal overflow. With
+   * {@code -Dpawl.screenshots}, also saves screenshots for a person to look at.
    */
   void review(String name) throws IOException {
     awaitNoText("Loading…");
@@ -298,13 +298,15 @@ final class Browser implements AutoCloseable {
     }
     for (Layout layout : Layout.values()) {
       use(layout);
-      String file = "%s-%s.png".formatted(name, Ascii.toLowerCase(layout.name()));
-      Files.write(
-          Files.createDirectories(SCREENSHOTS).resolve(file),
-          driver.getScreenshotAs(OutputType.BYTES));
-      assertThat(strings(run(RUN_AXE))).as("Violations in " + file).isEmpty();
+      String screen = "%s-%s".formatted(name, Ascii.toLowerCase(layout.name()));
+      if (Boolean.getBoolean("pawl.screenshots")) {
+        Files.write(
+            Files.createDirectories(SCREENSHOTS).resolve(screen + ".png"),
+            driver.getScreenshotAs(OutputType.BYTES));
+      }
+      assertThat(strings(run(RUN_AXE))).as("Violations in " + screen).isEmpty();
       assertThat(run("const it = document.documentElement; return it.scrollWidth - it.clientWidth"))
-          .as("Horizontal overflow in " + file)
+          .as("Horizontal overflow in " + screen)
           .isEqualTo(0L);
     }
   }
