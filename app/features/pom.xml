@@ -65,12 +65,6 @@
             <goals>
               <goal>test-jar</goal>
             </goals>
-            <configuration>
-              <excludes>
-                <exclude>**/*Test.class</exclude>
-                <exclude>**/*Properties.class</exclude>
-              </excludes>
-            </configuration>
           </execution>
         </executions>
       </plugin>
