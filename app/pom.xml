@@ -262,6 +262,7 @@
                 <configuration>
                   <forkCount>1</forkCount>
                   <groups>exclusive</groups>
+                  <reportNameSuffix>exclusive</reportNameSuffix>
                 </configuration>
               </execution>
             </executions>

@@ -110,9 +110,6 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <forkCount>2</forkCount>
-          <systemPropertyVariables>
-            <pawl.fork>0${surefire.forkNumber}</pawl.fork>
-          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>
