@@ -119,6 +119,16 @@ final class DocumentationTest {
   }
 
   @Test
+  void the_property_in_the_readme_is_quoted_from_its_test() {
+    assertThat(Page.read(Path.of("README.md")).blocks())
+        .filteredOn(block -> block.language().equals("java"))
+        .singleElement()
+        .extracting(block -> block.code().indent(2).replaceAll("(?m)^ +$", ""))
+        .asString()
+        .isSubstringOf(sourcesMatching(".*/WriterRegistryTest\\.java"));
+  }
+
+  @Test
   void every_code_block_in_a_guide_is_run_or_says_why_not() {
     String tests = sourcesMatching(".*Test\\.java");
     String ci = sourcesMatching("\\.ci/run");

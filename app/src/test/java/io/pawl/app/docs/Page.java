@@ -45,10 +45,10 @@ record Page(Path path, String text) {
     }
   }
 
-  /** Returns the README and every page in {@code docs/}. */
+  /** Returns the READMEs and every page in {@code docs/}. */
   static List<Page> all() throws IOException {
     try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
-      return Stream.concat(Stream.of(ROOT.resolve("README.md")), docs)
+      return Stream.concat(Stream.of("README.md", "app/README.md").map(ROOT::resolve), docs)
           .filter(file -> file.toString().endsWith(".md"))
           .map(file -> read(ROOT.relativize(file)))
           .toList();
