@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What a campaign has done, as published in docs/design/guarantees.md. */
+/** The counts and recovery times that a campaign reports. */
 final class Figures {
   private static final Duration RECOVERY_GOAL = Duration.ofSeconds(10);
 
