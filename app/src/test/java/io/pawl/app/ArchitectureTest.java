@@ -335,7 +335,7 @@ class ArchitectureTest {
     return (owner.isAssignableTo(Permission.class) && target.getName().equals("isGrantedTo"))
         || (owner.isEquivalentTo(Acl.class) && target.getName().equals("permits"))
         || (owner.isAssignableTo(AuditLog.class) && target.getName().startsWith("append"))
-        || (owner.isEquivalentTo(Context.class)
+        || (owner.isAssignableTo(Context.class)
             && target.getName().equals(JavaConstructor.CONSTRUCTOR_NAME));
   }
 }

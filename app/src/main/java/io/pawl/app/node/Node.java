@@ -18,7 +18,7 @@ import io.pawl.app.kek.KekSource;
 import io.pawl.app.server.http.HttpServer;
 import io.pawl.app.server.pipeline.Authenticator;
 import io.pawl.app.server.pipeline.Environment;
-import io.pawl.app.server.pipeline.TrustedClock;
+import io.pawl.app.server.pipeline.clock.TrustedClock;
 import io.pawl.app.server.ports.AuditLog;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.row.OrderedBytes;

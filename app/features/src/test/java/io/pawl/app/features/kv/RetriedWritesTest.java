@@ -7,16 +7,24 @@ import static io.pawl.app.server.InMemoryMember.OPERATOR;
 import static io.pawl.app.server.InMemoryMember.resultOf;
 import static io.pawl.app.server.ScriptedFollower.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.app.features.kv.service.Edit;
 import io.pawl.app.features.kv.service.ValuePath;
 import io.pawl.app.features.kv.service.ValueReads;
 import io.pawl.app.features.kv.service.ValueWrites;
 import io.pawl.app.features.kv.state.ValueChange.Condition;
+import io.pawl.app.server.AccessFixtures;
+import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.ScriptedFollower;
 import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.pipeline.Outcome;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Rule;
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.log.Result;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.error.LogError;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -62,16 +70,37 @@ final class RetriedWritesTest {
           return follower.commit(proposal);
         });
     follower.script.add(follower::commit);
-    follower.loseNextResponse(() -> {});
+    follower.script.add(inFlight -> new Result.Unknown());
     follower.script.add(
-        replay -> {
+        retry -> {
           follower.hasQuorum = false;
-          return follower.commit(replay);
+          return new Result.Refused(LogError.NO_LEADER, "");
         });
 
     assertFails(
         follower.run(OPERATOR, writes.update(NAME, Optional.empty(), "", old -> old)),
         CoreError.OUTCOME_UNKNOWN);
+  }
+
+  @Test
+  void a_replayed_conflict_does_not_reveal_the_etag_to_a_caller_that_may_not_read() {
+    follower.commitElsewhere(
+        AccessFixtures.ownPolicy("app", List.of(Rule.of("*", Capability.UPDATE))));
+    follower.script.add(
+        proposal -> {
+          follower.succeed(put("second"));
+          return follower.commit(proposal);
+        });
+
+    for (int attempt = 0; attempt < 2; attempt++) {
+      Outcome<?> conflict =
+          follower.run(
+              InMemoryMember.certificate("app"),
+              KEY,
+              0,
+              () -> writes.putIfVersion(NAME, Optional.of(1L), "", Bytes.EMPTY));
+      assertThatThrownBy(conflict::orThrow).hasMessageContaining("A precondition does not hold.");
+    }
   }
 
   @Test

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.pipeline;
 
+import io.pawl.app.server.pipeline.clock.TrustedClock;
 import io.pawl.app.server.ports.AuditLog;
 import io.pawl.app.server.ports.Metrics;
 import io.pawl.domain.log.Result;

@@ -22,6 +22,7 @@ record OperationSpec(
     REFUSES,
     OUTLASTS_AUDIT_LOG,
     CERTIFICATE_ONLY,
+    IGNORES_IDEMPOTENCY_KEY,
     LOGIN
   }
 

@@ -53,7 +53,7 @@ public final class Pipeline {
           "authenticate",
           List.of(Permission.AUTHENTICATED),
           EnumSet.of(Trait.AUDIT_ONLY_IF_DENIED),
-          context -> completedFuture(null));
+          execution -> completedFuture(null));
 
   private final Environment environment;
   private final Queues queues = new Queues();
@@ -81,8 +81,8 @@ public final class Pipeline {
     long start = environment.scheduler().nanos();
     Authorization authorization =
         new Authorization(environment.authenticator(), acls, request.caller());
-    Context context =
-        new Context(
+    Execution execution =
+        new Execution(
             environment,
             queues,
             request,
@@ -94,14 +94,14 @@ public final class Pipeline {
             || request.caller().certificate().isPresent();
     CompletableFuture<T> result =
         mayParse
-            ? execute(context, parser)
-            : attempt(context, AUTHENTICATION, false)
-                .thenCompose(known -> execute(context, parser));
+            ? execute(execution, parser)
+            : attempt(execution, AUTHENTICATION, false)
+                .thenCompose(known -> execute(execution, parser));
     return result
         .<Outcome<T>>handle(
             (value, thrown) ->
-                thrown == null ? new Outcome.Success<>(value) : failure(context, thrown))
-        .thenCompose(outcome -> finish(context, outcome, start));
+                thrown == null ? new Outcome.Success<>(value) : failure(execution, thrown))
+        .thenCompose(outcome -> finish(execution, outcome, start));
   }
 
   /** Audits and counts a request that the server rejected before it could be authorized. */
@@ -124,37 +124,39 @@ public final class Pipeline {
 
   /** Starts over if a mount that the parser relied on turns out to have changed. */
   private <T> CompletableFuture<T> execute(
-      Context context, Function<MountLookup, Operation<T>> parser) {
-    MountLookup mounts = new MountLookup(context.unguardedState());
+      Execution execution, Function<MountLookup, Operation<T>> parser) {
+    MountLookup mounts = new MountLookup(execution.state());
     Operation<T> operation = parse(parser, mounts);
-    context.select(operation.spec(), mounts);
-    return attempt(context, operation, operation.is(Trait.BARRIER_FIRST))
+    execution.select(operation.spec(), mounts);
+    return attempt(execution, operation, operation.is(Trait.BARRIER_FIRST))
         .exceptionallyCompose(
             thrown ->
                 faultOf(thrown).sentinel() == AccessError.MOUNT_CHANGED
-                        && !context.isOverdue()
-                        && !context.attempts().mayHaveTakenEffect()
-                    ? execute(context, parser)
+                        && !execution.isOverdue()
+                        && !execution.attempts().mayHaveTakenEffect()
+                    ? execute(execution, parser)
                     : failedFuture(thrown));
   }
 
   private <T> CompletableFuture<T> attempt(
-      Context context, Operation<T> operation, boolean withBarrier) {
-    return authorize(context, withBarrier)
-        .thenRun(context::requireClient)
-        .thenCompose(authorized -> context.auditIntent())
-        .thenCompose(audited -> operation.run(context))
-        .thenCompose(value -> verify(context, operation, value))
-        .exceptionallyCompose(thrown -> retry(context, operation, faultOf(thrown)));
+      Execution execution, Operation<T> operation, boolean withBarrier) {
+    // A login audits its intent later, once it has a principal.
+    return authorize(execution, withBarrier)
+        .thenRun(execution::requireClient)
+        .thenCompose(
+            authorized -> operation.isLogin() ? completedFuture(null) : execution.auditIntent())
+        .thenCompose(audited -> operation.run(execution))
+        .thenCompose(value -> verify(execution, operation, value))
+        .exceptionallyCompose(thrown -> retry(execution, operation, faultOf(thrown)));
   }
 
-  private static CompletableFuture<Void> authorize(Context context, boolean withBarrier) {
+  private static CompletableFuture<Void> authorize(Execution execution, boolean withBarrier) {
     try {
       if (withBarrier) {
-        context.authorization().checkConnection(context.operation(), context.now());
-        return context.barrier();
+        execution.authorization().checkConnection(execution.operation(), execution.now());
+        return execution.barrier();
       }
-      context.authorize();
+      execution.authorize();
       return completedFuture(null);
     } catch (RuntimeException e) {
       return failedFuture(e);
@@ -162,34 +164,36 @@ public final class Pipeline {
   }
 
   /** Checks that the authorization still held when the result was produced. */
-  private static <T> CompletableFuture<T> verify(Context context, Operation<T> operation, T value) {
+  private static <T> CompletableFuture<T> verify(
+      Execution execution, Operation<T> operation, T value) {
     if (operation.is(Trait.LOCAL)) {
       return completedFuture(value);
     }
     if (!operation.writes()) {
       // The state kept advancing, so the read may have seen a write that followed a revocation.
-      context.authorize();
-    } else if (!context.attempts().isConfirmed()) {
-      return context.barrier().thenApply(confirmed -> value);
+      execution.authorize();
+    } else if (!execution.attempts().isConfirmed()) {
+      return execution.barrier().thenApply(confirmed -> value);
     }
     return completedFuture(value);
   }
 
-  private <T> CompletableFuture<T> retry(Context context, Operation<T> operation, Fault fault) {
-    if (context.isOverdue() || fault.sentinel() == AccessError.NOT_AUTHENTICATED) {
+  private <T> CompletableFuture<T> retry(Execution execution, Operation<T> operation, Fault fault) {
+    if (execution.isOverdue() || fault.sentinel() == AccessError.NOT_AUTHENTICATED) {
       return failedFuture(fault);
     }
-    if (context.authorization().owesUse()) {
-      return spendTokenUse(context)
-          .thenCompose(spent -> attempt(context, operation, operation.is(Trait.BARRIER_FIRST)));
+    if (execution.authorization().owesUse()) {
+      return spendTokenUse(execution)
+          .thenCompose(spent -> attempt(execution, operation, operation.is(Trait.BARRIER_FIRST)));
     }
     if (operation.is(Trait.LOCAL)) {
       // A denial may be outdated, but without a quorum it stands.
-      return context.authorization().denial().isPresent() && !context.attempts().isConfirmed()
-          ? context
+      return execution.authorization().denial().isPresent() && !execution.attempts().isConfirmed()
+          ? execution
               .catchUp()
               .thenCompose(
-                  isCurrent -> isCurrent ? attempt(context, operation, false) : failedFuture(fault))
+                  isCurrent ->
+                      isCurrent ? attempt(execution, operation, false) : failedFuture(fault))
           : failedFuture(fault);
     }
     return switch (fault.sentinel().kind().retry()) {
@@ -197,59 +201,61 @@ public final class Pipeline {
       case IMMEDIATELY ->
           fault.sentinel() == AccessError.MOUNT_CHANGED
               ? failedFuture(fault)
-              : attempt(context, operation, true);
-      case SHORTLY -> retryLater(context, operation);
+              : attempt(execution, operation, true);
+      case SHORTLY -> retryLater(execution, operation);
       case WITH_BACKOFF ->
-          context.attempts().mayHaveTakenEffect()
-              ? retryLater(context, operation)
+          execution.attempts().mayHaveTakenEffect()
+              ? retryLater(execution, operation)
               : failedFuture(fault);
       case ELSEWHERE -> failedFuture(fault);
       case NEVER, ONCE_RESOLVED ->
-          context.attempts().isConfirmed()
+          execution.attempts().isConfirmed()
               ? failedFuture(fault)
-              : attempt(context, operation, true);
+              : attempt(execution, operation, true);
     };
   }
 
-  private <T> CompletableFuture<T> retryLater(Context context, Operation<T> operation) {
-    return context.after(RETRY_DELAY).thenCompose(elapsed -> attempt(context, operation, true));
+  private <T> CompletableFuture<T> retryLater(Execution execution, Operation<T> operation) {
+    return execution.after(RETRY_DELAY).thenCompose(elapsed -> attempt(execution, operation, true));
   }
 
   /** Commits one use of the token. Only the log can decide which requests get the last ones. */
-  private CompletableFuture<Void> spendTokenUse(Context context) {
-    TokenChange use = new TokenChange.Use(context.token().orElseThrow().digest(), context.now());
-    RequestId id = environment.entropy().requestId(context.state().revision());
-    return spend(context, new Proposal(id, use));
+  private CompletableFuture<Void> spendTokenUse(Execution execution) {
+    TokenChange use =
+        new TokenChange.Use(
+            execution.authorization().token().orElseThrow().digest(), execution.now());
+    RequestId id = environment.entropy().requestId(execution.state().revision());
+    return spend(execution, new Proposal(id, use));
   }
 
-  private static CompletableFuture<Void> spend(Context context, Proposal use) {
-    return context
+  private static CompletableFuture<Void> spend(Execution execution, Proposal use) {
+    return execution
         .submit(use)
         .thenCompose(
             result -> {
               if (result instanceof Result.Unknown
                   || (result instanceof Result.Refused refused
                       && refused.sentinel() == LogError.NO_LEADER)) {
-                return context.isOverdue()
+                return execution.isOverdue()
                     ? failedFuture(
                         new Fault(LogError.NO_LEADER, "The use of the token could not be counted."))
-                    : context.after(RETRY_DELAY).thenCompose(elapsed -> spend(context, use));
+                    : execution.after(RETRY_DELAY).thenCompose(elapsed -> spend(execution, use));
               }
               result.orThrow();
-              context.authorization().useSpent();
+              execution.authorization().useSpent();
               return completedFuture(null);
             });
   }
 
   /** Reports an unknown outcome instead of a refusal if an earlier attempt may have committed. */
-  private static <T> Outcome<T> failure(Context context, Throwable thrown) {
+  private static <T> Outcome<T> failure(Execution execution, Throwable thrown) {
     Fault fault = faultOf(thrown);
-    if (!context.attempts().mayHaveTakenEffect()) {
+    if (!execution.attempts().mayHaveTakenEffect()) {
       return new Outcome.Failure<>(fault, Optional.empty());
     }
     return new Outcome.Failure<>(
         new Fault(CoreError.OUTCOME_UNKNOWN, "No attempt could be confirmed."),
-        Optional.of(context.attempts().idempotencyKey()));
+        Optional.of(execution.attempts().idempotencyKey()));
   }
 
   /**
@@ -257,14 +263,14 @@ public final class Pipeline {
    * has already been audited as started, and its caller must learn the outcome.
    */
   private <T> CompletableFuture<Outcome<T>> finish(
-      Context context, Outcome<T> outcome, long start) {
-    OperationSpec operation = context.operation();
-    return context
+      Execution execution, Outcome<T> outcome, long start) {
+    OperationSpec operation = execution.operation();
+    return execution
         .audit(labelOf(outcome))
         .handle(
             (audited, thrown) -> {
               Outcome<T> sent =
-                  thrown == null || operation.writes() ? outcome : failure(context, thrown);
+                  thrown == null || operation.writes() ? outcome : failure(execution, thrown);
               long nanos = environment.scheduler().nanos() - start;
               environment.metrics().record(operation.name(), labelOf(sent), nanos);
               return sent;

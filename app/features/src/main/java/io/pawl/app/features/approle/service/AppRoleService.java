@@ -22,6 +22,7 @@ import io.pawl.app.features.login.state.Role;
 import io.pawl.app.features.login.state.RoleName;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.pipeline.Operation.Decided;
 import io.pawl.app.server.service.Listings;
 import io.pawl.app.server.service.access.TokenService.Issued;
 import io.pawl.app.server.state.mount.Mount;
@@ -30,6 +31,7 @@ import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.Result;
+import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Entropy;
 import java.nio.ByteBuffer;
@@ -125,19 +127,19 @@ public record AppRoleService(LoginService logins, Entropy entropy) {
   }
 
   /** Replaces a role's ID. Its secret IDs stay valid, together with the new ID. */
-  public Operation<Void> setRoleId(Mount mount, RoleName name, String roleId) {
-    return Operation.readThenWrite(
+  public Operation<Done> setRoleId(Mount mount, RoleName name, String roleId) {
+    return Operation.readModifyWrite(
             "role-id.put",
             permission(mount, name, "role-id", Capability.UPDATE),
             context -> {
               Role role = existing(mount, name, context.state());
               AppRoleBinding old = AppRoleBinding.of(role);
               Binding binding = new AppRoleBinding(roleId, old.secretIdTtl(), old.secretIdUses());
-              return RoleService.propose(
+              return completedFuture(
                   new LoginChange.PutRole(
-                      mount.id(), new Role(name, role.tokens(), binding, role.annotations())),
-                  context);
+                      mount.id(), new Role(name, role.tokens(), binding, role.annotations())));
             })
+        .map(Decided::orThrow)
         .withResources(path(mount, name));
   }
 
@@ -156,13 +158,13 @@ public record AppRoleService(LoginService logins, Entropy entropy) {
                       within("ttl", request.ttl(), role.secretIdTtl()),
                       within("num_uses", request.uses(), role.secretIdUses()),
                       request.metadata());
-              // The secret is never stored, so a client's retry must not replay an earlier result.
               return context
-                  .proposeFresh(new SecretIdChange.Create(mount.id(), name, secretId))
+                  .propose(new SecretIdChange.Create(mount.id(), name, secretId))
                   .thenApply(Result::orThrow)
                   .thenApply(done -> new Created(secret, secretId));
             })
-        .withResources(path(mount, name), Token.accessorOf(digest));
+        .withResources(path(mount, name), Token.accessorOf(digest))
+        .ignoringIdempotencyKey();
   }
 
   /** A request can only tighten the role's limits. 0 means no limit. */
@@ -200,24 +202,18 @@ public record AppRoleService(LoginService logins, Entropy entropy) {
   }
 
   /** Destroys a secret ID, if it exists. */
-  public Operation<Void> destroySecretId(Mount mount, RoleName name, SecretIdRef ref) {
-    return Operation.readThenWrite(
+  public Operation<Optional<Done>> destroySecretId(Mount mount, RoleName name, SecretIdRef ref) {
+    return Operation.removal(
             "secret-id.destroy",
             permission(mount, name, ref.endpoint() + "/destroy", Capability.UPDATE),
             context ->
                 find(mount, name, ref, context)
-                    .thenCompose(found -> destroy(mount, name, found, context)))
+                    .thenApply(
+                        found ->
+                            found.map(
+                                it -> new SecretIdChange.Destroy(mount.id(), name, it.digest()))))
         .withResources(path(mount, name), Token.accessorOf(ref.digestPrefix()))
         .evenIfAuditFails();
-  }
-
-  private static CompletableFuture<Void> destroy(
-      Mount mount, RoleName name, Optional<SecretId> found, Context context) {
-    if (found.isEmpty()) {
-      return completedFuture(null);
-    }
-    SecretIdChange change = new SecretIdChange.Destroy(mount.id(), name, found.get().digest());
-    return context.propose(change).thenAccept(Result::orThrow);
   }
 
   private static CompletableFuture<Optional<SecretId>> find(

@@ -13,6 +13,8 @@ import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountTable;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.log.Result.Done;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -51,7 +53,7 @@ public record AliasService(GroupService groups) {
         .withResources(ref.path());
   }
 
-  private static CompletableFuture<Group> update(GroupRef ref, Edit edit, Context context) {
+  private static CompletableFuture<Group> update(GroupRef ref, Edit edit, Context.Write context) {
     Group from = ref.existing(context.state());
     Group to =
         new GroupRef(GroupTable.Selector.ID, edit.groupId().orElse(from.id()))
@@ -68,13 +70,15 @@ public record AliasService(GroupService groups) {
   }
 
   private static CompletableFuture<Group> assign(
-      Group.Alias alias, Optional<Group> from, Group to, Context context) {
-
+      Group.Alias alias, Optional<Group> from, Group to, Context.Write context) {
     // This lookup guards the proposal, so that a disabled method cannot gain an alias.
     checkArgument(alias.mount(context.state()).isPresent(), "The login method has been disabled.");
     Group owner = to.with(alias);
     List<Group> changed = from.map(it -> List.of(it.withoutAlias(), owner)).orElse(List.of(owner));
-    return GroupService.propose(new GroupChange.Put(changed), context).thenApply(done -> owner);
+    return context
+        .propose(new GroupChange.Put(changed))
+        .thenApply(Result::orThrow)
+        .thenApply(done -> owner);
   }
 
   private static CompletableFuture<Mount> loginMethod(String accessor, Context context) {
@@ -90,16 +94,15 @@ public record AliasService(GroupService groups) {
   }
 
   /** Deletes an alias, if it exists. Its group loses all members. */
-  public Operation<Void> delete(GroupRef ref) {
-    return Operation.<Void>readThenWrite(
+  public Operation<Optional<Done>> delete(GroupRef ref) {
+    return Operation.removal(
             "group.alias.delete",
             Permission.on(ref.path(), Capability.DELETE),
             context ->
-                ref.find(context.unguardedState())
-                    .flatMap(Group::alias)
-                    .map(alias -> new GroupChange.DeleteAlias(alias.id()))
-                    .map(change -> GroupService.propose(change, context))
-                    .orElse(completedFuture(null)))
+                completedFuture(
+                    ref.find(context.unguardedState())
+                        .flatMap(Group::alias)
+                        .map(alias -> new GroupChange.DeleteAlias(alias.id()))))
         .withResources(ref.path())
         .evenIfAuditFails();
   }

@@ -9,14 +9,13 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.pawl.app.features.groups.state.Group;
 import io.pawl.app.features.groups.state.GroupChange;
 import io.pawl.app.features.groups.state.GroupTable;
-import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.Listings;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.PolicyName;
-import io.pawl.domain.log.Result;
+import io.pawl.domain.log.Result.Done;
 import io.pawl.ports.Entropy;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -24,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Manages groups. A write reads, edits and proposes. No concurrent change is lost, because it would
@@ -82,7 +80,7 @@ public record GroupService(Entropy entropy) {
    */
   public Operation<Optional<Group>> put(String path, GroupRef ref, Edit edit) {
     String newId = generateId();
-    return Operation.readThenWrite(
+    return Operation.readModifyWrite(
             "group.put",
             Permission.on(path, Capability.UPDATE),
             context -> {
@@ -90,10 +88,16 @@ public record GroupService(Entropy entropy) {
                   ref.selector() == GroupTable.Selector.NAME
                       ? ref.find(context.state()).orElseGet(() -> create(newId, ref.value(), edit))
                       : ref.existing(context.state());
-              Group edited = edit.applyTo(current);
-
-              return propose(new GroupChange.Put(List.of(edited)), context)
-                  .thenApply(done -> Optional.of(edited).filter(group -> group.id().equals(newId)));
+              return completedFuture(new GroupChange.Put(List.of(edit.applyTo(current))));
+            })
+        .mapInContext(
+            (decided, context) -> {
+              decided.orThrow();
+              return decided
+                  .command()
+                  .map(put -> put.groups().get(0))
+                  .or(() -> GroupTable.get(context.state(), GroupTable.Selector.ID, newId))
+                  .filter(group -> group.id().equals(newId));
             })
         .withResources(ref.path());
   }
@@ -104,14 +108,14 @@ public record GroupService(Entropy entropy) {
   }
 
   /** Deletes a group with its alias, if it exists. */
-  public Operation<Void> delete(GroupRef ref) {
-    return Operation.<Void>readThenWrite(
+  public Operation<Optional<Done>> delete(GroupRef ref) {
+    return Operation.removal(
             "group.delete",
             Permission.on(ref.path(), Capability.DELETE),
             context ->
-                ref.find(context.unguardedState())
-                    .map(group -> propose(new GroupChange.Delete(group.id()), context))
-                    .orElse(completedFuture(null)))
+                completedFuture(
+                    ref.find(context.unguardedState())
+                        .map(group -> new GroupChange.Delete(group.id()))))
         .withResources(ref.path())
         .evenIfAuditFails();
   }
@@ -120,9 +124,5 @@ public record GroupService(Entropy entropy) {
   String generateId() {
     ByteBuffer random = entropy.nextBytes(2 * Long.BYTES);
     return new UUID(random.getLong(0), random.getLong(Long.BYTES)).toString();
-  }
-
-  static CompletableFuture<Void> propose(GroupChange change, Context context) {
-    return context.propose(change).thenAccept(Result::orThrow);
   }
 }

@@ -41,7 +41,7 @@ public record JwtLogin(LoginService logins, RoleService roles, JwtVerifier verif
     return logins.login(attempt, context -> verify(attempt, context)).afterBarrier();
   }
 
-  private CompletableFuture<Verified> verify(Attempt attempt, Context context) {
+  private CompletableFuture<Verified> verify(Attempt attempt, Context.Login context) {
     JwtConfig config = (JwtConfig) attempt.config(context);
     Role role = roleOf(attempt, config, context);
     return claimsOf(attempt.credential(), config, context)
@@ -80,7 +80,7 @@ public record JwtLogin(LoginService logins, RoleService roles, JwtVerifier verif
       Role role,
       Claims claims,
       Function<Token, Command> issuance,
-      Context context) {
+      Context.Login context) {
     ClaimBinding binding = (ClaimBinding) role.binding();
     refuseIf(binding.violation(claims));
     String user = attempt.displayName(claims.string(binding.rules().userClaim()).orElseThrow());

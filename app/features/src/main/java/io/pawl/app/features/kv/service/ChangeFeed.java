@@ -24,7 +24,7 @@ public final class ChangeFeed {
   /** A read starts no further segment once it has examined this many events and segments. */
   private static final int MAX_EXAMINED = 4096;
 
-  private final Context context;
+  private final Context.Stream context;
   private final ChangeHub hub;
   private final ValuePrefix prefix;
   private final String keyPrefix;
@@ -43,7 +43,7 @@ public final class ChangeFeed {
    */
   public record Batch(List<FeedEvent> events, long revision) {}
 
-  ChangeFeed(Context context, ChangeHub hub, ValuePrefix prefix, long after) {
+  ChangeFeed(Context.Stream context, ChangeHub hub, ValuePrefix prefix, long after) {
     ChangeCache.requireRetained(context.state(), after);
     this.context = context;
     this.hub = hub;

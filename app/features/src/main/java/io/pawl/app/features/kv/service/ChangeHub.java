@@ -75,7 +75,7 @@ public final class ChangeHub {
    * behind thousands of them. Those that need the store have a queue of their own, so they do not
    * delay feeds that are up to date.
    */
-  <T> CompletableFuture<T> inTurn(Context context, long after, Supplier<T> read) {
+  <T> CompletableFuture<T> inTurn(Context.Stream context, long after, Supplier<T> read) {
     start();
     AsyncSemaphore turns = after >= head || cached(after).isPresent() ? cachedReads : storeReads;
     CompletableFuture<Void> turn = turns.acquire();
@@ -109,7 +109,7 @@ public final class ChangeHub {
    * @return a revision up to which nothing matched, or empty if there is more to read first
    */
   synchronized Optional<CompletableFuture<Long>> awaitChange(
-      Context context, String prefix, long after) {
+      Context.Stream context, String prefix, long after) {
     start();
     if (after < head) {
       return Optional.empty();

@@ -30,10 +30,10 @@ record UndoSources(StorageCipher cipher) {
    * Re-encrypts the two newest versions, if necessary. Which of them is copied depends on
    * concurrent requests. Once both are under the active key, so is every later version.
    */
-  CompletableFuture<?> reencrypt(ValueName name, Context context) {
+  CompletableFuture<Void> reencrypt(ValueName name, Context.Prerequisite context) {
     ValueHistory history = ValueTable.history(context.state(), name).orElse(ValueHistory.empty(0));
     long newest = history.newestNumber();
-    CompletableFuture<?> done = completedFuture(null);
+    CompletableFuture<Void> done = completedFuture(null);
     for (ValueVersion version : history.versions()) {
       if (version.number() >= newest - 1 && isUnderOldKey(version, context)) {
         done = done.thenCompose(previous -> reencrypt(name, version, context));
@@ -46,7 +46,8 @@ record UndoSources(StorageCipher cipher) {
     return !KeyTable.activeStorageKey(context.state()).equals(Optional.of(version.key()));
   }
 
-  private CompletableFuture<Void> reencrypt(ValueName name, ValueVersion version, Context context) {
+  private CompletableFuture<Void> reencrypt(
+      ValueName name, ValueVersion version, Context.Prerequisite context) {
     Optional<Bytes> stored = ValueTable.envelope(context.state(), name, version);
     if (stored.isEmpty()) {
       return completedFuture(null);
@@ -57,8 +58,7 @@ record UndoSources(StorageCipher cipher) {
         .decrypt(name.bind(stored.get()), context)
         .thenCompose(plaintext -> cipher.encrypt(plaintext, name.toBytes(), context))
         .thenApply(envelope -> new Reencrypt(name, version.number(), version.revision(), envelope))
-        .thenCompose(
-            change -> context.commitPrerequisite(new Write(context.now(), List.of(change))))
+        .thenCompose(change -> context.commit(new Write(context.now(), List.of(change))))
         .thenAccept(done -> {})
         .exceptionallyCompose(
             // An undo must still be able to replace a damaged version.

@@ -32,7 +32,7 @@ public record ValuePrefix(Mount mount, String text) {
    * Whether a listing or a change stream may show a value with this prefix. The caller must be able
    * to read it, and to discover its name with Vault's API, by listing one directory after another.
    */
-  boolean reveals(ValueName value, Context context) {
+  boolean reveals(ValueName value, Context.Read context) {
     String name = value.value();
     return context.permits(readPermission(name))
         && (name.equals(text) || firstUnlistable(name, context).isEmpty());
@@ -42,7 +42,7 @@ public record ValuePrefix(Mount mount, String text) {
    * Moves a cursor within a directory that the caller may not list to the start of that directory.
    * The page is the same, but its timing no longer reveals which hidden names follow the cursor.
    */
-  String coarsen(String cursor, Context context) {
+  String coarsen(String cursor, Context.Read context) {
     if (!cursor.startsWith(text)) {
       return cursor;
     }
@@ -52,7 +52,7 @@ public record ValuePrefix(Mount mount, String text) {
   }
 
   /** The first directory on the way from the prefix to a name that the caller may not list. */
-  private Optional<String> firstUnlistable(String name, Context context) {
+  private Optional<String> firstUnlistable(String name, Context.Read context) {
     // The caller already knows a directory that the prefix names in full.
     int end = name.startsWith("/", text.length()) ? text.length() + 1 : directory().length();
     while (context.permits(listPermission(name.substring(0, end)))) {
@@ -69,7 +69,7 @@ public record ValuePrefix(Mount mount, String text) {
    * Whether the caller may learn how the prefix's last segment continues. If not, the prefix covers
    * only the value and the directory that it names in full.
    */
-  boolean mayBeCompleted(Context context) {
+  boolean mayBeCompleted(Context.Read context) {
     return context.permits(listPermission(directory()));
   }
 

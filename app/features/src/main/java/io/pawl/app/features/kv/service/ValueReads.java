@@ -173,7 +173,7 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
   }
 
   private static Listing list(
-      ValuePrefix prefix, String search, String after, int limit, Context context) {
+      ValuePrefix prefix, String search, String after, int limit, Context.Read context) {
     String text = Ascii.toLowerCase(search);
     Predicate<ValueName> matches =
         name -> Ascii.toLowerCase(name.value()).indexOf(text, prefix.text().length()) >= 0;
@@ -265,7 +265,7 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
         });
   }
 
-  private static boolean isVisiblyDeleted(ValuePath path, Context context) {
+  private static boolean isVisiblyDeleted(ValuePath path, Context.Read context) {
     boolean mayKnow =
         context.permits(path.permission(Section.DATA, Capability.READ))
             || context.permits(path.permission(Section.METADATA, Capability.READ));
@@ -273,7 +273,7 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
   }
 
   private static <T> Operation<T> readDirectory(
-      Mount mount, String name, BiFunction<ValuePrefix, Context, T> reader) {
+      Mount mount, String name, BiFunction<ValuePrefix, Context.Read, T> reader) {
     ValuePrefix directory = new ValuePrefix(mount, name.isEmpty() ? "" : name + "/");
     return Operation.read(
             "value.list",
@@ -288,7 +288,7 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
    * @param after the revision after which the feed starts; empty for the current one
    */
   public Operation<ChangeFeed> watch(ValuePrefix prefix, Optional<Long> after) {
-    return Operation.read(
+    return Operation.stream(
             "value.watch",
             prefix.permission(),
             context -> {

@@ -7,8 +7,6 @@ import static io.pawl.app.server.state.policy.Capability.DELETE;
 import static io.pawl.app.server.state.policy.Capability.PATCH;
 import static io.pawl.app.server.state.policy.Capability.READ;
 import static io.pawl.app.server.state.policy.Capability.UPDATE;
-import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.Lists;
@@ -39,11 +37,10 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.error.LogError;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Changes values. The member that serves a request encrypts it, so only ciphertext is proposed. */
@@ -80,7 +77,7 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
   /** Deletes the current version, or removes the value and its history permanently. */
   public Operation<Written> delete(ValuePath path, Condition condition, boolean withHistory) {
     Delete change = path.deletion(condition, withHistory);
-    return delete(path, change, context -> propose(List.of(path), List.of(change), 0, context));
+    return delete(path, change, context -> propose(List.of(path), List.of(change), context));
   }
 
   /** Like {@link #delete}, but succeeds if there is no such value. */
@@ -89,7 +86,8 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
     return delete(path, change, context -> proposeIfPresent(path, change, context));
   }
 
-  private static <T> Operation<T> delete(ValuePath path, Delete change, Operation.Body<T> body) {
+  private static <T> Operation<T> delete(
+      ValuePath path, Delete change, Operation.Body<Context.Write, T> body) {
     return Operation.write(
             change.withHistory() ? "value.purge" : "value.delete",
             path.permission(change.withHistory() ? Section.METADATA : Section.DATA, DELETE),
@@ -109,11 +107,8 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
                 path.permission(Section.UNDELETE, UPDATE),
                 path.permission(Section.DATA, READ),
                 path.permission(Section.DATA, UPDATE)),
-            context ->
-                new UndoSources(cipher)
-                    .reencrypt(path.name(), context)
-                    .thenCompose(done -> propose(List.of(path), List.of(undo), 0, context)))
-        .mayWrite()
+            context -> propose(List.of(path), List.of(undo), context))
+        .withPrerequisite(context -> new UndoSources(cipher).reencrypt(path.name(), context))
         .withResources(path.toString());
   }
 
@@ -174,27 +169,18 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
   public Operation<Stored> putIfVersion(
       ValuePath path, Optional<Long> expected, String type, Bytes value) {
     Edit.Store edit = new Edit.Store(path, Condition.NONE, type, value);
-    Operation<Stored> put =
-        expected.isEmpty()
-            ? Operation.write(
-                "value.put",
-                edit.permission(),
-                context -> stored(path, write(List.of(edit), context), context))
-            : Operation.readThenWrite(
-                "value.put",
-                edit.permission(),
-                context -> stored(path, putIfVersion(edit, expected.get(), context), context));
-    return put.withResources(path.toString());
-  }
-
-  private CompletableFuture<Written> putIfVersion(Edit.Store edit, long expected, Context context) {
-    return ifVersion(
-        edit.path(),
-        expected,
-        context,
-        condition ->
-            write(
-                List.of(new Edit.Store(edit.path(), condition, edit.type(), edit.plaintext())),
+    if (expected.isEmpty()) {
+      return put(edit).mapInContext((written, context) -> stored(path, written, context));
+    }
+    return readModifyWrite(
+        "value.put",
+        path,
+        edit.permission(),
+        Set.of(),
+        context ->
+            encrypt(
+                new Edit.Store(path, atVersion(path, expected.get(), context), type, value),
+                permitted(path, Section.DATA, context),
                 context));
   }
 
@@ -205,66 +191,55 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
    */
   public Operation<Stored> update(
       ValuePath path, Optional<Long> expected, String type, UnaryOperator<Bytes> update) {
-    Update work = new Update(path, type, update);
-    return Operation.readThenWrite(
-            "value.patch",
-            path.permission(Section.DATA, PATCH),
-            context ->
-                stored(
-                    path,
-                    expected.isPresent()
-                        ? ifVersion(
-                            path, expected.get(), context, only -> update(work, only, 0, context))
-                        : updateLatest(work, 0, context),
-                    context))
+    return readModifyWrite(
+        "value.patch",
+        path,
+        path.permission(Section.DATA, PATCH),
+        expected.isPresent() ? Set.of() : Set.of(KvError.VERSION_MISMATCH),
+        context -> {
+          Optional<Condition> required = expected.map(number -> atVersion(path, number, context));
+          return current(path, context)
+              .thenCompose(
+                  current -> {
+                    Condition condition = required.orElseGet(() -> implied(path, current, context));
+                    Bytes updated = update.apply(current.plaintext().orElseThrow());
+                    return encrypt(
+                        new Edit.Store(path, condition, type, updated), Permitted.BOTH, context);
+                  });
+        });
+  }
+
+  private static Operation<Stored> readModifyWrite(
+      String name,
+      ValuePath path,
+      Permission permission,
+      Set<Sentinel> conflicts,
+      Operation.Body<Context.Read, Write> modify) {
+    return Operation.readModifyWrite(name, permission, conflicts, modify)
+        .mapInContext(
+            (decided, context) -> {
+              Result result = redacted(decided.result(), List.of(path), context);
+              long at = decided.command().map(Write::at).orElseGet(context::now);
+              return stored(path, written(result, at, context), context);
+            })
         .withResources(path.toString());
   }
 
-  private record Update(ValuePath path, String type, UnaryOperator<Bytes> function) {}
-
-  private CompletableFuture<Written> updateLatest(Update work, int conflicts, Context context) {
-    return update(work, Condition.NONE, conflicts, context)
-        .exceptionallyCompose(
-            failure -> {
-              if (!(failure.getCause() instanceof Fault fault
-                  && fault.sentinel() == KvError.VERSION_MISMATCH)) {
-                return failedFuture(failure);
-              }
-              if (context.isOverdue()) {
-                throw new Fault(LogError.OVERLOADED, work.path() + " changes too often.");
-              }
-              return context
-                  .barrier()
-                  .thenCompose(current -> updateLatest(work, conflicts + 1, context));
-            });
-  }
-
-  private CompletableFuture<Written> update(
-      Update work, Condition required, int conflicts, Context context) {
-    ValuePath path = work.path();
-    // First, or a request that cannot take effect could still probe the value's length.
-    Optional<Result> earlier = context.settledResult(conflicts);
-    if (earlier.isPresent()) {
-      return completedFuture(redacted(earlier.get(), List.of(path), context))
-          .thenApply(result -> written(result, context.now(), context));
-    }
+  private CompletableFuture<ValueReads.Value> current(ValuePath path, Context context) {
     return reads
         .read(path.name(), ValueReads.LATEST, context)
-        .thenCompose(
-            found -> {
-              ValueReads.Value current =
-                  found
-                      .filter(value -> value.plaintext().isPresent())
-                      .orElseThrow(() -> ValueReads.notFound(path.name(), ValueReads.LATEST));
-              Condition condition =
-                  required.equals(Condition.NONE) ? implied(path, current, context) : required;
-              Bytes updated = work.function().apply(current.plaintext().orElseThrow());
-              Edit.Store edit = new Edit.Store(path, condition, work.type(), updated);
-              return cipher
-                  .sealer(context)
-                  .thenApply(sealer -> edit.toChange(Permitted.BOTH, sealer))
-                  .thenCompose(put -> propose(List.of(path), List.of(put), conflicts, context));
-            });
+        .thenApply(
+            found ->
+                found
+                    .filter(value -> value.plaintext().isPresent())
+                    .orElseThrow(() -> ValueReads.notFound(path.name(), ValueReads.LATEST)));
+  }
+
+  private CompletableFuture<Write> encrypt(Edit.Store edit, Permitted permitted, Context context) {
+    return cipher
+        .sealer(context)
+        .thenApply(sealer -> edit.toChange(permitted, sealer))
+        .thenApply(put -> new Write(context.now(), defaults(edit.path(), context), List.of(put)));
   }
 
   /**
@@ -279,31 +254,21 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
   }
 
   /** Translates a version number into a condition on the revision, which never repeats. */
-  private static CompletableFuture<Written> ifVersion(
-      ValuePath path,
-      long expected,
-      Context context,
-      Function<Condition, CompletableFuture<Written>> write) {
+  private static Condition atVersion(ValuePath path, long expected, Context context) {
     Optional<ValueHistory> history = ValueReads.history(path.name(), context);
-    // Checked second: the version just read may be the one that an earlier attempt stored.
-    Optional<Result> earlier = context.earlierResult();
-    if (earlier.isPresent()) {
-      return completedFuture(written(earlier.get(), context.now(), context));
-    }
     long newest = history.map(ValueHistory::newestNumber).orElse(0L);
     if (newest != expected) {
       throw new Fault(
           KvError.VERSION_MISMATCH,
           "%s is at version %s, not %s.".formatted(path.name().value(), newest, expected));
     }
-    return write.apply(
-        history
-            .flatMap(ValueHistory::current)
-            .map(version -> new Condition(version.revision()))
-            .orElse(Condition.ABSENT));
+    return history
+        .flatMap(ValueHistory::current)
+        .map(version -> new Condition(version.revision()))
+        .orElse(Condition.ABSENT);
   }
 
-  private CompletableFuture<Written> write(List<Edit> edits, Context context) {
+  private CompletableFuture<Written> write(List<Edit> edits, Context.Write context) {
     return cipher
         .sealer(context)
         .thenApply(
@@ -313,17 +278,17 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
                         edit ->
                             edit.toChange(permitted(edit.path(), Section.DATA, context), sealer))
                     .toList())
-        .thenCompose(changes -> propose(Lists.transform(edits, Edit::path), changes, 0, context));
+        .thenCompose(changes -> propose(Lists.transform(edits, Edit::path), changes, context));
   }
 
-  private static Permitted permitted(ValuePath path, Section section, Context context) {
+  private static Permitted permitted(ValuePath path, Section section, Context.Read context) {
     return new Permitted(
         context.permits(path.permission(section, CREATE)),
         context.permits(path.permission(section, UPDATE)));
   }
 
   private static CompletableFuture<Void> proposeIfPresent(
-      ValuePath path, ValueChange change, Context context) {
+      ValuePath path, ValueChange change, Context.Write context) {
     return context
         .propose(new Write(context.now(), defaults(path, context), List.of(change)))
         .thenAccept(
@@ -335,10 +300,10 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
   }
 
   private static CompletableFuture<Written> propose(
-      List<ValuePath> paths, List<ValueChange> changes, int alternative, Context context) {
+      List<ValuePath> paths, List<ValueChange> changes, Context.Write context) {
     long at = context.now();
     return context
-        .propose(new Write(at, defaults(paths.get(0), context), changes), alternative)
+        .propose(new Write(at, defaults(paths.get(0), context), changes))
         .thenApply(result -> written(redacted(result, paths, context), at, context));
   }
 
@@ -347,7 +312,7 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
   }
 
   /** A conflict names the current ETag, which only a reader may learn. */
-  private static Result redacted(Result result, List<ValuePath> paths, Context context) {
+  private static Result redacted(Result result, List<ValuePath> paths, Context.Read context) {
     return isRefused(result, KvError.VERSION_MISMATCH)
             && !paths.stream()
                 .allMatch(path -> context.permits(path.permission(Section.DATA, READ)))
@@ -359,16 +324,11 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
     return result instanceof Refused refused && refused.sentinel() == reason;
   }
 
-  private static CompletableFuture<Stored> stored(
-      ValuePath path, CompletableFuture<Written> write, Context context) {
-    return write.thenApply(
-        written ->
-            new Stored(
-                written,
-                ValueTable.history(context.state(), path.name())
-                    .orElseGet(() -> ValueHistory.empty(written.at()))
-                    .metadata(),
-                defaults(path, context)));
+  private static Stored stored(ValuePath path, Written written, Context context) {
+    ValueHistory history =
+        ValueTable.history(context.state(), path.name())
+            .orElseGet(() -> ValueHistory.empty(written.at()));
+    return new Stored(written, history.metadata(), defaults(path, context));
   }
 
   private static Written written(Result result, long at, Context context) {

@@ -106,7 +106,8 @@ public final class LoginService {
    * @param verifier throws or fails with a {@link Fault} unless the credential is valid. It does
    *     not run while the client is rate-limited
    */
-  public Operation<Issued> login(Attempt attempt, Operation.Body<Verified> verifier) {
+  public Operation<Issued> login(
+      Attempt attempt, Operation.Body<Context.Login, Verified> verifier) {
     String secret = tokens.generateSecret();
     Bytes digest = Token.digestOf(secret);
     return Operation.login(
@@ -128,7 +129,7 @@ public final class LoginService {
   }
 
   private CompletableFuture<Verified> verify(
-      Attempt attempt, Operation.Body<Verified> verifier, Context context) {
+      Attempt attempt, Operation.Body<Context.Login, Verified> verifier, Context.Login context) {
     List<LoginLimiter.Bucket> buckets = LoginLimiter.bucketsOf(context.origin(), attempt);
     limiter.admit(buckets);
     return completedFuture(context)
@@ -148,7 +149,7 @@ public final class LoginService {
   }
 
   private static CompletableFuture<Token> issue(
-      Bytes digest, Mount mount, Verified verified, Context context) {
+      Bytes digest, Mount mount, Verified verified, Context.Login context) {
     Optional<Memberships> memberships =
         Memberships.among(verified.groups(), mount.id(), context.unguardedState());
     if (memberships.isEmpty() && !verified.groups().isEmpty()) {
@@ -168,7 +169,7 @@ public final class LoginService {
     Token token = Token.issue(digest, spec, Optional.empty(), context.now());
     return context
         .loggedIn(spec.identity())
-        .thenCompose(audited -> context.proposeFresh(verified.issuance().apply(token)))
+        .thenCompose(writer -> writer.propose(verified.issuance().apply(token)))
         .thenApply(Result::orThrow)
         .thenApply(done -> token);
   }

@@ -18,10 +18,10 @@ import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.Result;
+import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.State;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
@@ -58,31 +58,39 @@ public final class RoleService {
    */
   public Operation<Role> put(Mount mount, RoleName name, Function<Optional<Role>, Role> edit) {
     String path = path(mount, name);
-    return Operation.readThenWrite(
+    return Operation.readModifyWrite(
             "role.put",
             Permission.on(path, Capability.CREATE, Capability.UPDATE),
             context -> {
               Optional<Role> current = LoginTable.role(context.state(), mount.id(), name);
-              requireCreateOrUpdate(path, current.isPresent(), context);
+              context.require(
+                  Permission.on(path, current.isPresent() ? Capability.UPDATE : Capability.CREATE));
               Role role = edit.apply(current).storableIn(context.state());
               if (role.tokens().policies().stream().anyMatch(PolicyName::isOwnedByPrincipal)) {
                 context.require(Permission.OPERATOR);
               }
-              return propose(new LoginChange.PutRole(mount.id(), role), context)
-                  .thenApply(done -> role);
+              return completedFuture(new LoginChange.PutRole(mount.id(), role));
+            })
+        .mapInContext(
+            (decided, context) -> {
+              decided.orThrow();
+              return decided
+                  .command()
+                  .map(LoginChange.PutRole::role)
+                  .orElseGet(() -> edit.apply(LoginTable.role(context.state(), mount.id(), name)));
             })
         .withResources(path);
   }
 
   /** Deletes a role, if it exists. */
-  public Operation<Void> delete(Mount mount, RoleName name) {
-    return Operation.<Void>readThenWrite(
+  public Operation<Optional<Done>> delete(Mount mount, RoleName name) {
+    return Operation.removal(
             "role.delete",
             Permission.on(path(mount, name), Capability.DELETE),
             context ->
-                LoginTable.role(context.unguardedState(), mount.id(), name).isEmpty()
-                    ? completedFuture(null)
-                    : propose(new LoginChange.DeleteRole(mount.id(), name), context))
+                completedFuture(
+                    LoginTable.role(context.unguardedState(), mount.id(), name)
+                        .map(role -> new LoginChange.DeleteRole(mount.id(), name))))
         .withResources(path(mount, name))
         .evenIfAuditFails();
   }
@@ -108,22 +116,14 @@ public final class RoleService {
    * @param prepare validates the configuration and encrypts its secrets, once the caller has been
    *     authorized
    */
-  public Operation<Void> configure(Mount mount, Operation.Body<LoginChange.Configure> prepare) {
+  public Operation<Void> configure(
+      Mount mount, Operation.Body<Context, LoginChange.Configure> prepare) {
     return Operation.readThenWrite(
             "login.config.put",
             Permission.on(mount.path() + CONFIG, Capability.UPDATE),
-            context -> prepare.run(context).thenCompose(change -> propose(change, context)))
+            context ->
+                prepare.run(context).thenCompose(context::propose).thenAccept(Result::orThrow))
         .withResources(mount.path());
-  }
-
-  /**
-   * A retry may find the role that its own first attempt created. A refusal is no evidence of such
-   * an attempt: a key from a future revision is refused now, but may be valid when it is applied.
-   */
-  private static void requireCreateOrUpdate(String path, boolean exists, Context context) {
-    if (context.earlierResult().map(Result::orThrow).isEmpty()) {
-      context.require(Permission.on(path, exists ? Capability.UPDATE : Capability.CREATE));
-    }
   }
 
   /** The path of a role in policies. */
@@ -137,9 +137,5 @@ public final class RoleService {
             () ->
                 new Fault(
                     LoginError.ROLE_UNKNOWN, "%s has no role %s.".formatted(mount.path(), name)));
-  }
-
-  public static CompletableFuture<Void> propose(LoginChange change, Context context) {
-    return context.propose(change).thenAccept(Result::orThrow);
   }
 }

@@ -135,7 +135,7 @@ public record OidcLogin(
   }
 
   /** Verifies one callback. The pipeline may run it again, but the code is redeemed only once. */
-  private final class Verifier implements Operation.Body<Verified> {
+  private final class Verifier implements Operation.Body<Context.Login, Verified> {
     private final Attempt attempt;
     private final Callback callback;
     private @Nullable CompletableFuture<Tokens> redemption;
@@ -146,11 +146,11 @@ public record OidcLogin(
     }
 
     @Override
-    public CompletableFuture<Verified> run(Context context) {
+    public CompletableFuture<Verified> run(Context.Login context) {
       return relyingParty(attempt, context).thenCompose(client -> verify(client, context));
     }
 
-    private CompletableFuture<Verified> verify(RelyingParty client, Context context) {
+    private CompletableFuture<Verified> verify(RelyingParty client, Context.Login context) {
       Flow flow = pendingFlow(client, context);
       Role role = attempt.roleNamed(flow.role().value(), context);
       OidcBinding binding = requireAllowed(flow.redirectUri(), role);

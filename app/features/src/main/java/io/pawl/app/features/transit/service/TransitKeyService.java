@@ -105,7 +105,10 @@ public record TransitKeyService(TransitCipher cipher) {
   }
 
   private static Operation<Optional<Description>> change(
-      String name, TransitKeyPath path, String endpoint, Operation.Body<TransitChange> change) {
+      String name,
+      TransitKeyPath path,
+      String endpoint,
+      Operation.Body<Context, TransitChange> change) {
     return Operation.write(
             name,
             path.permission(endpoint, Capability.UPDATE),
@@ -118,7 +121,7 @@ public record TransitKeyService(TransitCipher cipher) {
         .withResources(path.toString());
   }
 
-  private static CompletableFuture<Void> propose(TransitChange change, Context context) {
+  private static CompletableFuture<Void> propose(TransitChange change, Context.Write context) {
     return context.propose(change).thenAccept(Result::orThrow);
   }
 

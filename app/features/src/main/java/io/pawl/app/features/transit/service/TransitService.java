@@ -17,7 +17,6 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Entropy;
 import java.util.ArrayList;
@@ -61,11 +60,10 @@ public record TransitService(TransitCipher cipher, Entropy entropy) {
             "transit.encrypt",
             path,
             path.permission("encrypt/%s", Capability.CREATE, Capability.UPDATE),
-            context ->
-                createIfMissing(path, context)
-                    .thenCompose(key -> forEncryption(path, key, context)),
             key -> each(items, key::encrypt))
-        .mayWrite();
+        .withPrerequisite(
+            context ->
+                createIfMissing(path, context).thenCompose(key -> rotateIfRestored(key, context)));
   }
 
   public Operation<List<Outcome<Bytes>>> decrypt(
@@ -74,7 +72,6 @@ public record TransitService(TransitCipher cipher, Entropy entropy) {
         "transit.decrypt",
         path,
         path.permission("decrypt/%s", Capability.UPDATE),
-        context -> completedFuture(path.existing(context)),
         key -> each(items, key::decrypt));
   }
 
@@ -85,9 +82,8 @@ public record TransitService(TransitCipher cipher, Entropy entropy) {
             "transit.rewrap",
             path,
             path.permission("rewrap/%s", Capability.UPDATE),
-            context -> forEncryption(path, path.existing(context), context),
             key -> each(items, key::rewrap))
-        .mayWrite();
+        .withPrerequisite(context -> rotateIfRestored(path.existing(context), context));
   }
 
   /**
@@ -104,7 +100,6 @@ public record TransitService(TransitCipher cipher, Entropy entropy) {
             "transit.datakey",
             path,
             path.permission(endpoint, Capability.UPDATE),
-            context -> forEncryption(path, path.existing(context), context),
             key -> {
               Bytes secret =
                   Bytes.wrap(entropy.nextBytes(bits.content().intValue() / Byte.SIZE).array());
@@ -112,7 +107,7 @@ public record TransitService(TransitCipher cipher, Entropy entropy) {
               return key.encrypt(bits.with(secret))
                   .thenApply(wrapped -> new DataKey(revealed, wrapped));
             })
-        .mayWrite();
+        .withPrerequisite(context -> rotateIfRestored(path.existing(context), context));
   }
 
   /** A read that looks up a key, works with it, and zeroes its material. */
@@ -120,17 +115,16 @@ public record TransitService(TransitCipher cipher, Entropy entropy) {
       String name,
       TransitKeyPath path,
       Permission permission,
-      Operation.Body<TransitKey> lookup,
       Function<TransitKeyHandle, CompletableFuture<T>> work) {
-    Operation.Body<T> body =
-        context ->
-            lookup
-                .run(context)
-                .thenCompose(key -> new TransitKeyHandle(cipher, key, context).use(work));
-    return Operation.read(name, permission, body).withResources(path.toString());
+    return Operation.read(
+            name,
+            permission,
+            context -> new TransitKeyHandle(cipher, path.existing(context), context).use(work))
+        .withResources(path.toString());
   }
 
-  private CompletableFuture<TransitKey> createIfMissing(TransitKeyPath path, Context context) {
+  private CompletableFuture<TransitKey> createIfMissing(
+      TransitKeyPath path, Context.Prerequisite context) {
     Permission update = path.permission("encrypt/%s", Capability.UPDATE);
     Optional<TransitKey> existing = TransitTable.key(context.state(), path.name());
     if (existing.isPresent()) {
@@ -140,8 +134,7 @@ public record TransitService(TransitCipher cipher, Entropy entropy) {
     context.require(path.permission("encrypt/%s", Capability.CREATE));
     return cipher
         .generate(path.name(), context)
-        .thenCompose(
-            material -> commit(new TransitChange.Create(path.name(), 0, material), context))
+        .thenCompose(material -> context.commit(new TransitChange.Create(path.name(), 0, material)))
         .thenApply(
             done -> {
               if (done.version() == 0) {
@@ -152,22 +145,17 @@ public record TransitService(TransitCipher cipher, Entropy entropy) {
             });
   }
 
-  /** The key, with a new version if its latest one was restored from a backup. */
-  private CompletableFuture<TransitKey> forEncryption(
-      TransitKeyPath path, TransitKey key, Context context) {
+  /** Adds a version if the latest one was restored from a backup, and so only decrypts. */
+  private CompletableFuture<Void> rotateIfRestored(TransitKey key, Context.Prerequisite context) {
     Optional<DekId> restored = TransitTable.latestIfRestored(context.state(), key);
     if (restored.isEmpty()) {
-      return completedFuture(key);
+      return completedFuture(null);
     }
     return cipher
         .generate(key.name(), context)
         .thenCompose(
-            material -> commit(new TransitChange.Rotate(key.name(), restored, material), context))
-        .thenApply(rotated -> path.existing(context));
-  }
-
-  private static CompletableFuture<Done> commit(TransitChange change, Context context) {
-    return context.commitPrerequisite(change);
+            material -> context.commit(new TransitChange.Rotate(key.name(), restored, material)))
+        .thenAccept(done -> {});
   }
 
   /** Processes one item after another, because a context is not thread-safe. */

@@ -9,6 +9,7 @@ import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.error.LoginError;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.pipeline.Operation.Decided;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountTable;
 import io.pawl.app.server.state.policy.Acl;
@@ -92,7 +93,7 @@ public final class AccessService {
   /**
    * These lookups are unguarded, so that a principal cannot stall its denial by editing its role.
    */
-  private static boolean isKnown(String principal, Context context) {
+  private static boolean isKnown(String principal, Context.Read context) {
     State state = context.unguardedState();
     if (TokenTable.hasAny(state, principal)
         || PolicyTable.get(state, PolicyName.ownedBy(principal)).isPresent()) {
@@ -131,19 +132,15 @@ public final class AccessService {
   public static Operation<Done> editOwnPolicy(
       String operation, String principal, UnaryOperator<List<Rule>> edit) {
     PolicyName name = PolicyName.ownedBy(principal);
-    return Operation.readThenWrite(
-        operation,
-        Permission.OPERATOR,
-        context -> {
-          List<Rule> rules =
-              PolicyTable.get(context.state(), name).map(Policy::rules).orElse(List.of());
-          // Checked second: the rules just read may be those that an earlier attempt stored.
-          return context
-              .earlierResult()
-              .map(CompletableFuture::completedFuture)
-              .orElseGet(() -> context.propose(replace(name, edit.apply(rules))))
-              .thenApply(Result::orThrow);
-        });
+    return Operation.readModifyWrite(
+            operation,
+            Permission.OPERATOR,
+            context -> {
+              List<Rule> rules =
+                  PolicyTable.get(context.state(), name).map(Policy::rules).orElse(List.of());
+              return completedFuture(replace(name, edit.apply(rules)));
+            })
+        .map(Decided::orThrow);
   }
 
   private static Command replace(PolicyName name, List<Rule> rules) {
@@ -168,7 +165,7 @@ public final class AccessService {
         .withResources(principal, path);
   }
 
-  private static CompletableFuture<Identity> identify(String principal, Context context) {
+  private static CompletableFuture<Identity> identify(String principal, Context.Read context) {
     // A token that an operator delegated is a principal whose name ends with its accessor.
     String accessor =
         principal.startsWith(TokenService.PATH)

@@ -7,6 +7,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.pipeline.Operation.Decided;
 import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
@@ -16,9 +17,10 @@ import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.Result;
-import io.pawl.domain.machine.Command;
+import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.State;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -135,7 +137,7 @@ public final class MountService {
   }
 
   private static CompletableFuture<Visible> withAccessible(
-      List<Mount> advertised, Context context) {
+      List<Mount> advertised, Context.Read context) {
     if (!context.permits(Permission.CLIENT)) {
       return completedFuture(new Visible(advertised, List.of()));
     }
@@ -209,34 +211,37 @@ public final class MountService {
         Operation.readThenWrite(
             "mount.add",
             target.permission("", Capability.UPDATE),
-            context -> propose(new MountChange.Add(storable(mount, context)), context)));
+            context ->
+                context
+                    .propose(new MountChange.Add(storable(mount, context)))
+                    .thenAccept(Result::orThrow)));
   }
 
   /** Changes a mount. The proposal's guard ensures that no concurrent change is lost. */
-  public Operation<Void> tune(Target target, UnaryOperator<Mount> change) {
+  public Operation<Done> tune(Target target, UnaryOperator<Mount> change) {
     return target.withResourceAndSudo(
         "/tune",
-        Operation.readThenWrite(
-            "mount.tune",
-            target.permission("/tune", Capability.UPDATE),
-            context ->
-                propose(
-                    new MountChange.Tune(storable(change.apply(target.find(context)), context)),
-                    context)));
+        Operation.readModifyWrite(
+                "mount.tune",
+                target.permission("/tune", Capability.UPDATE),
+                context ->
+                    completedFuture(
+                        new MountChange.Tune(
+                            storable(change.apply(target.find(context)), context))))
+            .map(Decided::orThrow));
   }
 
   /** Removes a mount with all its data, if it exists. The tokens that it issued become invalid. */
-  public Operation<Void> remove(Target target) {
+  public Operation<Optional<Done>> remove(Target target) {
     target.checkEndpoint();
-    Operation<Void> removal =
-        Operation.readThenWrite(
+    Operation<Optional<Done>> removal =
+        Operation.removal(
             "mount.remove",
             target.permission("", Capability.DELETE),
             context ->
-                MountTable.get(context.unguardedState(), target.path()).isEmpty()
-                        && context.earlierResult().isEmpty()
-                    ? completedFuture(null)
-                    : propose(new MountChange.Remove(target.path()), context));
+                completedFuture(
+                    MountTable.get(context.unguardedState(), target.path())
+                        .map(mount -> new MountChange.Remove(target.path()))));
     return target.withResourceAndSudo(
         "", target.endpoint == Endpoint.AUTH ? removal.evenIfAuditFails() : removal);
   }
@@ -247,9 +252,5 @@ public final class MountService {
     return mount.isAdvertised()
         ? mount
         : mount.with(settings.with(settings.annotations().storableIn(context.state())));
-  }
-
-  private static CompletableFuture<Void> propose(Command command, Context context) {
-    return context.propose(command).thenAccept(Result::orThrow);
   }
 }

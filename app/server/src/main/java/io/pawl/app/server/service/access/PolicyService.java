@@ -24,6 +24,7 @@ import io.pawl.domain.machine.State;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -90,16 +91,14 @@ public final class PolicyService {
   }
 
   /** Deletes a policy, if it exists. */
-  public Operation<Void> delete(Endpoint endpoint, PolicyName name) {
+  public Operation<Optional<Done>> delete(Endpoint endpoint, PolicyName name) {
     Command deletion = new PolicyChange.Delete(name);
-    return Operation.<Void>readThenWrite(
+    return Operation.removal(
             "policy.delete",
             permissionToChange(endpoint, name, Capability.DELETE),
             context ->
-                PolicyTable.get(context.unguardedState(), name).isEmpty()
-                        && context.earlierResult().isEmpty()
-                    ? completedFuture(null)
-                    : context.propose(deletion).thenAccept(Result::orThrow))
+                completedFuture(
+                    PolicyTable.get(context.unguardedState(), name).map(policy -> deletion)))
         .withResources(name.value())
         .evenIfAuditFails();
   }
@@ -126,7 +125,7 @@ public final class PolicyService {
   }
 
   private static CompletableFuture<Predicate<Permission>> permissionsOf(
-      TokenRef ref, Context context) {
+      TokenRef ref, Context.Read context) {
     if (ref instanceof TokenRef.Self) {
       return completedFuture(context::permits);
     }

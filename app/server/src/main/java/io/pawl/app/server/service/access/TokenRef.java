@@ -16,7 +16,7 @@ public sealed interface TokenRef {
   String suffix();
 
   /** The token, even if it is no longer valid. */
-  CompletableFuture<Optional<Token>> find(Context context);
+  CompletableFuture<Optional<Token>> find(Context.Read context);
 
   /** The token's accessor for the audit log, unless it is the caller's own. */
   Optional<String> resource();
@@ -29,7 +29,7 @@ public sealed interface TokenRef {
     }
 
     @Override
-    public CompletableFuture<Optional<Token>> find(Context context) {
+    public CompletableFuture<Optional<Token>> find(Context.Read context) {
       return completedFuture(context.token());
     }
 
@@ -47,7 +47,7 @@ public sealed interface TokenRef {
     }
 
     @Override
-    public CompletableFuture<Optional<Token>> find(Context context) {
+    public CompletableFuture<Optional<Token>> find(Context.Read context) {
       return completedFuture(TokenTable.stored(context.state(), digest));
     }
 
@@ -66,7 +66,7 @@ public sealed interface TokenRef {
 
     /** An accessor is a prefix of the digest, so the token is the first one after it. */
     @Override
-    public CompletableFuture<Optional<Token>> find(Context context) {
+    public CompletableFuture<Optional<Token>> find(Context.Read context) {
       if (!Token.isAccessor(accessor)) {
         return completedFuture(Optional.empty());
       }

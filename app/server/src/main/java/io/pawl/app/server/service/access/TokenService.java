@@ -90,7 +90,7 @@ public record TokenService(Entropy entropy) {
   public Operation<Issued> create(TokenSpec spec) {
     String secret = generateSecret();
     Principal owner = spec.identity().principal();
-    return Operation.write(
+    return issuing(
             "token.create",
             Permission.OPERATOR,
             context -> issue(secret, spec, Optional.empty(), context))
@@ -112,7 +112,7 @@ public record TokenService(Entropy entropy) {
   private Operation<Issued> derive(String path, TokenRequest request, boolean mayBeChild) {
     String secret = generateSecret();
     String accessor = accessorOf(secret);
-    return Operation.write(
+    return issuing(
             "token.create",
             Permission.on(path, Capability.UPDATE),
             context -> {
@@ -146,7 +146,7 @@ public record TokenService(Entropy entropy) {
    * principal of its own.
    */
   private static TokenSpec specify(
-      TokenRequest request, String accessor, boolean hasSudo, Context context) {
+      TokenRequest request, String accessor, boolean hasSudo, Context.Read context) {
     Identity creator = self(context);
     SortedSet<PolicyName> policies = request.policiesFor(creator.policies(), hasSudo);
     boolean isRoot = policies.contains(PolicyName.ROOT);
@@ -164,7 +164,7 @@ public record TokenService(Entropy entropy) {
   }
 
   /** A caller without a credential, on a node without TLS, counts as an operator. */
-  private static Identity self(Context context) {
+  private static Identity self(Context.Read context) {
     return context.identity().orElseGet(() -> Identity.named("operator", true));
   }
 
@@ -175,7 +175,7 @@ public record TokenService(Entropy entropy) {
    */
   public Operation<Issued> loginWithCertificate(String role) {
     String secret = generateSecret();
-    return Operation.readThenWrite(
+    return issuing(
             "token.login",
             Permission.CLIENT,
             context -> {
@@ -190,6 +190,7 @@ public record TokenService(Entropy entropy) {
               return issue(secret, spec, Optional.empty(), context);
             })
         .withResources(accessorOf(secret))
+        .afterBarrier()
         .certificateOnly();
   }
 
@@ -215,12 +216,17 @@ public record TokenService(Entropy entropy) {
     return SECRET_PREFIX + BaseEncoding.base64Url().encode(entropy.nextBytes(SECRET_BYTES).array());
   }
 
+  /** The secret is never stored, so a client's retry must not replay an earlier result. */
+  private static Operation<Issued> issuing(
+      String name, Permission permission, Operation.Body<Context.Write, Issued> body) {
+    return Operation.write(name, permission, body).ignoringIdempotencyKey();
+  }
+
   private static CompletableFuture<Issued> issue(
-      String secret, TokenSpec spec, Optional<Bytes> parent, Context context) {
+      String secret, TokenSpec spec, Optional<Bytes> parent, Context.Write context) {
     Token token = Token.issue(Token.digestOf(secret), spec, parent, context.now());
-    // The secret is never stored, so a client's retry must not replay an earlier result.
     return context
-        .proposeFresh(new TokenChange.Create(token))
+        .propose(new TokenChange.Create(token))
         .thenApply(Result::orThrow)
         .thenApply(done -> Issued.of(secret, token, context));
   }
@@ -267,21 +273,23 @@ public record TokenService(Entropy entropy) {
    */
   public Operation<Lease> renew(TokenRef ref, long increment) {
     return withAccessor(
-        ref,
-        Operation.readThenWrite(
-            "token.renew" + ref.suffix(),
-            permission("renew", ref),
-            context ->
-                findValid(ref, context).thenCompose(token -> renew(token, increment, context))));
+            ref,
+            Operation.readThenWrite(
+                "token.renew" + ref.suffix(),
+                permission("renew", ref),
+                context ->
+                    findValid(ref, context).thenCompose(token -> renew(token, increment, context))))
+        .ignoringIdempotencyKey();
   }
 
-  private static CompletableFuture<Lease> renew(Token token, long increment, Context context) {
+  private static CompletableFuture<Lease> renew(
+      Token token, long increment, Context.Write context) {
     checkArgument(
         token.spec().login().map(login -> hasRole(login, context.state())).orElse(true),
         "The role that issued this token has been deleted, so the token cannot be renewed.");
     long now = context.now();
     return context
-        .proposeFresh(new TokenChange.Renew(token.digest(), now, increment))
+        .propose(new TokenChange.Renew(token.digest(), now, increment))
         .thenApply(Result::orThrow)
         .thenApply(done -> Lease.of(token.renewed(now, increment), now, context));
   }
@@ -290,7 +298,7 @@ public record TokenService(Entropy entropy) {
     return RoleOwner.find(state, login).isPresent();
   }
 
-  static CompletableFuture<Token> findValid(TokenRef ref, Context context) {
+  static CompletableFuture<Token> findValid(TokenRef ref, Context.Read context) {
     return ref.find(context)
         .thenApply(
             found ->
@@ -309,31 +317,32 @@ public record TokenService(Entropy entropy) {
   /** Revokes a token and its descendants. The result is empty if there is no such token. */
   public Operation<Optional<Done>> revoke(TokenRef ref) {
     String name = "token.revoke" + ref.suffix();
-    Operation.Body<Optional<Done>> body =
-        context -> ref.find(context).thenCompose(token -> revoke(ref, token, context));
-    // Without a barrier, so that a token which has revoked itself is not checked again.
-    return ref instanceof TokenRef.Self
-        ? Operation.write(name, permission("revoke", ref), body)
-        : withAccessor(ref, Operation.readThenWrite(name, permission("revoke", ref), body))
-            .evenIfAuditFails();
+    if (ref instanceof TokenRef.Self) {
+      // Skips the barrier, so that a token which has revoked itself is not checked again. The
+      // tokens
+      // of a principal share one scope, so the client's key could replay another revocation.
+      return Operation.write(name, permission("revoke", ref), TokenService::revokeSelf)
+          .ignoringIdempotencyKey();
+    }
+    return withAccessor(
+            ref,
+            Operation.removal(
+                name,
+                permission("revoke", ref),
+                context -> ref.find(context).thenApply(TokenService::revocation)))
+        .evenIfAuditFails();
   }
 
-  private static CompletableFuture<Optional<Done>> revoke(
-      TokenRef ref, Optional<Token> found, Context context) {
-    Optional<Command> revocation =
-        found
-            .filter(token -> !token.isRevoked())
-            .map(token -> new TokenChange.Revoke(token.digest()));
-    if (revocation.isEmpty()) {
-      // An earlier attempt may be the reason why it is gone.
-      return completedFuture(context.earlierResult().map(Result::orThrow));
-    }
-    // A principal's tokens share one scope, so the client's key could replay another revocation.
-    CompletableFuture<Result> proposed =
-        ref instanceof TokenRef.Self
-            ? context.proposeFresh(revocation.get())
-            : context.propose(revocation.get());
-    return proposed.thenApply(result -> Optional.of(result.orThrow()));
+  private static CompletableFuture<Optional<Done>> revokeSelf(Context.Write context) {
+    return revocation(context.token())
+        .map(command -> context.propose(command).thenApply(result -> Optional.of(result.orThrow())))
+        .orElse(completedFuture(Optional.empty()));
+  }
+
+  private static Optional<Command> revocation(Optional<Token> found) {
+    return found
+        .filter(token -> !token.isRevoked())
+        .map(token -> new TokenChange.Revoke(token.digest()));
   }
 
   private static Permission permission(String verb, TokenRef ref) {

@@ -2,8 +2,8 @@
 package io.pawl.app.server.service.cluster;
 
 import io.pawl.app.api.MemberStatus;
-import io.pawl.app.server.pipeline.ClockComparison;
-import io.pawl.app.server.pipeline.TrustedClock;
+import io.pawl.app.server.pipeline.clock.ClockComparison;
+import io.pawl.app.server.pipeline.clock.TrustedClock;
 import io.pawl.app.server.service.cluster.ClusterView.Report;
 import io.pawl.ports.Member;
 import io.pawl.ports.Scheduler;

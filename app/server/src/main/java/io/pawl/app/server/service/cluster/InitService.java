@@ -58,7 +58,7 @@ public record InitService(Initializer node) {
     return operation("cluster.recover", context -> node.recover(force, context::authorize));
   }
 
-  private static <T> Operation<T> operation(String name, Function<Context, T> work) {
+  private static <T> Operation<T> operation(String name, Function<Context.Local, T> work) {
     return Operation.localWrite(
             name, Permission.OPERATOR, context -> context.blocking(() -> work.apply(context)))
         .certificateOnly();

@@ -91,14 +91,15 @@ public record RestoreService(Stage stage, ClusterView cluster) {
   /** Ends this cluster. Its members then move to the prepared one by themselves. */
   public Operation<Result.Done> commit(ClusterId prepared) {
     return step("restore.commit", context -> handOver(prepared, context))
-        .withResources(prepared.toString());
+        .withResources(prepared.toString())
+        .ignoringIdempotencyKey();
   }
 
-  private CompletableFuture<Result.Done> handOver(ClusterId prepared, Context context) {
+  private CompletableFuture<Result.Done> handOver(ClusterId prepared, Context.Write context) {
     SuccessionSlice.relyOnFence(context.state());
     return context
         .blocking(() -> stage.claim(prepared))
-        .thenCompose(successor -> context.proposeFresh(new Succession.HandOver(successor)))
+        .thenCompose(successor -> context.propose(new Succession.HandOver(successor)))
         .thenApply(Result::orThrow);
   }
 
@@ -111,7 +112,7 @@ public record RestoreService(Stage stage, ClusterView cluster) {
         .auditOnlyIfDenied();
   }
 
-  private static <T> Operation<T> step(String name, Operation.Body<T> body) {
+  private static <T> Operation<T> step(String name, Operation.Body<Context.Write, T> body) {
     return Operation.readThenWrite(
             name,
             Permission.OPERATOR,

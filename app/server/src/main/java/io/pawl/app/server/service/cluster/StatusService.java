@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.api.DiskSpace;
 import io.pawl.app.api.MemberStatus;
+import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.ports.AuditLog;
 import io.pawl.app.server.ports.Metrics;
@@ -131,7 +132,7 @@ public record StatusService(
         .auditOnlyIfDenied();
   }
 
-  static <T> Operation<T> monitor(String name, Operation.Body<T> body) {
+  static <T> Operation<T> monitor(String name, Operation.Body<Context.Read, T> body) {
     return Operation.localRead(name, Permission.AUTHENTICATED, body).auditOnlyIfDenied();
   }
 

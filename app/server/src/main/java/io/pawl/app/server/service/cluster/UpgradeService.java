@@ -36,7 +36,7 @@ public record UpgradeService(ClusterView cluster) {
                 .thenCompose(members -> upgrade(context, members)));
   }
 
-  private static CompletableFuture<Upgraded> upgrade(Context context, List<Report> members) {
+  private static CompletableFuture<Upgraded> upgrade(Context.Write context, List<Report> members) {
     ClusterVersion current = context.state().clusterVersion();
     ClusterVersion target =
         members.stream()

@@ -94,7 +94,7 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
   }
 
   /** Looks the key up, because a retry must return the key of the attempt that took effect. */
-  private static CompletableFuture<RingKey> addedBy(Done rotation, Context context) {
+  private static CompletableFuture<RingKey> addedBy(Done rotation, Context.Write context) {
     return context
         .barrier()
         .thenApply(
@@ -135,7 +135,8 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
                             : completedFuture(new Rewrapped(context.state().revision(), 0))));
   }
 
-  private static CompletableFuture<Rewrapped> rewrap(KeyChange.Rewrap command, Context context) {
+  private static CompletableFuture<Rewrapped> rewrap(
+      KeyChange.Rewrap command, Context.Write context) {
     return context
         .propose(command)
         .thenApply(result -> new Rewrapped(result.orThrow().revision(), command.keys().size()));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.pipeline;
+package io.pawl.app.server.pipeline.clock;
 
-import static io.pawl.app.server.pipeline.ClockComparison.TOLERANCE;
+import static io.pawl.app.server.pipeline.clock.ClockComparison.TOLERANCE;
 
 import io.pawl.app.api.error.RequestError;
 import io.pawl.domain.fault.Fault;

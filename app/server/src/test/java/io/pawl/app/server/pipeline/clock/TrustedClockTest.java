@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.pipeline;
+package io.pawl.app.server.pipeline.clock;
 
-import static io.pawl.app.server.pipeline.ClockComparison.TOLERANCE;
-import static io.pawl.app.server.pipeline.TrustedClock.SETTLING_TIME;
+import static io.pawl.app.server.pipeline.clock.ClockComparison.TOLERANCE;
+import static io.pawl.app.server.pipeline.clock.TrustedClock.SETTLING_TIME;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.pipeline;
+package io.pawl.app.server.pipeline.clock;
 
 import java.time.Duration;
 import java.util.List;

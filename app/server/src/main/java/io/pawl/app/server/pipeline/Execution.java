@@ -1,0 +1,246 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.pipeline;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.app.api.error.AccessError;
+import io.pawl.app.api.error.ClusterError;
+import io.pawl.app.api.error.RequestError;
+import io.pawl.app.server.pipeline.OperationSpec.Trait;
+import io.pawl.app.server.state.succession.SuccessionSlice;
+import io.pawl.app.server.state.succession.Successor;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.StateMachine;
+import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.error.LogError;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * One request in progress. The {@link Pipeline} drives it, and a use case sees only the part that
+ * its {@link Context} exposes. Not thread-safe.
+ */
+final class Execution {
+  private final Environment environment;
+  private final Queues queues;
+  private final Request request;
+
+  private final Authorization authorization;
+  private final Attempts attempts;
+  private final RequestAudit audit;
+  private final long deadline;
+
+  private OperationSpec operation;
+
+  /** The mounts that the operation was selected for. */
+  private Optional<MountLookup> route = Optional.empty();
+
+  Execution(
+      Environment environment,
+      Queues queues,
+      Request request,
+      Authorization authorization,
+      OperationSpec operation,
+      long deadline) {
+    this.environment = environment;
+    this.queues = queues;
+    this.request = request;
+    this.operation = operation;
+    this.authorization = authorization;
+    this.attempts = new Attempts(environment, request.idempotencyKey());
+    this.audit = new RequestAudit(environment, request, authorization);
+    this.deadline = deadline;
+  }
+
+  /** Continues the request with another operation. */
+  void select(OperationSpec selected, MountLookup mounts) {
+    operation = selected;
+    route = Optional.of(mounts);
+    audit.reset();
+  }
+
+  OperationSpec operation() {
+    return operation;
+  }
+
+  long now() {
+    return environment.clock().millis();
+  }
+
+  State state() {
+    return environment.state();
+  }
+
+  boolean isOverdue() {
+    return request.lease().isAbandoned() || environment.scheduler().nanos() - deadline >= 0;
+  }
+
+  <T> CompletableFuture<T> blocking(Supplier<T> task) {
+    return inTurn(queues.blocking(), 1, () -> environment.scheduler().blocking(task));
+  }
+
+  /** The turn ends on the request's thread, so results cannot pile up in front of that thread. */
+  private <T> CompletableFuture<T> inTurn(
+      FairQueue queue, long weight, Supplier<CompletableFuture<T>> task) {
+    return queue.submit(
+        request.lease().account(),
+        weight,
+        request.executor(),
+        () -> {
+          requireClient();
+          return resume(task.get());
+        });
+  }
+
+  void requireClient() {
+    if (request.lease().isAbandoned()) {
+      throw new Fault(RequestError.CLIENT_DISCONNECTED, "The connection has been closed.");
+    }
+  }
+
+  CompletableFuture<Void> after(Duration delay) {
+    return resume(environment.scheduler().after(delay));
+  }
+
+  <T> CompletableFuture<T> resume(CompletableFuture<T> future) {
+    return future.isDone()
+        ? future
+        : future.whenCompleteAsync((value, failure) -> {}, request.executor());
+  }
+
+  CompletableFuture<Void> barrier() {
+    if (environment.log().isEmpty()) {
+      throw new Fault(ClusterError.NOT_INITIALIZED, "This node cannot verify tokens yet.");
+    }
+    return catchUp()
+        .thenAccept(
+            isCurrent -> {
+              if (!isCurrent) {
+                throw new Fault(LogError.NO_LEADER, "This member cannot catch up with a quorum.");
+              }
+              authorize();
+            });
+  }
+
+  void authorize() {
+    authorize(state());
+  }
+
+  void authorize(State state) {
+    requireServing(state);
+    requireRouted(state);
+    authorization.check(operation, state, now());
+    // The state keeps advancing, and the guard must not be newer than the mounts that it protects.
+    requireRouted(state);
+    route.ifPresent(mounts -> mounts.premises().forEach(authorization::relyOn));
+  }
+
+  /** Monitoring must keep working, and a node without a log has nothing that expires. */
+  private void requireServing(State state) {
+    if (!operation.is(Trait.LOCAL) && environment.log().isPresent()) {
+      Optional<Fault> problem =
+          environment
+              .clock()
+              .problem()
+              .or(() -> SuccessionSlice.successor(state).map(Successor::refusal));
+      if (problem.isPresent()) {
+        throw problem.get();
+      }
+    }
+  }
+
+  private void requireRouted(State state) {
+    if (route.isPresent() && !route.get().isCurrentIn(state)) {
+      throw new Fault(AccessError.MOUNT_CHANGED, "The mount was added, removed or upgraded.");
+    }
+  }
+
+  /**
+   * Proposes under the request's id.
+   *
+   * @param round how many of the request's commands were refused for a conflict. Each round has its
+   *     own id, because the cluster remembers refusals too
+   */
+  CompletableFuture<Result> propose(Command command, int round) {
+    // A revocation is exempt from the disk reserve, so a client's retry must not reach the log.
+    Optional<Result> earlier =
+        operation.is(Trait.BARRIER_FIRST) && usesClientKey()
+            ? earlierResult(round)
+            : Optional.empty();
+    if (earlier.isPresent()) {
+      return completedFuture(earlier.get());
+    }
+    RequestId id = requestId(round);
+    return submit(new Proposal(id, command, authorization.guard()))
+        .thenApply(result -> attempts.observe(id, result));
+  }
+
+  /** The result of an earlier attempt at this request. Only meaningful after a barrier. */
+  Optional<Result> earlierResult(int round) {
+    RequestId id = requestId(round);
+    return StateMachine.earlierResult(state(), id).map(result -> attempts.observe(id, result));
+  }
+
+  /** The same key on another operation or resource is a different request, not a retry. */
+  private RequestId requestId(int round) {
+    String resources = String.join("\n", operation.resources());
+    String scope = authorization.principal().name() + "\n" + operation.name() + "\n" + resources;
+    RequestId id =
+        RequestId.of(scope, usesClientKey() ? attempts.idempotencyKey() : attempts.generatedKey());
+    return new RequestId(id.seenRevision(), id.high(), id.low() + round);
+  }
+
+  private boolean usesClientKey() {
+    return request.idempotencyKey().isPresent() && !operation.is(Trait.IGNORES_IDEMPOTENCY_KEY);
+  }
+
+  CompletableFuture<Result> submit(Proposal proposal) {
+    return inTurn(
+        queues.proposals(), Queues.weight(request, proposal), () -> environment.propose(proposal));
+  }
+
+  /** Passes a read barrier. Completes with false if there is no quorum. */
+  CompletableFuture<Boolean> catchUp() {
+    return resume(environment.log().map(ReplicatedLog::readBarrier).orElse(completedFuture(false)))
+        .thenApply(
+            isCurrent -> {
+              attempts.observeBarrier(isCurrent);
+              return isCurrent;
+            });
+  }
+
+  CompletableFuture<Void> auditIntent() {
+    return resume(audit.start(operation));
+  }
+
+  CompletableFuture<Void> audit(String outcome) {
+    return resume(audit.append(operation, outcome));
+  }
+
+  RequestAudit audit() {
+    return audit;
+  }
+
+  Environment environment() {
+    return environment;
+  }
+
+  Request request() {
+    return request;
+  }
+
+  Authorization authorization() {
+    return authorization;
+  }
+
+  Attempts attempts() {
+    return attempts;
+  }
+}
