@@ -86,7 +86,10 @@ final class Execution {
     return inTurn(queues.blocking(), 1, () -> environment.scheduler().blocking(task));
   }
 
-  /** The turn ends on the request's thread, so results cannot pile up in front of that thread. */
+  /**
+   * Runs a task in its account's turn. The turn lasts until the request's thread has the result, so
+   * that results cannot pile up waiting for that thread.
+   */
   private <T> CompletableFuture<T> inTurn(
       FairQueue queue, long weight, Supplier<CompletableFuture<T>> task) {
     return queue.submit(
@@ -137,12 +140,15 @@ final class Execution {
     requireServing(state);
     requireRouted(state);
     authorization.check(operation, state, now());
-    // The state keeps advancing, and the guard must not be newer than the mounts that it protects.
+    // Check the route again: the state may have advanced, and the guard must match the mounts.
     requireRouted(state);
     route.ifPresent(mounts -> mounts.premises().forEach(authorization::relyOn));
   }
 
-  /** Monitoring must keep working, and a node without a log has nothing that expires. */
+  /**
+   * Throws if the clock is untrusted or a restore has replaced the cluster. Local operations are
+   * exempt so that monitoring keeps working, as is a node without a log, where nothing expires.
+   */
   private void requireServing(State state) {
     if (!operation.is(Trait.LOCAL) && environment.log().isPresent()) {
       Optional<Fault> problem =
@@ -188,7 +194,7 @@ final class Execution {
     return StateMachine.earlierResult(state(), id).map(result -> attempts.observe(id, result));
   }
 
-  /** The same key on another operation or resource is a different request, not a retry. */
+  /** Scopes a key to the principal, operation and resources, so reuse elsewhere is not a retry. */
   private RequestId requestId(int round) {
     String resources = String.join("\n", operation.resources());
     String scope = authorization.principal().name() + "\n" + operation.name() + "\n" + resources;

@@ -112,7 +112,7 @@ public final class Pipeline {
     environment.metrics().record(record.operation(), reason.name(), 0);
   }
 
-  /** Anonymous callers learn nothing from the parser: they are denied before the refusal runs. */
+  /** Selects the operation. A parse error becomes a refusal that anonymous callers never see. */
   private static <T> Operation<T> parse(
       Function<MountLookup, Operation<T>> parser, MountLookup mounts) {
     try {
@@ -170,7 +170,7 @@ public final class Pipeline {
       return completedFuture(value);
     }
     if (!operation.writes()) {
-      // The state kept advancing, so the read may have seen a write that followed a revocation.
+      // Authorize again, because the read may have seen a write that followed a revocation.
       execution.authorize();
     } else if (!execution.attempts().isConfirmed()) {
       return execution.barrier().thenApply(confirmed -> value);
@@ -187,7 +187,7 @@ public final class Pipeline {
           .thenCompose(spent -> attempt(execution, operation, operation.is(Trait.BARRIER_FIRST)));
     }
     if (operation.is(Trait.LOCAL)) {
-      // A denial may be outdated, but without a quorum it stands.
+      // Retry a denial after catching up, since it may be stale. Without a quorum, it stands.
       return execution.authorization().denial().isPresent() && !execution.attempts().isConfirmed()
           ? execution
               .catchUp()

@@ -101,7 +101,10 @@ public record AppRoleService(LoginService logins, Entropy entropy) {
                                 AppRoleRefusal.SECRET_ID_INVALID.format().message()))));
   }
 
-  /** Keeps wrong credentials out of the log. Apply checks again, because logins may race. */
+  /**
+   * Checks a secret ID locally, to keep wrong credentials out of the log. It is checked again at
+   * apply time, because logins may race for its last use.
+   */
   private static Optional<Verified> verify(Mount mount, Role role, Bytes digest, Context context) {
     return SecretIdTable.valid(context.state(), mount.id(), role.name(), digest, context.now())
         .map(
@@ -167,7 +170,7 @@ public record AppRoleService(LoginService logins, Entropy entropy) {
         .ignoringIdempotencyKey();
   }
 
-  /** A request can only tighten the role's limits. 0 means no limit. */
+  /** Returns the requested value, or the role's limit for 0. A request may not exceed a limit. */
   private static long within(String field, long requested, long limit) {
     checkArgument(
         limit == 0 || requested <= limit,

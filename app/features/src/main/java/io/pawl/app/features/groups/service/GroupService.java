@@ -120,7 +120,7 @@ public record GroupService(Entropy entropy) {
         .evenIfAuditFails();
   }
 
-  /** Generate it once per request, so that every attempt stores the same id. */
+  /** Generates an id. Call it once per request, so that every attempt stores the same one. */
   String generateId() {
     ByteBuffer random = entropy.nextBytes(2 * Long.BYTES);
     return new UUID(random.getLong(0), random.getLong(Long.BYTES)).toString();

@@ -37,7 +37,7 @@ public record JwtLogin(LoginService logins, RoleService roles, JwtVerifier verif
   }
 
   public Operation<TokenService.Issued> login(Attempt attempt) {
-    // An outdated configuration could name a provider that is no longer trusted.
+    // Pass a barrier first: a stale configuration could name a provider that is no longer trusted.
     return logins.login(attempt, context -> verify(attempt, context)).afterBarrier();
   }
 

@@ -48,7 +48,8 @@ public final class ChangeFeed {
     this.context = context;
     this.hub = hub;
     this.prefix = prefix;
-    // Hiding other names is not enough: the heartbeats that they cause would confirm a guess.
+    // If the caller may not list the prefix's completions, follow only the exact name and its
+    // directory. Filtering events is not enough: their heartbeats would confirm a guessed name.
     String followed = prefix.mayBeCompleted(context) ? prefix.text() : prefix.text() + "/";
     this.keyPrefix = FeedEvent.key(prefix.mount().id(), followed);
     this.outage = hub.nextOutage();
@@ -85,8 +86,8 @@ public final class ChangeFeed {
   }
 
   /**
-   * Starts to wait within the same turn, or a busy member would always be ahead again. A feed that
-   * finds nothing but is still behind reports its progress with a heartbeat.
+   * Reads a batch, or starts to wait in the same turn, before a busy member can get ahead again. A
+   * feed that finds nothing but is still behind reports its progress with a heartbeat.
    */
   private CompletableFuture<Batch> readOrWait() {
     Batch batch = read();
@@ -95,7 +96,7 @@ public final class ChangeFeed {
         : completedFuture(batch);
   }
 
-  /** Empty if there is more to read first. */
+  /** Waits for a change, or returns empty if there is more to read first. */
   private Optional<CompletableFuture<Batch>> awaitChange() {
     return hub.awaitChange(context, keyPrefix, after)
         .map(wakeup -> wakeup.thenCompose(this::readAfter));
@@ -106,7 +107,7 @@ public final class ChangeFeed {
     return hub.inTurn(context, after, this::read);
   }
 
-  /** Scans the store at most once. */
+  /** Reads the next batch, scanning the store at most once. */
   private Batch read() {
     List<FeedEvent> batch = new ArrayList<>();
     int bytes = 0;

@@ -136,7 +136,7 @@ public final class ChangeHub {
       tick();
     }
     if (!isDispatching) {
-      // No feed is idle, so none depends on the revisions that this skips.
+      // Skip to the current revision. No feed is idle, so none needs a wakeup for earlier ones.
       head = state.revision();
       dispatch();
     }
@@ -153,7 +153,7 @@ public final class ChangeHub {
             .whenComplete((done, failure) -> continueDispatching(failure));
   }
 
-  /** Returns whether that was all there is to dispatch. */
+  /** Dispatches one segment, and returns whether the dispatcher has caught up. */
   private boolean dispatchSegment() {
     long after = head;
     long newest = state.revision();
@@ -205,7 +205,7 @@ public final class ChangeHub {
     wakeOldest(Integer.MAX_VALUE);
   }
 
-  /** A woken feed only queues for its turn, so this is quick. */
+  /** Wakes the feeds that have been idle longest. This is quick: each only queues for its turn. */
   private synchronized void wakeOldest(int limit) {
     // Read once: a woken feed may restart the dispatcher, which moves the head.
     long unmatched = head;

@@ -52,7 +52,7 @@ record UndoSources(StorageCipher cipher) {
     if (stored.isEmpty()) {
       return completedFuture(null);
     }
-    // The old ciphertext, the plaintext and the new ciphertext.
+    // Reserve memory for the old ciphertext, the plaintext and the new ciphertext.
     context.reserve(3L * version.length());
     return cipher
         .decrypt(name.bind(stored.get()), context)
@@ -61,7 +61,7 @@ record UndoSources(StorageCipher cipher) {
         .thenCompose(change -> context.commit(new Write(context.now(), List.of(change))))
         .thenAccept(done -> {})
         .exceptionallyCompose(
-            // An undo must still be able to replace a damaged version.
+            // Skip a damaged version, because an undo must still be able to replace it.
             thrown -> isDamage(thrown) ? completedFuture(null) : failedFuture(thrown));
   }
 

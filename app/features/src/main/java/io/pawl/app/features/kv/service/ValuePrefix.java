@@ -46,7 +46,7 @@ public record ValuePrefix(Mount mount, String text) {
     if (!cursor.startsWith(text)) {
       return cursor;
     }
-    // No name is longer, and each directory costs a permission check.
+    // Truncate to the longest valid name, because each directory costs a permission check.
     String name = cursor.substring(0, Math.min(cursor.length(), ValueName.MAX_LENGTH));
     return firstUnlistable(name, context).filter(it -> it.startsWith(text)).orElse(cursor);
   }

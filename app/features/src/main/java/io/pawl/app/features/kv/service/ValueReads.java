@@ -44,8 +44,8 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
   private static final int MAX_CHILDREN_KIB = 256;
 
   /**
-   * Once a search has skipped names of this total length, mismatches fill up its page, which ends
-   * it. A page of a search therefore costs no more than two pages of a listing of long names.
+   * The total length of the names that a search may skip. Further mismatches count toward the
+   * page's limit, so a page of a search costs at most two pages of a listing of long names.
    */
   private static final int MAX_SKIPPED_CHARS = Page.MAX_BYTES;
 
@@ -116,7 +116,7 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
     if (version.deleted()) {
       return completedFuture(Optional.of(new Value(metadata, version, Optional.empty())));
     }
-    // For the ciphertext, the plaintext and the response, so that a refusal wastes no decryption.
+    // Reserve for the ciphertext, plaintext and response now, so a refusal wastes no decryption.
     context.reserve(3L * version.length());
     Optional<Bytes> envelope = ValueTable.envelope(state, name, version);
     if (envelope.isEmpty()) {
@@ -185,14 +185,14 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
             return matches.test(name)
                 || skippedChars.addAndGet(name.value().length()) > MAX_SKIPPED_CHARS;
           }
-          // A page that ended among hidden values would give away their names.
+          // Fail rather than end the page here, because its cursor would reveal a hidden name.
           if (context.isOverdue()) {
             throw new Fault(LogError.OVERLOADED, "Listing %s takes too long.".formatted(prefix));
           }
           return false;
         };
     long mount = prefix.mount().id();
-    // Hiding other names is not enough: the time to scan them would confirm a guess.
+    // Keep hidden names from affecting the scan's duration, which could confirm a guessed name.
     String cursor = prefix.coarsen(after, context);
     Page<ValueTable.Listed> scanned =
         prefix.mayBeCompleted(context)

@@ -243,7 +243,8 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
   }
 
   /**
-   * Apply would take this condition for the client's own, so {@code cas_required} is checked here.
+   * Returns the condition that the value is unchanged since it was read. Enforces {@code
+   * cas_required} here, because apply would mistake this condition for the client's own.
    */
   private static Condition implied(ValuePath path, ValueReads.Value current, Context context) {
     if (current.metadata().settings().combinedWith(defaults(path, context)).casRequired()) {
@@ -311,7 +312,7 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
     return KvMounts.defaultsOf(context.withSettings(path.mount()));
   }
 
-  /** A conflict names the current ETag, which only a reader may learn. */
+  /** Removes the current ETag from a conflict, unless the caller may read all the values. */
   private static Result redacted(Result result, List<ValuePath> paths, Context.Read context) {
     return isRefused(result, KvError.VERSION_MISMATCH)
             && !paths.stream()

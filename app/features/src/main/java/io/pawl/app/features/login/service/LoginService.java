@@ -142,7 +142,7 @@ public final class LoginService {
             });
   }
 
-  /** Clients that retry during an outage must not be locked out when it ends. */
+  /** Whether the provider is down. Such failures are not counted, so retries lock nobody out. */
   private static boolean isOutage(Throwable failure) {
     return failure.getCause() instanceof Fault fault
         && fault.sentinel() == LoginError.PROVIDER_UNAVAILABLE;

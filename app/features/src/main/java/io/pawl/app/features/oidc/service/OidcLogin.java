@@ -76,7 +76,7 @@ public record OidcLogin(
                     .thenCompose(usable -> secrets.encrypt(mount, config, secret, context)));
   }
 
-  /** Starts a flow, and returns the provider's URL for it. Anyone may, so it leaves no trace. */
+  /** Starts a flow, and returns the provider's URL. Anyone may call this, so it stores nothing. */
   public Operation<String> start(Mount mount, String role, String redirectUri, String clientNonce) {
     Attempt attempt = new Attempt(mount, role, /* credential= */ "");
     return Operation.read(
@@ -108,7 +108,7 @@ public record OidcLogin(
   /** Finishes a flow that any member has started. */
   public Operation<TokenService.Issued> finish(Mount mount, Callback callback) {
     Attempt attempt = new Attempt(mount, "", callback.state());
-    // An outdated configuration could send the code to a provider that is no longer trusted.
+    // Pass a barrier first: a stale configuration could send the code to an untrusted provider.
     return jwt.logins().login(attempt, new Verifier(attempt, callback)).afterBarrier();
   }
 

@@ -40,7 +40,7 @@ import java.util.function.UnaryOperator;
 /** Lists and changes the principals' own policies, and explains access decisions. */
 public final class AccessService {
   /**
-   * Why an identity has the capabilities on a path that it has.
+   * Explains an identity's capabilities on a path.
    *
    * @param matches in order of precedence. Only the first one counts
    */
@@ -91,7 +91,8 @@ public final class AccessService {
   }
 
   /**
-   * These lookups are unguarded, so that a principal cannot stall its denial by editing its role.
+   * Whether the cluster has any record of a principal. The lookups are unguarded, so that a
+   * principal cannot stall its denial by editing its role.
    */
   private static boolean isKnown(String principal, Context.Read context) {
     State state = context.unguardedState();
@@ -128,7 +129,7 @@ public final class AccessService {
         .withResources(principal);
   }
 
-  /** No concurrent change is lost, because it would invalidate the proposal's guard. */
+  /** Edits a principal's own policy. The proposal's guard prevents lost updates. */
   public static Operation<Done> editOwnPolicy(
       String operation, String principal, UnaryOperator<List<Rule>> edit) {
     PolicyName name = PolicyName.ownedBy(principal);

@@ -29,7 +29,7 @@ import java.util.function.UnaryOperator;
 public final class MountService {
   private static final int BYTES_PER_LISTED_MOUNT = 8 << 10;
 
-  /** No state has this version, so the first request scans the store. */
+  /** The cache. It starts at a version that no state has, so the first request scans the store. */
   private volatile Advertised advertised = new Advertised(-1, List.of());
 
   /** The advertised login methods, as of a version of the rules. */
@@ -88,7 +88,7 @@ public final class MountService {
           : named;
     }
 
-    /** Otherwise, {@code sys/mounts/auth/} would enable and disable login methods without sudo. */
+    /** Rejects login methods at {@code sys/mounts}, which would bypass the need for sudo. */
     private void checkEndpoint() {
       checkArgument(
           endpoint == Endpoint.AUTH || !path().startsWith(Mount.AUTH),
@@ -202,7 +202,7 @@ public final class MountService {
 
   public Operation<Void> add(Target target, MountType type, Mount.Settings settings) {
     target.checkEndpoint();
-    // Otherwise, the permission to tune one mount would also add another.
+    // Reject this suffix, or the permission to tune one mount would allow adding another.
     checkArgument(!target.name().endsWith("/tune"), "A mount path must not end with /tune.");
     Mount mount = new Mount(target.path(), 0, type, settings);
     ReservedPaths.checkAvailable(target.path());
@@ -246,7 +246,10 @@ public final class MountService {
         "", target.endpoint == Endpoint.AUTH ? removal.evenIfAuditFails() : removal);
   }
 
-  /** Advertising has an effect, so a cluster that cannot store it must refuse the change. */
+  /**
+   * Drops the annotations that the cluster version cannot store. An advertised mount keeps them, so
+   * that the change is refused instead of silently having no effect.
+   */
   private static Mount storable(Mount mount, Context context) {
     Mount.Settings settings = mount.settings();
     return mount.isAdvertised()

@@ -103,7 +103,7 @@ public final class PolicyService {
         .evenIfAuditFails();
   }
 
-  /** A principal's own policy can suspend an operator, so nobody else may change it. */
+  /** Only operators may change a principal's own policy, because it can suspend an operator. */
   private static Permission permissionToChange(
       Endpoint endpoint, PolicyName name, Capability capability) {
     return name.isOwnedByPrincipal()

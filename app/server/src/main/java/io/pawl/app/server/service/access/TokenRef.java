@@ -77,7 +77,7 @@ public sealed interface TokenRef {
                   .findFirst());
     }
 
-    /** Anything else may be a secret that was pasted in the wrong place. */
+    /** Omits a malformed accessor, which may be a secret that was pasted in the wrong place. */
     @Override
     public Optional<String> resource() {
       return Optional.of(accessor).filter(Token::isAccessor);

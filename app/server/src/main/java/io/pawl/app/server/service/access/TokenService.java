@@ -195,8 +195,8 @@ public record TokenService(Entropy entropy) {
   }
 
   /**
-   * A client that names a role may expect fewer permissions than its certificate has. Cluster
-   * version 1 ignores the role, so that replacing a member's binary locks nobody out.
+   * Rejects a role other than the certificate's name, since the client may expect it to restrict
+   * permissions. Cluster version 1 ignores the role, so that a new binary locks nobody out.
    */
   private static void requireOwnRole(String role, Identity client, State state) {
     checkArgument(
@@ -211,7 +211,7 @@ public record TokenService(Entropy entropy) {
     return Token.accessorOf(Token.digestOf(secret));
   }
 
-  /** Generate it once per request, so that every attempt stores the same digest. */
+  /** Generates a token's secret. Call it once per request, so all attempts store one digest. */
   public String generateSecret() {
     return SECRET_PREFIX + BaseEncoding.base64Url().encode(entropy.nextBytes(SECRET_BYTES).array());
   }

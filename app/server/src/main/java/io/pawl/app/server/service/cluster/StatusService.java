@@ -40,7 +40,7 @@ public record StatusService(
     Supplier<List<Sample>> keyMetrics,
     Metrics metrics) {
 
-  /** A follower always learns of commits a little later than the leader. */
+  /** How many committed entries a member may have left to apply, and still be ready. */
   private static final long MAX_LAG = 1000;
 
   private static final String NO_QUORUM = "This member cannot catch up with a quorum.";
@@ -143,13 +143,13 @@ public record StatusService(
     certificateProblem.get().ifPresent(problems::add);
     status.notReadyReason().ifPresent(problems::add);
     SuccessionSlice.successor(state).ifPresent(next -> problems.add(next.refusal().detail()));
-    // Without the detail, because anyone may ask.
+    // Omit the fault's detail, because health checks are unauthenticated.
     auditLog.problem().ifPresent(fault -> problems.add(fault.sentinel().description()));
     if (status.leader().isEmpty()) {
       problems.add("No leader is known: see `pawl members`.");
     }
     if (status.notReadyReason().isEmpty()) {
-      // Otherwise, a missing key may be a mere consequence, for example of loading a snapshot.
+      // Report a missing key only if no other problem, such as loading a snapshot, may explain it.
       missingKey().ifPresent(problems::add);
     }
     if (log.applied() + MAX_LAG < log.committed()) {

@@ -149,7 +149,7 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
             .status()
             .orElseThrow(
                 () -> new Fault(ClusterError.MEMBERS_NOT_READY, node + " is unreachable."));
-    // It must be the member's current KEK, because that is the one that wraps its store's key.
+    // The new KEK must be the member's current one, because that KEK wraps its store's key.
     if (status.kekIds().indexOf(generator.keys().kekIds().get(0)) != 0) {
       throw new Fault(ClusterError.MEMBERS_NOT_READY, node + " does not have the new KEK.");
     }
