@@ -96,8 +96,9 @@ public interface WriterRegistryStore extends OrderedBytes, AutoCloseable {
   void sync();
 
   /**
-   * Rereads the files and checks the engine's own checksums, for the background scrub. That also
-   * scans all rows, so only an engine whose cache can satisfy a scan needs to implement this.
+   * Keeps a cache from hiding corrupt files from the background scrub, which calls this and then
+   * scans and authenticates all rows. An engine either rereads its files and checks its own
+   * checksums, or drops its cache. Without a cache, it need not do anything.
    *
    * @param pace receives the number of bytes of each read. It may block, or throw to end the check
    */

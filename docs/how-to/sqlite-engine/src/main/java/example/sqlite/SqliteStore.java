@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiPredicate;
+import java.util.function.IntConsumer;
 import org.sqlite.SQLiteErrorCode;
 
 /**
@@ -122,12 +123,29 @@ final class SqliteStore implements WriterRegistryStore {
     }
   }
 
+  /**
+   * SQLite has no checksums to verify. Each connection caches pages, so this closes the idle ones
+   * to make the scrub's scan read the disk.
+   */
+  @Override
+  public void verifyFiles(IntConsumer pace) {
+    try {
+      closeIdleReaders();
+    } catch (SQLException e) {
+      throw recordFailure("verify", e);
+    }
+  }
+
+  private void closeIdleReaders() throws SQLException {
+    for (Connection idle = idleReaders.poll(); idle != null; idle = idleReaders.poll()) {
+      idle.close();
+    }
+  }
+
   @Override
   public void close() {
     try (resources) {
-      for (Connection reader : idleReaders) {
-        reader.close();
-      }
+      closeIdleReaders();
       if (!corrupted && !writer.isClosed()) {
         sync();
         writer.close();

@@ -8,6 +8,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -15,6 +16,9 @@ import java.util.stream.Stream;
 
 /** Measures, copies and damages the files of a store, including those in subdirectories. */
 final class StoreFiles {
+  /** Smaller files hold locks and metadata, which a scrub need not read. */
+  private static final int LARGE_FILE_BYTES = 64 << 10;
+
   private StoreFiles() {}
 
   /** Returns the total size in bytes. The engine may be deleting files in the meantime. */
@@ -49,6 +53,20 @@ final class StoreFiles {
     content[offset] ^= (byte) mask;
     Files.write(file, content);
     return "flipping bits 0x%02x of byte %d in %s".formatted(mask, offset, name);
+  }
+
+  /**
+   * Inverts the second quarter of every large file, without replacing it or changing its length.
+   */
+  static void corruptInPlace(Path directory) throws IOException {
+    for (File file :
+        filesIn(directory.toFile()).filter(each -> each.length() > LARGE_FILE_BYTES).toList()) {
+      byte[] content = Files.readAllBytes(file.toPath());
+      for (int i = content.length / 4; i < content.length / 2; i++) {
+        content[i] = (byte) ~content[i];
+      }
+      Files.write(file.toPath(), content, StandardOpenOption.WRITE);
+    }
   }
 
   /** Unlike {@link Files#walk}, this does not fail if a file disappears. */

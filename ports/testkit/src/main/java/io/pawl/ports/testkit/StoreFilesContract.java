@@ -2,6 +2,7 @@
 package io.pawl.ports.testkit;
 
 import static io.pawl.ports.testkit.StoreAssertions.assertFault;
+import static io.pawl.ports.testkit.StoreAssertions.assertGet;
 import static io.pawl.ports.testkit.StoreAssertions.assertRows;
 import static io.pawl.ports.testkit.StoreAssertions.assertSentinel;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
@@ -237,5 +238,52 @@ abstract class StoreFilesContract extends EngineFixture {
           "The store reported corruption after " + damage + ". Opening it again",
           () -> engine().open(copy));
     }
+  }
+
+  /**
+   * An engine without checksums may return wrong rows instead, which the scrub then fails to
+   * decrypt.
+   */
+  @Test
+  void a_scrub_finds_corruption_behind_the_cache() throws IOException {
+    Map<Bytes, Bytes> written = storeIncompressibleRows();
+    boolean isDamaged = false;
+    try (WriterRegistryStore store = open()) {
+      assertRows("a scrub of intact files", scrub(store), written);
+      // An engine may cache only what is looked up, and not what is scanned.
+      written.forEach((key, row) -> assertGet(store, key, Optional.of(row)));
+
+      StoreFiles.corruptInPlace(directory);
+      isDamaged = true;
+
+      assertThat(scrub(store))
+          .withFailMessage(
+              "The files are corrupt, but verifyFiles() succeeded and a scan returned cached rows.")
+          .isNotEqualTo(written);
+    } catch (Fault fault) {
+      if (!isDamaged) {
+        throw fault;
+      }
+      assertSentinel(StoreError.STORE_CORRUPTED, "A scrub of corrupt files", fault);
+    }
+  }
+
+  /** Stores 256 KiB, which fit into any cache and make up most of the files. */
+  private Map<Bytes, Bytes> storeIncompressibleRows() {
+    Random random = new Random(1);
+    try (WriterRegistryStore store = open()) {
+      for (int n = 0; n < 256; n++) {
+        byte[] row = new byte[1024];
+        random.nextBytes(row);
+        store.commit(Map.of(bytes("row" + n), Optional.of(Bytes.wrap(row))));
+      }
+      store.sync();
+      return rows(store);
+    }
+  }
+
+  private static Map<Bytes, Bytes> scrub(WriterRegistryStore store) {
+    store.verifyFiles(length -> {});
+    return rows(store);
   }
 }

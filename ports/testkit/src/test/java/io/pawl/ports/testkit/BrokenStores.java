@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiPredicate;
+import java.util.function.IntConsumer;
 
 /** Engines that each violate one rule of {@link StoreContract}. {@link ContractsTest} runs them. */
 final class BrokenStores {
@@ -86,6 +87,9 @@ final class BrokenStores {
 
     @Override
     void corruption_is_reported_or_harmless() {}
+
+    @Override
+    void a_scrub_finds_corruption_behind_the_cache() {}
   }
 
   @Breaks("get_returns_the_latest_row_until_it_is_deleted")
@@ -344,6 +348,17 @@ final class BrokenStores {
         reported = true;
         throw corrupted;
       }
+    }
+  }
+
+  @Breaks("a_scrub_finds_corruption_behind_the_cache")
+  static final class VerifiesNothing extends Broken {
+    @Override
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new ForwardingStore(correct) {
+        @Override
+        public void verifyFiles(IntConsumer pace) {}
+      };
     }
   }
 

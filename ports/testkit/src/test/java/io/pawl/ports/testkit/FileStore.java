@@ -6,7 +6,6 @@ import static io.pawl.ports.testkit.StoreFilesContract.rows;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.google.common.base.Splitter;
-import com.google.common.hash.Hashing;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
@@ -21,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 
 /**
  * The correct store into which {@link BrokenStores} injects defects. It keeps its rows in memory,
@@ -75,15 +75,28 @@ final class FileStore extends ForwardingStore {
     if (Files.notExists(file)) {
       return;
     }
+    Splitter.on('\n')
+        .omitEmptyStrings()
+        .withKeyValueSeparator('=')
+        .split(readVerified())
+        .forEach((key, row) -> commit(Map.of(Bytes.ofHex(key), Optional.of(Bytes.ofHex(row)))));
+  }
+
+  private String readVerified() throws IOException {
     String[] content = Files.readString(file, ISO_8859_1).split("\n", 2);
     if (content.length < 2 || !content[0].equals(checksum(content[1]))) {
       throw new Fault(StoreError.STORE_CORRUPTED, "Checksum mismatch in " + file + ".");
     }
-    Splitter.on('\n')
-        .omitEmptyStrings()
-        .withKeyValueSeparator('=')
-        .split(content[1])
-        .forEach((key, row) -> commit(Map.of(Bytes.ofHex(key), Optional.of(Bytes.ofHex(row)))));
+    return content[1];
+  }
+
+  @Override
+  public void verifyFiles(IntConsumer pace) {
+    try {
+      pace.accept(readVerified().length());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Override
@@ -102,7 +115,7 @@ final class FileStore extends ForwardingStore {
   }
 
   private static String checksum(CharSequence lines) {
-    return Hashing.crc32c().hashString(lines, ISO_8859_1).toString();
+    return String.valueOf(bytes(lines.toString()).crc32c());
   }
 
   @Override

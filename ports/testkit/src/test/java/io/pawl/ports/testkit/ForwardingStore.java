@@ -6,6 +6,7 @@ import io.pawl.ports.WriterRegistryStore;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.IntConsumer;
 
 /** Forwards every call to another store. */
 abstract class ForwardingStore implements WriterRegistryStore {
@@ -33,6 +34,11 @@ abstract class ForwardingStore implements WriterRegistryStore {
   @Override
   public void sync() {
     delegate.sync();
+  }
+
+  @Override
+  public void verifyFiles(IntConsumer pace) {
+    delegate.verifyFiles(pace);
   }
 
   @Override
