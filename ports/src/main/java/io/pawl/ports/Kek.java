@@ -27,8 +27,8 @@ public interface Kek extends AutoCloseable {
 
   /**
    * Unwraps a DEK, which the caller must close. Returns empty if the key was wrapped with a
-   * different KEK or binding, or is corrupted; these cases are indistinguishable. An outage is
-   * never among them, because a member discards data that it takes for corrupted.
+   * different KEK or binding, or is corrupted; these cases are indistinguishable. An outage must
+   * throw instead, because a member discards data that appears to be corrupted.
    */
   Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped);
 

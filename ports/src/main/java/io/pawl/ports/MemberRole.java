@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports;
 
-/** The part that a member plays in its cluster. A suspended one takes no part in Raft. */
+/** A member's role in its cluster. A suspended member takes no part in Raft. */
 public enum MemberRole {
   LEADER,
   FOLLOWER,

@@ -112,7 +112,10 @@ final class ChecksummedFile {
     }
   }
 
-  /** Is 0 for a block of zeros, so that a block that was never written needs no initialization. */
+  /**
+   * Returns a block's checksum. It is 0 for a block of zeros, so that a block that was never
+   * written needs no initialization.
+   */
   private static int checksum(byte[] content) {
     return crc(content) ^ CRC_OF_ZEROS;
   }

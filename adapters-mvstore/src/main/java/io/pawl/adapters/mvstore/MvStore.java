@@ -58,7 +58,7 @@ final class MvStore implements WriterRegistryStore {
   private final ResourceStack resources;
   private final MVMap<byte[], byte[]> rows;
 
-  /** What readers see. */
+  /** The state after the last complete commit, which is all that readers see. */
   private volatile Snapshot committed;
 
   /** True during a commit, and after one has failed midway. */
@@ -90,7 +90,7 @@ final class MvStore implements WriterRegistryStore {
     private final RootReference<byte[], byte[]> root;
     private final AtomicInteger users = new AtomicInteger(1);
 
-    /** The caller is the first user. */
+    /** Captures the current state. The caller must {@link #release} it. */
     Snapshot(MVStore store, MVMap<byte[], byte[]> rows) {
       this.store = store;
       this.version = store.registerVersionUsage();
@@ -173,7 +173,10 @@ final class MvStore implements WriterRegistryStore {
   @Override
   public void sync() {}
 
-  /** Reads through the {@link ChecksummedFile}, and past MVStore's cache. */
+  /**
+   * Rereads the whole file, bypassing MVStore's cache, so that {@link ChecksummedFile} verifies
+   * every block.
+   */
   @Override
   public void verifyFiles(IntConsumer pace) {
     SingleFileStore file = (SingleFileStore) store.getFileStore();

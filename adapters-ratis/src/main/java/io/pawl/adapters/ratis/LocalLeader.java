@@ -61,7 +61,10 @@ final class LocalLeader implements Leader {
       new ProposalBatcher(
           entry -> append(Message.valueOf(entry, () -> "entry")), ProposalBatcher.TIMEOUT);
 
-  /** A queue of their own, because the proposals in the other one may be waiting for these. */
+  /**
+   * Prerequisites of sealing have their own queue, because ordinary proposals may be waiting for
+   * them.
+   */
   private final ProposalBatcher prerequisites =
       new ProposalBatcher(entry -> append(new Prerequisites(entry)), ProposalBatcher.TIMEOUT);
 
@@ -132,7 +135,7 @@ final class LocalLeader implements Leader {
     relayedAtNanos.keySet().retainAll(responsive);
     long now = System.nanoTime();
     responsive.forEach(id -> relayedAtNanos.putIfAbsent(id, now));
-    // A member of version 1 relays only what its clients send.
+    // At cluster version 1, idle followers relay nothing, so their silence proves nothing.
     if (confirmation.millisAsLeader() < timeout.toMillis()
         || ClusterVersion.V2.isAfter(applier.clusterVersion())) {
       return Set.of();
@@ -237,7 +240,10 @@ final class LocalLeader implements Leader {
     }
   }
 
-  /** Steps down if the refusals persist, because another member may have a session. */
+  /**
+   * Refuses a batch for lack of a writer session. Steps down if that persists, because another
+   * member may have one.
+   */
   private CompletableFuture<List<Result>> refuseWithoutSession() {
     Long first = firstRefusalNanos;
     if (first == null) {
@@ -288,7 +294,7 @@ final class LocalLeader implements Leader {
     if (!isReadyIn(term)) {
       return CompletableFuture.failedFuture(notLeader());
     }
-    // Not the applied index: a follower can apply an entry before the leader does.
+    // Use the commit index, because a follower can apply an entry before the leader does.
     long index = division.getRaftLog().getLastCommittedIndex();
     confirmation.announceCommit(requester, index);
     return confirmation

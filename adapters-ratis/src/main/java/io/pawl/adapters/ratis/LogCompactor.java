@@ -18,7 +18,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
 
 /** Implements {@link ReplicatedLog#compact}. */
 record LogCompactor(ReplicatedLog log, RaftLog entries, Path groupDirectory) {
-  /** Only its entry matters, so it need not differ from earlier ones. */
+  /** Appended only to advance the log. Its result is ignored, so the request ID can be constant. */
   private static final Proposal NOOP = new Proposal(new RequestId(0, 0, 0), new Command.Noop());
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
@@ -27,8 +27,8 @@ record LogCompactor(ReplicatedLog log, RaftLog entries, Path groupDirectory) {
   void compact() {
     try {
       long last = OpenSegment.close(entries);
-      // The segment may end with one of Ratis' own entries, which a snapshot cannot end with. A
-      // proposal after it lets the snapshot cover the whole segment, and keeps the log nonempty.
+      // A snapshot can only end at a proposal, but the segment may end with a configuration.
+      // Appending a proposal lets the snapshot cover the whole segment, and keeps the log nonempty.
       var unused = log.propose(NOOP).join();
       if (!log.readBarrier().join() || takeSnapshotAfter(last) <= last) {
         throw new Fault(

@@ -58,7 +58,8 @@ final class MembershipChanges {
   private static final long QUORUM_TIMEOUT_MILLIS = 1_000;
 
   /**
-   * The leader refuses writes during a transfer, so it gives up before an election would be faster.
+   * Limits a leadership transfer to about the duration of an election, because writes are refused
+   * meanwhile.
    */
   private static final long TRANSFER_TIMEOUT_MILLIS = 1_000;
 
@@ -151,8 +152,8 @@ final class MembershipChanges {
   }
 
   /**
-   * Refuses an upgrade unless it names exactly the members, and no node is being added. Otherwise,
-   * nodes that do not support it can no longer join.
+   * Refuses an upgrade unless it names exactly the members, and no node is being added. Once it is
+   * admitted, nodes that do not support its version can no longer join.
    */
   synchronized Optional<Result> admit(Command.Upgrade upgrade) {
     try {
@@ -170,7 +171,11 @@ final class MembershipChanges {
     return Optional.empty();
   }
 
-  /** A ready leader has applied every upgrade of an earlier term that will ever be committed. */
+  /**
+   * Returns the cluster version that a joining node must support. Only this term's upgrades can be
+   * pending, because a ready leader has applied every upgrade of an earlier term that will ever be
+   * committed.
+   */
   private ClusterVersion requiredVersion() {
     ClusterVersion applied = appliedVersion.get();
     return upgradeTerm == division.getInfo().getCurrentTerm()
@@ -204,8 +209,8 @@ final class MembershipChanges {
   }
 
   /**
-   * Commits the same members again. Every member keeps its configuration indefinitely, so only a
-   * new entry ends its dependence on the key of the old entry's MAC.
+   * Commits the current configuration again, with a MAC under the newest key. Members keep their
+   * configuration indefinitely, so the old key could otherwise never be retired.
    */
   synchronized CompletableFuture<?> renew() {
     List<RaftPeer> current = stableMembers();

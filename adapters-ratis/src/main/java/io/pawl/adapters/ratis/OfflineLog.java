@@ -87,7 +87,7 @@ public record OfflineLog(Path directory, ClusterId cluster) {
     }
   }
 
-  /** Returns whether the names of the snapshot and the segments cover every entry. */
+  /** Returns whether the snapshot and the log cover every entry, judging by their file names. */
   public boolean canRebuildStore() {
     return files().canRebuildStore();
   }
@@ -126,7 +126,8 @@ public record OfflineLog(Path directory, ClusterId cluster) {
   }
 
   /**
-   * Replaces the sync mark, which Pawl 1.1 does not maintain, with the index that it has applied.
+   * Sets the sync mark to the applied index, for a log from Pawl 1.1, which does not maintain the
+   * mark.
    */
   public void markSynced(long index) {
     try {

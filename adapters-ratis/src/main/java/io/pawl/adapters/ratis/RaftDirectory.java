@@ -101,13 +101,19 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
     }
   }
 
-  /** An empty store reports index 0, although it has not applied that entry. */
+  /**
+   * Returns the last index that the store holds, or {@link #NONE} for an empty store, which reports
+   * index 0.
+   */
   private static long held(Applier applier) {
     long applied = applier.applied().index();
     return applied == 0 ? NONE : applied;
   }
 
-  /** The snapshot may hold the only copy of the keys that the log needs. */
+  /**
+   * Installs the snapshot if it is ahead of the store, because it may hold the only copy of the
+   * keys that the log needs.
+   */
   private void readSnapshotIfAhead(Applier applier) throws IOException {
     if (snapshotIndex > applier.applied().index()) {
       SnapshotDirectory.install(new SnapshotDirectory(directory).newest().orElseThrow(), applier);
@@ -155,7 +161,10 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
     }
   }
 
-  /** Stores the applied configuration unless the file has it, because its entry may be dropped. */
+  /**
+   * Saves the applied configuration in the configuration file, because repairing the log may drop
+   * its entry.
+   */
   private void prepareConfiguration(AuthenticatedHistory history, long held) throws IOException {
     // The state at index 1 may have been restored from a backup, before any configuration.
     if (held > 1 && history.newestConfiguration(Long.MAX_VALUE).isEmpty()) {
@@ -168,7 +177,10 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
     }
   }
 
-  /** Without entries, a member has not been added to a cluster, and so has no vote to forget. */
+  /**
+   * Requires an intact vote file, or creates one if there are no entries. Such a node has not
+   * joined a cluster yet, so it cannot have lost a vote.
+   */
   void prepareVote() throws IOException {
     VoteFile vote = log().voteFile();
     if (vote.isIntact()) {

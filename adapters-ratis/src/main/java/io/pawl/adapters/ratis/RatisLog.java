@@ -196,7 +196,7 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   /**
-   * Like the other overload.
+   * Like {@link #start(RatisSettings, Applier, LogCipher, Consumer)}, with a custom clock.
    *
    * @param clock decides when the certificate of an established connection has expired
    */

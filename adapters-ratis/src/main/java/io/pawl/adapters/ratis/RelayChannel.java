@@ -103,7 +103,10 @@ final class RelayChannel implements AutoCloseable {
   private static final class RelayCall extends ClientCall.Listener<Bytes> {
     private final ClientCall<Bytes, Bytes> call;
 
-    /** Exists before its request does, so that a call cannot end unnoticed between two requests. */
+    /**
+     * The response to the next request. Created in advance, so that it also records a call that
+     * ends while idle.
+     */
     private volatile CompletableFuture<Bytes> nextResponse = new CompletableFuture<>();
 
     RelayCall(ClientCall<Bytes, Bytes> call) {

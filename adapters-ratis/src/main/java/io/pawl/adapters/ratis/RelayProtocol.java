@@ -165,7 +165,10 @@ final class RelayProtocol {
     };
   }
 
-  /** Knows no refusal codes, so a refusal that is marked as done is malformed. */
+  /**
+   * Decodes a successful result. Rejects a refusal as malformed, because refusals have their own
+   * tag.
+   */
   private static Result readDone(ByteReader reader) {
     Bytes stored = reader.bytes(reader.u16("length"), "result");
     return StoredResult.decode(stored, Stream.empty()).orElseThrow().toResult();

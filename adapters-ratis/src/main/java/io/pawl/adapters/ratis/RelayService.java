@@ -147,7 +147,10 @@ final class RelayService {
     return Decoded.parse(bytes, CoreError.INPUT_MALFORMED, parser).orElseThrow();
   }
 
-  /** Serves the requests of one call. It asks for each only after it has responded to the last. */
+  /**
+   * Serves the requests of one call. It reads the next request only after responding to the
+   * previous one.
+   */
   private static final class Responder extends ServerCall.Listener<Bytes> {
     private final ServerCall<Bytes, Bytes> call;
     private final Function<Bytes, CompletableFuture<Bytes>> method;

@@ -75,7 +75,10 @@ final class SnapshotDirectory implements StateMachineStorage {
     open();
   }
 
-  /** Returns a decoy, because Ratis replaces this directory when it installs a snapshot. */
+  /**
+   * Returns a scratch directory instead of the real one, because Ratis replaces this directory when
+   * it installs a snapshot.
+   */
   @Override
   public File getSnapshotDir() {
     return inbox.scratchDirectory().toFile();
@@ -90,7 +93,10 @@ final class SnapshotDirectory implements StateMachineStorage {
     }
   }
 
-  /** Includes the MD5 digest, against which the file is checked when it is sent or scrubbed. */
+  /**
+   * Describes a snapshot file, including the MD5 digest against which the file is checked when it
+   * is sent or scrubbed.
+   */
   private static SingleFileSnapshotInfo describe(Path file) throws IOException {
     MD5Hash digest = digestOf(file);
     return new SingleFileSnapshotInfo(new FileInfo(file, digest), positionOf(file));
@@ -126,7 +132,7 @@ final class SnapshotDirectory implements StateMachineStorage {
     Path file = snapshot.getFile().getPath();
     boolean isChanged =
         Files.notExists(file) || !digestOf(file, pace).equals(snapshot.getFile().getFileDigest());
-    // A snapshot is deleted once there is a newer one.
+    // A missing file is not damage if a newer snapshot has replaced it in the meantime.
     if (isChanged && snapshot.equals(latest)) {
       throw new Fault(
           LogError.SNAPSHOT_MALFORMED, "The snapshot %s has changed on disk.".formatted(file));
@@ -185,7 +191,10 @@ final class SnapshotDirectory implements StateMachineStorage {
     setLatest(new SingleFileSnapshotInfo(new FileInfo(target, file.getFileDigest()), position));
   }
 
-  /** Also records the digest for {@link #read}, which can do without it. */
+  /**
+   * Makes a snapshot the latest. Saving its digest is best effort, because {@link #read} uses it
+   * only to diagnose a failure.
+   */
   private void setLatest(SingleFileSnapshotInfo snapshot) {
     latest = snapshot;
     FileInfo file = snapshot.getFile();

@@ -54,7 +54,7 @@ final class Snapshotter implements AutoCloseable {
 
   private volatile @Nullable SingleFileSnapshotInfo reported;
 
-  /** The applied index when a snapshot was last requested, as opposed to being due. */
+  /** The applied index at the last explicit request for a snapshot. */
   private volatile long requestedIndex;
 
   /** The total size of the entries applied since a snapshot was last reported. */
@@ -144,9 +144,10 @@ final class Snapshotter implements AutoCloseable {
   }
 
   /**
-   * A leader keeps the entries that a responsive follower lacks. Under write load, that follower
-   * would otherwise need another snapshot each time that it had received one. The exceptions are a
-   * requested snapshot, whose purpose is to purge, and a log that has outgrown the snapshot.
+   * Returns whether the log may be purged up to a snapshot. A leader keeps the entries that a
+   * responsive follower lacks. Under write load, that follower would otherwise need another
+   * snapshot each time that it had received one. The exceptions are a requested snapshot, whose
+   * purpose is to purge, and a log that has outgrown the snapshot.
    */
   private boolean mayPurge(SingleFileSnapshotInfo snapshot) {
     return followers.lowestMatchIndex(FOLLOWER_TIMEOUT) >= snapshot.getIndex()

@@ -22,7 +22,8 @@ final class Watchdog implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
 
   /**
-   * Far longer than a sync on a slow disk, and short enough to have a new leader in ten seconds.
+   * How long a stall may last. Far longer than a sync on a slow disk, and short enough to have a
+   * new leader in ten seconds.
    */
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
 

@@ -84,7 +84,10 @@ final class Leadership {
     return appender;
   }
 
-  /** Continues on another thread: Ratis may be waiting for this one under the server's lock. */
+  /**
+   * Replaces a failed appender on another thread, because Ratis may be waiting for the appender's
+   * thread under the server's lock.
+   */
   private void onFailure(LogAppender appender) {
     AFTER_RESTART_DELAY.execute(() -> replace(appender));
   }
@@ -186,7 +189,10 @@ final class Leadership {
     }
   }
 
-  /** Most rounds have ended by now, and so never need a second timer. */
+  /**
+   * Extends an unfinished round to all followers, and only then starts its timeout, which most
+   * rounds never need.
+   */
   private void onSlowRound(Round round) {
     round.result.completeOnTimeout(
         false, division.properties().maxRpcTimeoutMs(), TimeUnit.MILLISECONDS);

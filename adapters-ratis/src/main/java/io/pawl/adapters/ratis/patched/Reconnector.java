@@ -23,7 +23,9 @@ final class Reconnector {
     this.rpc = rpc;
   }
 
-  /** Fails the calls in flight, unless the channel is still new. Does not block. */
+  /**
+   * Replaces a peer's channel and fails its calls, unless it was replaced recently. Does not block.
+   */
   synchronized void reconnect(RaftPeerId peer) {
     Timestamp last = replacedAt.get(peer);
     if (last != null && last.elapsedTimeMs() < TIMEOUT_MILLIS) {

@@ -48,7 +48,10 @@ import org.jspecify.annotations.Nullable;
 final class ResendingAppender extends GrpcLogAppender {
   private static final long MAX_BATCH_DELAY_MILLIS = 5;
 
-  /** Longer than a client needs from one write to the next, even on a slow disk. */
+  /**
+   * How long a new commit index waits for an entry to carry it. Exceeds the gap between a client's
+   * consecutive writes, even on a slow disk.
+   */
   private static final long ANNOUNCEMENT_DELAY_MILLIS = 25;
 
   private static final long TIMEOUTS_BEFORE_RECONNECT = 5;
@@ -137,7 +140,10 @@ final class ResendingAppender extends GrpcLogAppender {
     return !awaitsSnapshot && super.hasAppendEntries();
   }
 
-  /** Runs on a timer, because a dead connection can block the appender's own thread. */
+  /**
+   * Reconnects if the follower has stopped responding. Runs on a timer, because a dead connection
+   * can block the appender's own thread.
+   */
   private void watchConnection() {
     if (isRunning()) {
       reconnectIfUnresponsive();

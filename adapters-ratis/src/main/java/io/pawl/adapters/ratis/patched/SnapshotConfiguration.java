@@ -30,7 +30,8 @@ final class SnapshotConfiguration {
             && chunk.getTermIndex().getIndex() > division.getRaftLog().getLastCommittedIndex()
             && request.getLeaderTerm() >= division.getInfo().getCurrentTerm();
     if (adopts) {
-      // Before the snapshot replaces the log: a configuration may be ahead of it, but not behind.
+      // Store the configuration first. After a crash, it may be newer than the snapshot, but it
+      // must never be older.
       LogHook.storedLog(division).writeConfiguration(configuration);
       synchronized (division) {
         new RaftState(division).configure(configuration);

@@ -107,8 +107,8 @@ final class SnapshotReceiver {
   }
 
   /**
-   * Ratis does not report that a stream has ended. A leader follows an interrupted transfer with
-   * another one, but its successor may still have the entries, and send those instead.
+   * Deletes an interrupted transfer once its term ends. Ratis does not report a broken stream, and
+   * the next leader may send entries instead of a snapshot that would replace it.
    */
   private synchronized void watch(Transfer transfer) {
     if (!transfer.equals(current) || !division.getInfo().isAlive()) {

@@ -43,7 +43,10 @@ final class SnapshotSender implements AutoCloseable {
   /** The term in which this member leads. It must not send chunks in any later term. */
   private final long term;
 
-  /** A transfer starts only if the follower has responded since, so none goes to a dead one. */
+  /**
+   * A transfer starts only if the follower has responded after this time, which shows that it is
+   * alive.
+   */
   private Timestamp notBefore = Timestamp.currentTime();
 
   private @Nullable Transfer transfer;
@@ -72,7 +75,7 @@ final class SnapshotSender implements AutoCloseable {
       transfer = null;
     }
     SnapshotInfo snapshot = server.getStateMachine().getLatestSnapshot();
-    // Ratis also asks when there is no snapshot, which lets a joining node go without one.
+    // Call this even without a snapshot, so that Ratis lets a joining node proceed without one.
     if (!appender.shouldInstallSnapshot(snapshot != null) || snapshot == null) {
       return false;
     }
@@ -111,8 +114,8 @@ final class SnapshotSender implements AutoCloseable {
                         ProtoUtils.toRaftGroupIdProtoBuilder(server.getMemberId().getGroupId())))
             .setLeaderTerm(term)
             .setSnapshotChunk(chunk);
-    // Followers take it from the last chunk. Pawl 1.0 stores it after each chunk that has it,
-    // and must have it before the snapshot replaces its log.
+    // Followers read the configuration from the last chunk. The first has it too, because Pawl 1.0
+    // stores it only after a chunk, and needs it before the snapshot replaces the log.
     if (chunk.getRequestIndex() == 0 || chunk.getDone()) {
       RaftConfiguration members = server.getRaftConf();
       request.setLastRaftConfigurationLogEntryProto(

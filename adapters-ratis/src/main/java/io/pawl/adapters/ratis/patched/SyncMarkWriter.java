@@ -53,7 +53,7 @@ public final class SyncMarkWriter implements StateMachine.DataApi, Closeable {
     this.onFailure = onFailure;
   }
 
-  /** Takes over the mark, before the log starts. */
+  /** Opens the mark's file. Must be called before the log starts. */
   public synchronized void open() throws IOException {
     mark = stored.read().orElse(RaftLog.INVALID_LOG_INDEX);
     file = new RandomAccessFile(stored.file().toFile(), "rw");

@@ -53,7 +53,7 @@ public final class LogInspection {
   /** The consecutive entries that can stay in the log, with at most one run per segment. */
   private final List<Run> usable = new ArrayList<>();
 
-  /** The last flaw of each damaged segment that is not beyond an earlier loss. */
+  /** The last defect found in each damaged segment, up to the first lost entry. */
   private final Map<Segment, String> flaws = new HashMap<>();
 
   private String latestFlaw = "";
@@ -87,7 +87,8 @@ public final class LogInspection {
       inspection.read(segment, visitor);
     }
     if (inspection.last() < held) {
-      inspection.usable.clear(); // Ratis would append to them, and then reject the gap.
+      // The log ends before the store does. Keeping it would leave a gap, which Ratis rejects.
+      inspection.usable.clear();
     }
     return inspection;
   }
@@ -241,7 +242,10 @@ public final class LogInspection {
     Files.move(file, run.segment().fileFor(run.first(), run.last()), ATOMIC_MOVE);
   }
 
-  /** Ratis would take a file whose name merely starts like that of a segment for one. */
+  /**
+   * Returns the temporary file for a rewrite. Its name must not start like a segment's, or Ratis
+   * would load it.
+   */
   private Path replacement() {
     return log.directory().resolve(StoredLog.SEGMENT_DIRECTORY).resolve("repaired-segment");
   }

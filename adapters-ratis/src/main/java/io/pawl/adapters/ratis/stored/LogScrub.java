@@ -53,7 +53,10 @@ public record LogScrub(
         .orElseThrow(() -> damaged("%s is damaged.".formatted(log.syncMark().file())));
   }
 
-  /** A configuration under an unknown key belongs to a snapshot that is still being loaded. */
+  /**
+   * Authenticates the configuration file, unless its key is unknown. It then belongs to a snapshot
+   * that is still being loaded.
+   */
   private void verifyConfiguration() throws IOException {
     try {
       var unused =

@@ -37,7 +37,7 @@ final class SegmentReader implements Closeable {
   private static final int BUFFER_LENGTH = 1 << 16;
   private static final int LAST_BYTE_MASK = 0xff;
 
-  /** More than a segment holds. */
+  /** Bounds the search for an intact entry after damage. Exceeds the size of any segment. */
   private static final int MAX_SKIPPED_BYTES = 16 << 20;
 
   /**

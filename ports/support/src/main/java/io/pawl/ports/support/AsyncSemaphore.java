@@ -17,7 +17,10 @@ public final class AsyncSemaphore {
     this.available = permits;
   }
 
-  /** A caller that cancels the future leaves the queue, and has no permit to release. */
+  /**
+   * Completes once a permit is acquired. A caller that cancels the future leaves the queue, and has
+   * no permit to release.
+   */
   public synchronized CompletableFuture<Void> acquire() {
     if (available > 0) {
       available--;

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.extension.PreInterruptContext;
  * timeout.
  */
 public final class HangReport implements PreInterruptCallback {
-  /** Whatever has made the test hang may also keep a member or a JVM from responding. */
+  /**
+   * Limits each query, because whatever has made the test hang may also keep a member or a JVM from
+   * responding.
+   */
   private static final long QUERY_TIMEOUT_SECONDS = 20;
 
   private static final Map<String, Supplier<?>> MEMBERS = new ConcurrentHashMap<>();

@@ -35,12 +35,18 @@ import org.jspecify.annotations.Nullable;
  * empty one, and carries on in a term that it would forget.
  */
 public final class LogHook {
-  /** More elections than can fail in a row in a century, and too few to overflow the term. */
+  /**
+   * How far the term may be ahead of the last entry. A century of failed elections stays below
+   * this, and it is far from overflowing.
+   */
   private static final long MAX_TERMS_WITHOUT_ENTRY = 1L << 33;
 
   private final RaftServer.Division division;
 
-  /** The latest term that this process has written. Entries wait for the current one. */
+  /**
+   * The latest term that this process has written. No entry is appended until the current term is
+   * durable.
+   */
   private volatile long durableTerm;
 
   private final AtomicInteger writers = new AtomicInteger();
@@ -97,9 +103,9 @@ public final class LogHook {
   }
 
   /**
-   * The term is not authenticated, but every other member would adopt it. A forged one could make
-   * their terms overflow, after which no election succeeds. A term before that of the last entry
-   * means that a later vote was lost.
+   * Reads the term and vote, and rejects an implausible term. The term is not authenticated, but
+   * every other member would adopt it. A forged one could make their terms overflow, after which no
+   * election succeeds. A term before that of the last entry means that a later vote was lost.
    */
   private RaftStorageMetadata readVote(RaftLog log) throws IOException {
     RaftStorageMetadata vote = log.loadMetadata();
@@ -142,7 +148,10 @@ public final class LogHook {
     return new StoredLog(division.getRaftStorage().getStorageDir().getRoot().toPath());
   }
 
-  /** Ratis holds the server's lock, so no other entry can take the index. */
+  /**
+   * Appends a configuration with its MAC. Ratis holds the server's lock, so no other entry can take
+   * the index.
+   */
   private long appendConfiguration(RaftLog log, long term, RaftConfiguration configuration) {
     LogEntryProto entry = LogProtoUtils.toLogEntryProto(configuration, term, log.getNextIndex());
     var unused = log.appendEntry(withMac(division, entry));
