@@ -6,6 +6,7 @@ import static com.google.common.base.Preconditions.checkState;
 import com.google.common.base.Throwables;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
 import io.pawl.adapters.ratis.patched.SyncMarkWriter;
+import io.pawl.adapters.ratis.patched.reflect.FailedUpdater;
 import io.pawl.adapters.ratis.patched.reflect.LogHook;
 import io.pawl.adapters.ratis.patched.reflect.SnapshotReload;
 import io.pawl.adapters.ratis.sealed.SealedLog;
@@ -220,6 +221,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
               ? fault
               : new Fault(
                   StoreError.STORE_UNAVAILABLE, "Cannot install the leader's snapshot.", e));
+      FailedUpdater.allowExit(division());
       throw e;
     }
   }
@@ -317,6 +319,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
       return CompletableFuture.completedFuture(new Results(apply(position, data)));
     } catch (RuntimeException | Error failure) {
       halt.accept(applyFailure(position, failure));
+      FailedUpdater.allowExit(division());
       throw failure;
     }
   }
@@ -370,6 +373,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
       storedLog.syncConfiguration(index);
     } catch (IOException e) {
       notifyLogFailed(e, null);
+      FailedUpdater.allowExit(division());
       throw new UncheckedIOException(e);
     }
   }

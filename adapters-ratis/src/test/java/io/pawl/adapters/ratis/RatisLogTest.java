@@ -329,6 +329,22 @@ final class RatisLogTest {
     }
   }
 
+  /** The shutdown fails the entry, and Ratis would then wait forever for it to be applied. */
+  @Test
+  void a_member_can_be_stopped_while_it_waits_for_a_key() {
+    try (TestCluster cluster = TestCluster.started(directory, 2)) {
+      String follower = cluster.awaitFollowers().get(0);
+      cluster.cipher(follower).hasKey = false;
+      cluster.append(1);
+      await(() -> cluster.cipher(follower).failedOpens.get() > 0);
+
+      cluster.stop(follower);
+
+      assertThat(cluster.applier(follower).proposals()).isEmpty();
+      assertThat(cluster.halts()).isEmpty();
+    }
+  }
+
   /** The process would otherwise still look healthy. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})

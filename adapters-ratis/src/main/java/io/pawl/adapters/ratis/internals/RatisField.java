@@ -14,6 +14,7 @@ public enum RatisField {
   LOG("server.impl.ServerState", "MemoizedSupplier log"),
   UPDATER("server.impl.ServerState", "MemoizedSupplier stateMachineUpdater"),
   UPDATER_SIGNAL("server.impl.StateMachineUpdater", "AwaitForSignal awaitForSignal"),
+  UPDATER_STOP_INDEX("server.impl.StateMachineUpdater", "AtomicReference stopIndex"),
   UPDATER_STATE("server.impl.StateMachineUpdater", "State state"),
   LOG_CACHE("server.raftlog.segmented.SegmentedRaftLog", "SegmentedRaftLogCache cache"),
   LOG_WORKER("server.raftlog.segmented.SegmentedRaftLog", "SegmentedRaftLogWorker fileLogWorker"),

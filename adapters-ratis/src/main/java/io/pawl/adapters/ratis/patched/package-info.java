@@ -127,6 +127,10 @@
  *     <td>Never loads a snapshot that is installed while the previous one is being loaded.
  *     <td>{@code SnapshotReloadTest}, with the patch removed
  *   <tr>
+ *     <td>{@code FailedUpdater}
+ *     <td>Never finishes shutting down if an entry fails meanwhile.
+ *     <td>{@code a_member_can_be_stopped_while_it_waits_for_a_key}, with the patch removed
+ *   <tr>
  *     <td>{@link Reconnector}
  *     <td>Keeps using a dead connection to a peer that has a new IP address.
  *     <td>{@code a_connection_that_never_responds_is_kept}
