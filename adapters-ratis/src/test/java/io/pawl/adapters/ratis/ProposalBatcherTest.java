@@ -10,6 +10,7 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.error.LogError;
@@ -68,6 +69,31 @@ final class ProposalBatcherTest {
     assertThat(results)
         .extracting(CompletableFuture::join)
         .containsExactly(new Result.Unknown(), new Result.Done(1, 0));
+  }
+
+  @Test
+  void a_proposal_that_leaves_no_room_for_its_envelope_is_refused_unsent() {
+    Command large =
+        new Command() {
+          @Override
+          public StoredResult decide(Transaction tx) {
+            return tx.done();
+          }
+
+          @Override
+          public void writeTo(ByteWriter out) {
+            out.bytes(Bytes.wrap(new byte[RatisSettings.MAX_ENTRY_BYTES - Envelope.OVERHEAD]));
+          }
+        };
+
+    CompletableFuture<Result> result = batcher.add(new Proposal(new RequestId(0, 0, 1), large));
+    batcher.flush();
+
+    assertThat(entries).isEmpty();
+    assertThat(result.join())
+        .isInstanceOfSatisfying(
+            Result.Refused.class,
+            refused -> assertThat(refused.sentinel()).isEqualTo(LogError.LOG_ENTRY_TOO_LARGE));
   }
 
   @Test
