@@ -82,6 +82,7 @@
     <pawl.test.agent/>
     <!-- Surefire starts a JVM to filter by tag, unless a module has no test in these packages. -->
     <pawl.test.packages>**</pawl.test.packages>
+    <pawl.test.threads>4</pawl.test.threads>
     <pawl.test.timeout>5m</pawl.test.timeout>
     <!-- Tests with these tags are slow, and run only in the profile of the same name. -->
     <pawl.excluded.tags>campaign,clients,faults,fuzz,golden,models,soak,throughput,upgrade</pawl.excluded.tags>
@@ -587,8 +588,8 @@
               junit.jupiter.displayname.generator.default = org.junit.jupiter.api.DisplayNameGenerator$ReplaceUnderscores
               junit.jupiter.execution.parallel.enabled = true
               junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = 4
-              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 4
+              junit.jupiter.execution.parallel.config.fixed.parallelism = ${pawl.test.threads}
+              junit.jupiter.execution.parallel.config.fixed.max-pool-size = ${pawl.test.threads}
               junit.jupiter.execution.timeout.default = ${pawl.test.timeout}
               junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD
               junit.jupiter.extensions.autodetection.enabled = true

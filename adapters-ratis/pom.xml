@@ -15,6 +15,8 @@
 
   <properties>
     <pawl.module>io.pawl.adapters.ratis</pawl.module>
+    <!-- These tests mostly wait for elections and timeouts. -->
+    <pawl.test.threads>8</pawl.test.threads>
   </properties>
 
   <dependencies>

@@ -4,6 +4,7 @@ package io.pawl.adapters.ratis;
 import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import com.google.common.net.HostAndPort;
 import io.pawl.domain.fault.Fault;
@@ -37,6 +38,7 @@ import java.util.Optional;
 import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -220,6 +222,7 @@ final class RatisLogTest {
 
   /** The partial snapshot would otherwise leave no space for the log. */
   @Test
+  @EnabledOnOs(value = LINUX, disabledReason = "Writes to /dev/full.")
   void a_snapshot_that_fills_the_disk_is_deleted_and_the_member_keeps_running() throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, 1)) {
       cluster.append(1);

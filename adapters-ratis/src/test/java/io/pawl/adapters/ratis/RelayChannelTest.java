@@ -26,8 +26,11 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A channel to a real gRPC server, whose responses the test controls. */
+@Execution(ExecutionMode.CONCURRENT)
 final class RelayChannelTest {
   private static final Bytes FIRST = Bytes.utf8("first");
   private static final Bytes SECOND = Bytes.utf8("second");

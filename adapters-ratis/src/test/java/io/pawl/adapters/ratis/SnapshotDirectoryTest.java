@@ -15,7 +15,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
+@Execution(ExecutionMode.CONCURRENT)
 final class SnapshotDirectoryTest {
   @TempDir Path groupDirectory;
   private SnapshotDirectory directory = new SnapshotDirectory(Path.of(""));
@@ -33,7 +36,6 @@ final class SnapshotDirectoryTest {
     Path file = directory.newest().orElseThrow();
     assertThat(file).hasFileName("snapshot.2_7").hasContent("seven");
     assertThat(requireNonNull(directory.getLatestSnapshot()).getFile().getFileDigest())
-        .isEqualTo(MD5FileUtil.computeMd5ForFile(file.toFile()))
         .isEqualTo(MD5FileUtil.computeMd5ForFile(file.toFile()));
   }
 

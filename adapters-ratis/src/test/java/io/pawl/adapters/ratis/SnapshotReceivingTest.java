@@ -24,8 +24,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The follower's side of a snapshot transfer. The test plays the leader. */
+@Execution(ExecutionMode.CONCURRENT)
 final class SnapshotReceivingTest {
   private static final TermIndex FIRST = TermIndex.valueOf(OLD_TERM, 10);
   private static final TermIndex SECOND = TermIndex.valueOf(OLD_TERM, 20);

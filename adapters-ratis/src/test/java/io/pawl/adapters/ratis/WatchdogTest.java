@@ -4,6 +4,7 @@ package io.pawl.adapters.ratis;
 import static io.pawl.adapters.ratis.TestCluster.proposal;
 import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.ports.MemberRole;
@@ -16,6 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -49,6 +51,7 @@ final class WatchdogTest {
   /** Such a leader accepts no proposal, so no later write would reveal the stall. */
   @Test
   @Tag("faults")
+  @EnabledOnOs(value = LINUX, disabledReason = "Blocks on a pipe from mkfifo.")
   void a_new_leader_that_hangs_while_storing_its_configuration_is_replaced() throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, 3)) {
       cluster.append(1);

@@ -190,8 +190,8 @@ final class Leadership {
   }
 
   /**
-   * Extends an unfinished round to all followers, and only then starts its timeout, which most
-   * rounds never need.
+   * Extends an unfinished round to all followers. Its timeout starts only now, which saves most
+   * rounds a timer.
    */
   private void onSlowRound(Round round) {
     round.result.completeOnTimeout(
