@@ -110,6 +110,9 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <forkCount>2</forkCount>
+          <systemPropertyVariables>
+            <pawl.fork>0${surefire.forkNumber}</pawl.fork>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>
