@@ -32,7 +32,7 @@ final class KekCommandTest {
     TestNode.newKek(directory.resolve("kek"));
 
     String output =
-        new Shell(directory).run("JDK_JAVA_OPTIONS=-Xlog:class+load pawl kek check --kek kek");
+        new Shell(directory).run("_JAVA_OPTIONS=-Xlog:class+load pawl kek check --kek kek");
 
     assertThat(output).contains(" io.pawl.app.kek.FileKek ").doesNotContain(" software.amazon.");
   }

@@ -20,6 +20,8 @@ public final class Jvm {
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
           "-XX:-UsePerfData",
+          // The JVM would write its own warnings to standard output, which tests parse.
+          "-Xlog:disable",
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:-BytecodeVerificationRemote",
           // Otherwise, loading the classes triggers full collections.
