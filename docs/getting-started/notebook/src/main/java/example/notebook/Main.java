@@ -33,7 +33,7 @@ public final class Main {
 
       n2.write("spare key", "under the third flowerpot");
       System.out.println("n2 wrote a note");
-      System.out.println("n3 read it: " + n3.read("spare key").orElseThrow());
+      System.out.println("n3 read it: " + n3.read("spare key"));
 
       System.out.printf("%nscenario        writer       epoch  incarnation  result%n");
       register(n1, "first start", WRITER, 0, 1);

@@ -16,7 +16,6 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Entropy;
 import io.pawl.ports.error.LogError;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Writes and reads notes on one member. Every method blocks, and fails with a {@link Fault}. */
@@ -28,8 +27,9 @@ record Notebook(Replica replica, Entropy entropy) {
   }
 
   /** Sees every write that any member has acknowledged. */
-  Optional<String> read(String title) {
-    return Retries.call(() -> NoteTable.get(currentState(), title).map(this::decrypt));
+  String read(String title) {
+    return Retries.call(() -> NoteTable.get(currentState(), title).map(this::decrypt))
+        .orElseThrow(() -> new Fault(NoteError.NOTE_UNKNOWN, "No note is titled " + title + "."));
   }
 
   /** Returns the active storage key, once the cluster has one and this member has caught up. */
