@@ -66,9 +66,11 @@ class ModelCheckerTest {
 
   @ParameterizedTest
   @Tag("faults")
-  @ValueSource(strings = {"joining_safe", "joining_safe_grow"})
-  void with_all_rules_no_acknowledged_entry_is_lost(String configuration) {
-    assertThat(checkAllStates(configuration)).hasSize(2);
+  @CsvSource({"joining_safe, 17625", "joining_safe_grow, 12494"})
+  void with_all_rules_no_acknowledged_entry_is_lost(String configuration, int states) {
+    assertThat(checkAllStates(configuration))
+        .hasSize(2)
+        .anyMatch(result -> result.contains(" " + states + " distinct states"));
   }
 
   /** These take minutes, and their result can change only with the specification. */
