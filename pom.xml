@@ -455,9 +455,6 @@
               <excludedGroup>models</excludedGroup>
             </excludedGroups>
             <jvmArgs>
-              <jvmArg>-Xmx512m</jvmArg>
-              <jvmArg>-XX:+UseSerialGC</jvmArg>
-              <jvmArg>-XX:TieredStopAtLevel=1</jvmArg>
               <jvmArg>-Djqwik.tries.default=25</jvmArg>
               <jvmArg>-Djqwik.reporting.onlyfailures=true</jvmArg>
               <!-- Any failure kills a mutant, so there is no need to shrink it or to record its seed. -->
