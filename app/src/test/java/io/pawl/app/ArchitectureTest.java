@@ -7,6 +7,7 @@ import static com.tngtech.archunit.lang.conditions.ArchConditions.be;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.stream.Collectors.toSet;
 
 import com.google.common.cache.CacheBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
@@ -19,6 +20,7 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
+import com.tngtech.archunit.junit.LocationProvider;
 import com.tngtech.archunit.lang.ArchRule;
 import io.pawl.app.api.Problems;
 import io.pawl.app.cli.command.CliError;
@@ -60,7 +62,7 @@ import java.util.stream.Stream;
 
 /** Enforces the dependency rules in docs/design/architecture.md. */
 @AnalyzeClasses(
-    packages = "io.pawl",
+    locations = ArchitectureTest.OwnModules.class,
     importOptions = {
       ImportOption.DoNotIncludeTests.class,
       ArchitectureTest.WithoutTestSupport.class
@@ -80,6 +82,14 @@ class ArchitectureTest {
   private static final String[] USE_CASES = {
     "io.pawl.app..service..", "io.pawl.app.server.pipeline.."
   };
+
+  /** Given a package name instead, ArchUnit would list the contents of every library. */
+  static final class OwnModules implements LocationProvider {
+    @Override
+    public Set<Location> get(Class<?> test) {
+      return test.getClassLoader().resources("io/pawl").map(Location::of).collect(toSet());
+    }
+  }
 
   static final class WithoutTestSupport implements ImportOption {
     @Override

@@ -4,9 +4,11 @@ package io.pawl.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import com.google.common.io.Resources;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.lang.ArchRule;
 import io.pawl.adapters.ratis.ReflectionViolations;
 import io.pawl.app.client.ClientViolations;
@@ -30,6 +32,7 @@ import io.pawl.domain.seal.NonceViolations;
 import io.pawl.ports.Applier;
 import io.pawl.ports.PortViolations;
 import java.lang.reflect.Field;
+import java.net.URI;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,34 +42,34 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Proves that every rule in {@link ArchitectureTest} can fail. */
 public final class ArchitectureViolationsTest {
   private static final JavaClasses VIOLATIONS =
-      new ClassFileImporter()
-          .importClasses(
-              ArchitectureViolationsTest.class,
-              StoreViolations.class,
-              ReflectionViolations.class,
-              NonceViolations.class,
-              DeterminismViolations.class,
-              PortViolations.class,
-              PortViolations.Unlisted.class,
-              UseCaseViolations.class,
-              RouteViolations.class,
-              VaultApi.class,
-              CoreViolations.class,
-              ClientViolations.class,
-              FeatureViolations.class,
-              CommandViolations.class,
-              TransactionViolations.class,
-              Rock.class,
-              Paper.class,
-              Scissors.class,
-              Applier.class,
-              KvFeature.class,
-              ProviderClient.class,
-              ValueReads.class,
-              ValueRoutes.class);
+      importFiles(
+          ArchitectureViolationsTest.class,
+          StoreViolations.class,
+          ReflectionViolations.class,
+          NonceViolations.class,
+          DeterminismViolations.class,
+          PortViolations.class,
+          PortViolations.Unlisted.class,
+          UseCaseViolations.class,
+          RouteViolations.class,
+          VaultApi.class,
+          CoreViolations.class,
+          ClientViolations.class,
+          FeatureViolations.class,
+          CommandViolations.class,
+          TransactionViolations.class,
+          Rock.class,
+          Paper.class,
+          Scissors.class,
+          Applier.class,
+          KvFeature.class,
+          ProviderClient.class,
+          ValueReads.class,
+          ValueRoutes.class);
 
   private static final JavaClasses LARGE_PACKAGE =
-      new ClassFileImporter().importPackages("java.util.function");
+      new ClassFileImporter()
+          .importLocations(List.of(Location.of(URI.create("jrt:/java.base/java/util/function"))));
 
   /** Uses reflection, so that a new rule fails this test until it has a violating fixture. */
   static Stream<ArchRule> rules() throws IllegalAccessException {
@@ -121,6 +124,15 @@ public final class ArchitectureViolationsTest {
   void a_rule_detects_each_kind_of_violation(ArchRule rule, List<String> methods) {
     assertThat(String.join("\n", rule.evaluate(VIOLATIONS).getFailureReport().getDetails()))
         .contains(methods);
+  }
+
+  /** Unlike {@code importClasses}, this does not list the contents of every library. */
+  private static JavaClasses importFiles(Class<?>... classes) {
+    return new ClassFileImporter()
+        .importUrls(
+            Stream.of(classes)
+                .map(type -> Resources.getResource(type.getName().replace('.', '/') + ".class"))
+                .toList());
   }
 
   private static List<String> methodsOf(Class<?> fixture) {
