@@ -40,4 +40,11 @@ class SentinelTest {
     assertThat(new Fault(OtherError.OUT_OF_PAPER, ""))
         .hasMessage("OUT_OF_PAPER: The tray is empty. Add paper.");
   }
+
+  @Test
+  void a_sentinel_is_compared_by_identity_and_not_by_name() {
+    assertThat(CoreError.SLOT_TAKEN.isAnyOf(OtherError.OUT_OF_PAPER, CoreError.SLOT_TAKEN))
+        .isTrue();
+    assertThat(CoreError.SLOT_TAKEN.isAnyOf(OtherError.SLOT_TAKEN)).isFalse();
+  }
 }

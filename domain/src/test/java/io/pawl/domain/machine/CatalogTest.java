@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.fault.CoreError;
@@ -97,6 +99,7 @@ class CatalogTest {
     assertThat(StateMachine.dryRun(state, new Add(7)).writes())
         .isEqualTo(Map.of(TOTAL, Optional.of(Rows.u64(7))));
     assertThat(StateMachine.dryRun(state, new Add(101)).writes()).isEmpty();
+    assertThat(StateMachine.dryRun(state, new Add(7)).result()).isEqualTo(new Result.Done(1, 0));
     assertThat(state.counter(TOTAL)).isZero();
   }
 
@@ -122,6 +125,34 @@ class CatalogTest {
     assertThat(catalog.tableOf(Bytes.utf8("!result|a")).map(Table::name)).contains("!result");
     assertThat(catalog.tableOf(Bytes.utf8("!tota"))).isEmpty();
     assertThat(catalog.tableOf(Bytes.EMPTY)).isEmpty();
+  }
+
+  @Test
+  void a_slice_can_reject_its_catalog() {
+    Slice demanding =
+        new EmptySlice() {
+          @Override
+          public void validate(Slices all) {
+            checkArgument(!all.implementing(Counter.class).isEmpty(), "Needs a counter.");
+          }
+        };
+
+    assertThatNoException().isThrownBy(() -> new Catalog(List.of(demanding, COUNTER)));
+    assertThatIllegalArgumentException().isThrownBy(() -> new Catalog(List.of(demanding)));
+  }
+
+  @Test
+  void only_tables_that_say_so_have_secret_keys() {
+    Bytes secret = Bytes.utf8("!secret|");
+    Slice slice =
+        new EmptySlice() {
+          @Override
+          public List<Table> tables(Slices all) {
+            return List.of(Table.index(secret).withSecretKeys(), Table.index(TOTAL));
+          }
+        };
+
+    assertThat(new Catalog(List.of(slice)).tablesWithSecretKeys()).containsExactly(secret);
   }
 
   @ParameterizedTest

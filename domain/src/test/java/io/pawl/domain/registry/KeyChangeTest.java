@@ -195,6 +195,12 @@ class KeyChangeTest {
     assertThat(rotation(Purpose.STORAGE, STORAGE).addedRaftKey()).isEmpty();
   }
 
+  @Test
+  void only_the_bootstrap_bypasses_a_full_queue() {
+    assertThat(bootstrap(STORAGE, RAFT).priority().bypassesFullQueue()).isTrue();
+    assertThat(rotation(Purpose.RAFT, NEXT).priority().bypassesFullQueue()).isFalse();
+  }
+
   private static void assertSizes(int min, int max, IntFunction<Command> constructor) {
     assertThatNoException().isThrownBy(() -> constructor.apply(min));
     assertThatNoException().isThrownBy(() -> constructor.apply(max));

@@ -111,6 +111,7 @@ class OtherSlicesTest {
   void a_slice_learns_of_each_writer_once_and_can_remove_them() {
     register(OWN_KEY, 1, 3);
     register(OWN_KEY, 1, 4);
+    register(OWN_KEY, 1, 4);
     register(STORAGE, 2, 0);
     assertThat(owner.writers).containsExactly(new NodeSlot(1));
 

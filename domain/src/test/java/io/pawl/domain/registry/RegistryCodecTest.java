@@ -34,12 +34,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Domain(DomainArbitraries.class)
 class RegistryCodecTest {
-  private static final Catalog CATALOG = new Catalog(List.of(new RegistrySlice()));
+  private final Catalog catalog = new Catalog(List.of(new RegistrySlice()));
 
   @Property
   void a_command_round_trips(@ForAll @Size(5) List<Command> commands) {
     assertThat(commands)
-        .map(command -> CATALOG.decodeCommand(command.encode()).orElseThrow())
+        .map(command -> catalog.decodeCommand(command.encode()).orElseThrow())
         .isEqualTo(commands);
   }
 
@@ -51,7 +51,7 @@ class RegistryCodecTest {
     for (int i = 0; i < original.length(); i++) {
       byte[] corrupt = original.toArray();
       corrupt[i] ^= (byte) mask;
-      if (CATALOG.decodeCommand(Bytes.copyOf(corrupt)) instanceof Decoded.Value<Command> decoded) {
+      if (catalog.decodeCommand(Bytes.copyOf(corrupt)) instanceof Decoded.Value<Command> decoded) {
         assertThat(decoded.value().encode().toArray()).isEqualTo(corrupt);
       }
     }
@@ -59,14 +59,14 @@ class RegistryCodecTest {
 
   @Property
   void every_row_belongs_to_a_table_that_decodes_it(@ForAll @Size(10) List<Command> commands) {
-    InMemoryMachine machine = new InMemoryMachine(CATALOG);
+    InMemoryMachine machine = new InMemoryMachine(catalog);
     machine.execute(bootstrap(STORAGE, RAFT));
     commands.forEach(machine::execute);
 
     assertThat(machine.rows())
         .allSatisfy(
             (key, row) ->
-                assertThat(CATALOG.tableOf(key).map(table -> table.decode(key, row))).isPresent());
+                assertThat(catalog.tableOf(key).map(table -> table.decode(key, row))).isPresent());
   }
 
   @ParameterizedTest
@@ -78,7 +78,7 @@ class RegistryCodecTest {
     "17 0001 01 00000001 00000000 00000002 00000000 00000000, ENTRY_MALFORMED"
   })
   void an_invalid_command_is_reported_with_its_own_sentinel(String hex, CoreError expected) {
-    assertThatThrownBy(CATALOG.decodeCommand(Bytes.ofHex(hex.replace(" ", "")))::orElseThrow)
+    assertThatThrownBy(catalog.decodeCommand(Bytes.ofHex(hex.replace(" ", "")))::orElseThrow)
         .hasMessageStartingWith(expected.name());
   }
 

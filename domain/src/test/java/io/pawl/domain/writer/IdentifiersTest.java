@@ -74,4 +74,12 @@ class IdentifiersTest {
     assertThat(new WriterRow(node, new LocalEpoch(3), last, Incarnation.ABSENT))
         .hasToString("node 000000000000abcd, epochs 3 to 12, incarnation absent");
   }
+
+  @Test
+  void a_cluster_id_commits_to_the_node_that_initialized_it() {
+    ClusterId id = ClusterId.initializedBy("n1", 42);
+
+    assertThat(id.isInitializedBy("n1")).isTrue();
+    assertThat(id.isInitializedBy("n2")).isFalse();
+  }
 }
