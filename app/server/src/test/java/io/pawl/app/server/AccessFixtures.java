@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server;
 
+import com.google.common.collect.ImmutableSortedSet;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.Policy;
 import io.pawl.app.server.state.policy.PolicyChange;
@@ -12,6 +13,8 @@ import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.domain.machine.Command;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.stream.Stream;
 
 /** Commands that set up tokens and policies, for tests that write to the log directly. */
 public final class AccessFixtures {
@@ -39,5 +42,11 @@ public final class AccessFixtures {
   /** Replaces a principal's own policy. */
   public static Command ownPolicy(String principal, List<Rule> rules) {
     return new PolicyChange.Put(Policy.of(PolicyName.ownedBy(principal), rules));
+  }
+
+  /** This many distinct policy names. */
+  public static SortedSet<PolicyName> policies(long count) {
+    return ImmutableSortedSet.copyOf(
+        Stream.iterate(0, i -> i + 1).limit(count).map(i -> new PolicyName("p" + i)).toList());
   }
 }

@@ -4,7 +4,6 @@ package io.pawl.app.features.kv;
 import static io.pawl.app.features.TestFeatures.KV;
 import static io.pawl.app.features.kv.ValueFixtures.path;
 import static io.pawl.app.server.InMemoryMember.OPERATOR;
-import static io.pawl.app.server.InMemoryMember.resultOf;
 import static io.pawl.app.server.ScriptedFollower.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -101,16 +100,6 @@ final class RetriedWritesTest {
               () -> writes.putIfVersion(NAME, Optional.of(1L), "", Bytes.EMPTY));
       assertThatThrownBy(conflict::orThrow).hasMessageContaining("A precondition does not hold.");
     }
-  }
-
-  @Test
-  void an_idempotency_key_is_scoped_to_the_value_name() {
-    ValuePath other = path("app/other");
-    Edit.Store edit = new Edit.Store(other, Condition.NONE, "", Bytes.utf8("x"));
-    var unused = resultOf(follower.run(OPERATOR, KEY, 0, () -> put("second")));
-    unused = resultOf(follower.run(OPERATOR, KEY, 0, () -> writes.put(edit)));
-
-    assertThat(follower.succeed(reads.get(other, 0)).plaintext()).contains(Bytes.utf8("x"));
   }
 
   private Operation<ValueWrites.Written> put(String plaintext) {

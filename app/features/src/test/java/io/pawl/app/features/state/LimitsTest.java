@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.state;
 
+import static io.pawl.app.server.AccessFixtures.policies;
+import static io.pawl.domain.arbitrary.Limit.NO_LIMIT;
+import static io.pawl.domain.arbitrary.Limit.bytes;
+import static io.pawl.domain.arbitrary.Limit.text;
 import static java.util.Collections.nCopies;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
@@ -19,7 +21,6 @@ import io.pawl.app.features.jwt.state.JwtBinding;
 import io.pawl.app.features.jwt.state.JwtConfig;
 import io.pawl.app.features.jwt.state.SigningKeys;
 import io.pawl.app.features.kubernetes.state.KubernetesBinding;
-import io.pawl.app.features.kv.state.KvMounts;
 import io.pawl.app.features.kv.state.ValueMetadata;
 import io.pawl.app.features.login.state.LoginChange;
 import io.pawl.app.features.login.state.Role;
@@ -31,35 +32,19 @@ import io.pawl.app.features.oidc.state.OidcBinding;
 import io.pawl.app.features.transit.state.KeyMaterial;
 import io.pawl.app.features.transit.state.TransitChange;
 import io.pawl.app.features.transit.state.TransitName;
-import io.pawl.app.server.state.TestState;
-import io.pawl.app.server.state.access.AccessGuard;
-import io.pawl.app.server.state.access.Premise;
-import io.pawl.app.server.state.mount.Mount;
-import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.mount.ValueSettings;
-import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.Memberships;
-import io.pawl.app.server.state.policy.PathPattern;
-import io.pawl.app.server.state.policy.Policy;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.token.Lifetime;
 import io.pawl.app.server.state.token.Token;
-import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.domain.arbitrary.KeyFixtures;
+import io.pawl.domain.arbitrary.Limit;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
-import io.pawl.domain.fault.CoreRefusal;
-import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.log.LogPosition;
-import io.pawl.domain.log.Refusal;
-import io.pawl.domain.log.RequestId;
-import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -71,70 +56,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 class LimitsTest {
   private static final Bytes DIGEST = Token.digestOf("");
   private static final SortedMap<String, String> NO_LABELS = ImmutableSortedMap.of();
-  private static final Token TOKEN = TestState.token(0, 0, Optional.empty());
-  private static final long NO_LIMIT = Long.MAX_VALUE;
   private static final long LATEST_TIME = Long.MAX_VALUE / 2 - 1;
   private static final long HOUR = 3_600_000;
 
-  private record Limit(String name, long min, long max, LongFunction<?> constructor) {
-    @Override
-    public String toString() {
-      return name;
-    }
-  }
-
-  static Stream<Limit> core() {
-    return Stream.of(
-        new Limit("cluster version", 1, 0xffff, n -> new ClusterVersion((int) n)),
-        new Limit("term", 0, NO_LIMIT, n -> new LogPosition(n, 0)),
-        new Limit("index", 0, NO_LIMIT, n -> new LogPosition(0, n)),
-        new Limit("seen revision", 0, NO_LIMIT, n -> new RequestId(n, 0, 0)),
-        new Limit("rotation period", HOUR, NO_LIMIT, n -> new KeyChange.ScheduleRotation(n)),
-        new Limit(
-            "numbers of a refusal",
-            1,
-            1,
-            n -> Refusal.of(CoreRefusal.KEY_EMPTY, new long[(int) n])));
-  }
-
-  static Stream<Limit> access() {
-    return Stream.of(
-        new Limit("principal", 1, 300, n -> new Identity(text(n), policies(0))),
-        new Limit("policies of a token", 0, 64, n -> new Identity("a", policies(n))),
-        new Limit(
-            "policy source", 0, 60 << 10, n -> new Policy(PolicyName.DEFAULT, text(n), List.of())),
-        new Limit(
-            "rules",
-            0,
-            1000,
-            n -> new Policy(PolicyName.DEFAULT, "", nCopies((int) n, Policy.DENY_ALL))),
-        new Limit("path pattern", 0, 1024, n -> new PathPattern(text(n))),
-        new Limit("mount path", 1, 127, n -> mount(text(n) + "/")),
-        new Limit("mount segments", 1, 5, n -> mount("a/".repeat((int) n))),
-        new Limit(
-            "description", 0, 512, n -> new Mount.Settings(text(n), 0, 0, ValueSettings.UNSET)),
-        new Limit("default TTL", 0, 9, n -> new Mount.Settings("", n, 9, ValueSettings.UNSET)),
-        new Limit(
-            "maximum TTL", 0, NO_LIMIT, n -> new Mount.Settings("", 0, n, ValueSettings.UNSET)),
-        new Limit("swept rows", 0, 100, n -> new MountChange.Sweep(0, nCopies((int) n, DIGEST))),
-        new Limit("swept tokens", 0, 500, n -> new TokenChange.Sweep(0, nCopies((int) n, DIGEST))),
-        new Limit("increment", 0, Lifetime.LONGEST, n -> new TokenChange.Renew(DIGEST, 0, n)),
-        new Limit("time of a renewal", 0, LATEST_TIME, n -> new TokenChange.Renew(DIGEST, n, 0)),
-        new Limit("time of a use", 0, LATEST_TIME, n -> new TokenChange.Use(DIGEST, n)));
-  }
-
   static Stream<Limit> digests() {
     return Stream.of(
-        new Limit("token", 32, 32, n -> Token.issue(bytes(n), TOKEN.spec(), Optional.empty(), 0)),
-        new Limit(
-            "parent", 32, 32, n -> Token.issue(DIGEST, TOKEN.spec(), Optional.of(bytes(n)), 0)),
-        new Limit("renewal", 32, 32, n -> new TokenChange.Renew(bytes(n), 0, 0)),
-        new Limit("use", 32, 32, n -> new TokenChange.Use(bytes(n), 0)),
-        new Limit("revocation", 32, 32, n -> new TokenChange.Revoke(bytes(n))),
-        new Limit("sweep", 32, 32, n -> new TokenChange.Sweep(0, List.of(bytes(n)))),
-        new Limit("guard", 32, 32, n -> new AccessGuard.ByToken(0, bytes(n), 0)),
-        new Limit("bearer", 32, 32, n -> new AccessGuard.Bearer(bytes(n), 0)),
-        new Limit("premise", 16, 16, n -> new Premise.Row(Bytes.EMPTY, Optional.of(bytes(n)))),
         new Limit("secret ID", 32, 32, n -> new SecretId(bytes(n), 0, 0, 0, NO_LABELS)),
         new Limit("storage key", 32, 32, n -> new SecretId.StorageKey(0, bytes(n))),
         new Limit(
@@ -282,37 +208,13 @@ class LimitsTest {
   }
 
   @ParameterizedTest
-  @MethodSource({"core", "access", "digests", "logins", "signOn", "engines"})
+  @MethodSource({"digests", "logins", "signOn", "engines"})
   void exactly_the_values_within_a_limit_are_accepted(Limit limit) {
-    LongFunction<?> constructor = limit.constructor();
-
-    assertThat(constructor.apply(limit.min())).isNotNull();
-    assertThatIllegalArgumentException().isThrownBy(() -> constructor.apply(limit.min() - 1));
-    if (limit.max() != NO_LIMIT) {
-      assertThat(constructor.apply(limit.max())).isNotNull();
-      assertThatIllegalArgumentException().isThrownBy(() -> constructor.apply(limit.max() + 1));
-    }
-  }
-
-  private static String text(long length) {
-    return "a".repeat((int) length);
-  }
-
-  private static Bytes bytes(long length) {
-    return Bytes.utf8(text(length));
-  }
-
-  private static SortedSet<PolicyName> policies(long count) {
-    return ImmutableSortedSet.copyOf(
-        Stream.iterate(0, i -> i + 1).limit(count).map(i -> new PolicyName("p" + i)).toList());
+    limit.check();
   }
 
   private static OidcBinding oidcBinding(List<String> redirectUris, String scope) {
     return new OidcBinding(SignOnFixtures.RULES, ClaimMapping.NONE, redirectUris, List.of(scope));
-  }
-
-  private static Mount mount(String path) {
-    return new Mount(path, 0, KvMounts.V2, Mount.Settings.UNSET);
   }
 
   private static ValueMetadata.Update metadata(Map<String, String> custom) {

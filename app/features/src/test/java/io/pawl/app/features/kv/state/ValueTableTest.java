@@ -6,8 +6,12 @@ import static io.pawl.app.features.kv.ValueFixtures.put;
 import static io.pawl.app.features.kv.ValueFixtures.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.app.api.error.KvError;
+import io.pawl.app.features.kv.state.ChangeTable.ChangeSet;
+import io.pawl.app.features.kv.state.ValueChange.Condition;
 import io.pawl.app.server.Server;
 import io.pawl.app.server.state.TestState;
+import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
@@ -20,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
@@ -105,6 +110,39 @@ class ValueTableTest {
     assertThat(state.rows("!envelope|").entrySet())
         .map(row -> ValueTable.envelopeIn(row.getKey(), row.getValue()).orElseThrow())
         .containsExactly(put.name().bind(put.envelope()));
+  }
+
+  @Test
+  void an_etag_mismatch_names_the_value_and_both_etags() {
+    TestState state = TestState.bootstrapped(CATALOG);
+    state.execute(write(put("a")));
+
+    assertThat(
+            state.execute(
+                write(new ValueChange.Delete(new ValueName("a"), new Condition(1), false))))
+        .isEqualTo(new Refused(KvError.VERSION_MISMATCH, "a has ETag \"2\", not \"1\"."));
+  }
+
+  @Test
+  void changes_are_listed_after_a_revision_and_up_to_a_limit() {
+    TestState state = TestState.bootstrapped(CATALOG);
+    Stream.of("a", "b", "c").forEach(name -> state.execute(write(put(name))));
+
+    assertThat(ChangeTable.after(state.view(), 2).items())
+        .startsWith(new ChangeSet(3, List.of(new ChangedValue(new ValueName("b"), 1, false))));
+  }
+
+  @Test
+  void cleanup_keeps_the_changes_of_the_last_100_000_revisions() {
+    TestState state = TestState.bootstrapped(CATALOG);
+    for (long revision : List.of(2L, 1000L, 1001L, ChangeTable.RETENTION + 1000)) {
+      state.skipTo(revision - 1);
+      state.execute(write(put("a")));
+    }
+
+    assertThat(ChangeTable.after(state.view(), 0).items())
+        .extracting(ChangeSet::revision)
+        .containsExactly(1001L, ChangeTable.RETENTION + 1000);
   }
 
   @Test

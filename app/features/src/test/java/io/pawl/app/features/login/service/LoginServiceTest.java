@@ -92,17 +92,6 @@ final class LoginServiceTest {
   }
 
   @Test
-  void a_login_that_races_with_a_change_to_its_role_gets_the_new_policies() {
-    follower.script.add(
-        proposal -> {
-          grant("new");
-          return follower.commit(proposal);
-        });
-
-    assertThat(logIn().token().identity().policies()).containsExactly(new PolicyName("new"));
-  }
-
-  @Test
   void a_limited_login_is_not_verified() {
     AtomicInteger verified = new AtomicInteger();
     Operation<Issued> login =

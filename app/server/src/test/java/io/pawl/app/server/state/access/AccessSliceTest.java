@@ -6,11 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.app.server.service.access.ReservedPaths;
+import io.pawl.app.server.state.TestState;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.mount.MountTable;
 import io.pawl.app.server.state.mount.MountType;
 import io.pawl.app.server.state.mount.Mountable;
+import io.pawl.app.server.state.policy.Policy;
+import io.pawl.app.server.state.policy.PolicyChange;
+import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
@@ -27,6 +33,7 @@ import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Decoded;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +103,25 @@ final class AccessSliceTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> catalogWith(TYPE, MountType.engine(code, name, ClusterVersion.V2)))
         .withMessageContaining("used twice");
+  }
+
+  @Test
+  void only_commands_that_withdraw_access_are_revocations() {
+    Token token = TestState.token(0, 0, Optional.empty());
+
+    assertThat(
+            List.of(
+                new TokenChange.Revoke(token.digest()),
+                new PolicyChange.Put(
+                    Policy.of(PolicyName.ownedBy("app"), List.of(Policy.DENY_ALL))),
+                new PolicyChange.Delete(new PolicyName("app"))))
+        .allMatch(AccessSliceTest::isRevocation);
+    assertThat(List.of(TestState.create(token), new PolicyChange.Put(Policy.DEFAULT)))
+        .noneMatch(AccessSliceTest::isRevocation);
+  }
+
+  private static boolean isRevocation(Command command) {
+    return command.priority().bypassesFullQueue();
   }
 
   private static Catalog catalogWith(MountType... types) {

@@ -5,13 +5,18 @@ import static io.pawl.app.server.state.TestState.token;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
+import io.pawl.app.server.Server;
 import io.pawl.app.server.state.TestState;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.token.TokenChange.Create;
 import io.pawl.app.server.state.token.TokenChange.Revoke;
 import io.pawl.app.server.state.token.TokenChange.Sweep;
+import io.pawl.domain.arbitrary.KeyFixtures;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.row.Page;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,6 +115,18 @@ class TokenTableTest {
     apply(state, new Revoke(root.digest()));
 
     assertThat(sweepAll(state, 0)).isEqualTo(3);
+    assertThat(state.rows("!token")).isEmpty();
+  }
+
+  @Test
+  void a_restore_drops_more_than_a_page_of_tokens() {
+    TestState state = TestState.bootstrapped(Server.catalogOf(List.of()));
+    for (int i = 0; i <= Page.MAX_ITEMS; i++) {
+      state.execute(TestState.create(TestState.token(i, 10, Optional.empty())));
+    }
+
+    state.restore(KeyFixtures.bootstrap(new DekId(9), new DekId(10)), new ClusterId(1, 2), false);
+
     assertThat(state.rows("!token")).isEmpty();
   }
 

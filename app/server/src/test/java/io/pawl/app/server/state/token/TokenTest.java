@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.state.token;
 
-import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import com.google.common.collect.ImmutableSortedMap;
-import io.pawl.app.server.state.access.AccessGuard;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
@@ -42,33 +40,6 @@ class TokenTest {
   @Test
   void a_revoked_token_is_expired_by_any_clock() {
     assertThat(token(0).revoked().isExpiredAt(Long.MIN_VALUE)).isTrue();
-  }
-
-  @Test
-  void a_digest_must_have_32_bytes() {
-    Bytes truncated = DIGEST.prefix(31);
-    TokenSpec spec = TokenSpec.of(ALICE, 0);
-
-    assertInvalid(() -> Token.issue(truncated, spec, Optional.empty(), 0));
-    assertInvalid(() -> Token.issue(DIGEST, spec, Optional.of(truncated), 0));
-    assertInvalid(() -> new TokenChange.Renew(truncated, 0, 0));
-    assertInvalid(() -> new TokenChange.Use(truncated, 0));
-    assertInvalid(() -> new TokenChange.Revoke(truncated));
-    assertInvalid(() -> new TokenChange.Sweep(0, List.of(truncated)));
-    assertInvalid(() -> new AccessGuard.ByToken(0, truncated, 0));
-  }
-
-  @Test
-  void a_change_cannot_carry_a_time_that_would_overflow_when_it_is_applied() {
-    assertInvalid(() -> new TokenChange.Use(DIGEST, Long.MAX_VALUE / 2));
-    assertInvalid(() -> new TokenChange.Renew(DIGEST, -1, 0));
-    assertInvalid(() -> new TokenChange.Renew(DIGEST, 0, Lifetime.LONGEST + 1));
-  }
-
-  @Test
-  void a_sweep_covers_at_most_500_tokens() {
-    assertThatNoException().isThrownBy(() -> new TokenChange.Sweep(0, nCopies(500, DIGEST)));
-    assertInvalid(() -> new TokenChange.Sweep(0, nCopies(501, DIGEST)));
   }
 
   @Test

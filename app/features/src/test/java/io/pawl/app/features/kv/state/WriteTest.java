@@ -1,17 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.features.state;
+package io.pawl.app.features.kv.state;
 
 import static io.pawl.app.features.kv.ValueFixtures.put;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
-import io.pawl.app.features.kv.state.MarkKind;
-import io.pawl.app.features.kv.state.ValueChange;
 import io.pawl.app.features.kv.state.ValueChange.Condition;
 import io.pawl.app.features.kv.state.ValueChange.Undo;
-import io.pawl.app.features.kv.state.ValueName;
-import io.pawl.app.features.kv.state.Write;
 import io.pawl.domain.machine.Priority;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -19,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Invalid commands cannot be constructed, so they never reach the log. */
-class CommandTest {
+class WriteTest {
   @Test
   void a_write_has_1_to_1000_changes() {
     assertThatNoException().isThrownBy(() -> new Write(5, puts(1)));

@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.features.kv;
+package io.pawl.app.features.transit.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.features.transit.state.TransitChange;
-import io.pawl.app.features.transit.state.TransitKey;
-import io.pawl.app.features.transit.state.TransitName;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Proposal;
 import java.util.List;
