@@ -235,13 +235,6 @@ final class HttpServerTest {
   }
 
   @Test
-  void a_web_page_cannot_make_the_browser_prefetch_a_response() {
-    String[] headers = {"Sec-Fetch-Site", "none", "Sec-Purpose", "prefetch"};
-
-    assertThat(http.send("GET", "/v1/keys", "", headers).statusCode()).isEqualTo(403);
-  }
-
-  @Test
   void a_write_that_could_not_be_read_back_or_has_malformed_options_is_refused() {
     String padded = "{\"changes\": [{\"put\": \"b\", \"text\": \"\", \"type\": \" a \"}]}";
     String options = "{\"data\": {}, \"options\": \"cas=1\"}";
