@@ -37,6 +37,9 @@ import java.util.function.IntConsumer;
 public class ScriptedLog implements ReplicatedLog {
   protected static final Member SELF = new Member("n1-1", "127.0.0.1:1", "127.0.0.1:2");
 
+  /** Proposals take no virtual time, so an endless retry would hang instead of timing out. */
+  private static final int MAX_REFUSALS_IN_A_ROW = 20;
+
   public final InMemoryStore leaderStore = new InMemoryStore();
   public final StoreApplier leader;
 
@@ -48,6 +51,7 @@ public class ScriptedLog implements ReplicatedLog {
 
   private final List<List<Proposal>> log = new ArrayList<>();
   private Applier applier;
+  private int refusalsInARow;
 
   public ScriptedLog(Catalog catalog) {
     leader = new StoreApplier(catalog, TestStates.CLUSTER, leaderStore, TestStates.KEK::unwrap);
@@ -93,10 +97,15 @@ public class ScriptedLog implements ReplicatedLog {
 
   @Override
   public CompletableFuture<Result> propose(Proposal proposal) {
-    if (!hasQuorum) {
+    if (!hasQuorum || refusalsInARow >= MAX_REFUSALS_IN_A_ROW) {
       return completedFuture(new Refused(LogError.NO_LEADER, ""));
     }
-    return completedFuture(script.isEmpty() ? commit(proposal) : script.remove().apply(proposal));
+    if (!script.isEmpty()) {
+      return completedFuture(script.remove().apply(proposal));
+    }
+    Result result = commit(proposal);
+    refusalsInARow = result instanceof Refused ? refusalsInARow + 1 : 0;
+    return completedFuture(result);
   }
 
   @Override
