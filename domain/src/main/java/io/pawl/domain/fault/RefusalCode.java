@@ -62,7 +62,9 @@ public interface RefusalCode {
 
     private String fill(MatchResult placeholder, Object[] arguments) {
       Object argument = arguments[layout.indexOf(placeholder.group(1))];
-      return placeholder.group(2) == null ? argument.toString() : "%016x".formatted((Long) argument);
+      return placeholder.group(2) == null
+          ? argument.toString()
+          : "%016x".formatted((Long) argument);
     }
   }
 }

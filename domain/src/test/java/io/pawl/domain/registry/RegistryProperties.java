@@ -8,7 +8,6 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import com.google.common.collect.Iterables;
 import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.key.ClusterId;
@@ -169,8 +168,9 @@ class RegistryProperties {
 
     void assertSameWriters() {
       for (WriterKey slot : model.granted.keySet()) {
-        Registration first = model.granted.get(slot).get(0);
-        Registration last = Iterables.getLast(model.granted.get(slot));
+        List<Registration> history = model.granted.get(slot);
+        Registration first = history.get(0);
+        Registration last = history.get(history.size() - 1);
         assertThat(WriterTable.get(machine.view(), slot))
             .contains(new WriterRow(first.node(), first.epoch(), last.epoch(), last.incarnation()));
       }
