@@ -44,8 +44,7 @@ public interface Kek extends AutoCloseable {
     boolean isSame = unwrapped.filter(dek::isSameAs).isPresent();
     unwrapped.ifPresent(SecretBytes::close);
     if (!isSame) {
-      throw new Fault(
-          KekError.KEK_MISMATCH, "The KEK cannot unwrap a key that it has just wrapped.");
+      throw KekError.KEK_MISMATCH.fault("The KEK cannot unwrap a key that it has just wrapped.");
     }
     return wrapped;
   }

@@ -52,8 +52,7 @@ public final class MvEngine implements WriterRegistryStore.Engine {
     ShutdownMarker.Verdict verdict = marker.verify();
     boolean isNew = verdict == ShutdownMarker.Verdict.NOT_CLOSED && Files.notExists(file);
     if (verdict != ShutdownMarker.Verdict.UNCHANGED && !isNew) {
-      throw new Fault(
-          StoreError.STORE_CORRUPTED,
+      throw StoreError.STORE_CORRUPTED.fault(
           file
               + (verdict == ShutdownMarker.Verdict.CHANGED
                   ? " was modified or corrupted after it was last closed."

@@ -207,7 +207,7 @@ final class MvStore implements WriterRegistryStore {
     } catch (MVStoreException e) {
       throw failure("close", e);
     } catch (IOException e) {
-      throw new Fault(StoreError.STORE_UNAVAILABLE, "Cannot record MVStore's clean shutdown.", e);
+      throw StoreError.STORE_UNAVAILABLE.fault(e, "Cannot record MVStore's clean shutdown.");
     }
   }
 
@@ -227,10 +227,8 @@ final class MvStore implements WriterRegistryStore {
   /** Translates an exception. {@code action} completes the sentence "MVStore could not ...". */
   static Fault fault(String action, MVStoreException e) {
     if (Throwables.getRootCause(e) instanceof ChecksummedFile.MismatchException mismatch) {
-      return new Fault(
-          StoreError.STORE_CORRUPTED,
-          "MVStore could not %s: %s".formatted(action, mismatch.getMessage()),
-          e);
+      return StoreError.STORE_CORRUPTED.fault(
+          e, "MVStore could not %s: %s", action, mismatch.getMessage());
     }
     Sentinel sentinel =
         switch (e.getErrorCode()) {

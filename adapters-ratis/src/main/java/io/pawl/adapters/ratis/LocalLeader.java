@@ -115,7 +115,7 @@ final class LocalLeader implements Leader {
       throw notLeader();
     }
     if (division.getRaftConf().getPeer(RaftPeerId.valueOf(sender)) == null) {
-      throw new Fault(LogError.NO_LEADER, "%s is not a member.".formatted(sender));
+      throw LogError.NO_LEADER.fault("%s is not a member.", sender);
     }
     relayedAtNanos.put(RaftPeerId.valueOf(sender), System.nanoTime());
   }
@@ -152,7 +152,7 @@ final class LocalLeader implements Leader {
   }
 
   private Fault notLeader() {
-    return new Fault(LogError.NO_LEADER, "%s is not the leader.".formatted(division.getId()));
+    return LogError.NO_LEADER.fault("%s is not the leader.", division.getId());
   }
 
   /**
@@ -256,8 +256,7 @@ final class LocalLeader implements Leader {
   }
 
   private Fault cannotEncrypt() {
-    return new Fault(
-        LogError.NO_LEADER, "%s cannot encrypt log entries yet.".formatted(division.getId()));
+    return LogError.NO_LEADER.fault("%s cannot encrypt log entries yet.", division.getId());
   }
 
   /**

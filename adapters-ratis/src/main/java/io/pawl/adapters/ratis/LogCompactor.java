@@ -4,7 +4,6 @@ package io.pawl.adapters.ratis;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.adapters.ratis.patched.reflect.OpenSegment;
 import io.pawl.adapters.ratis.stored.StoredLog;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
@@ -31,8 +30,7 @@ record LogCompactor(ReplicatedLog log, RaftLog entries, Path groupDirectory) {
       // Appending a proposal lets the snapshot cover the whole segment, and keeps the log nonempty.
       var unused = log.propose(NOOP).join();
       if (!log.readBarrier().join() || takeSnapshotAfter(last) <= last) {
-        throw new Fault(
-            LogError.NO_LEADER, "No entry could be committed after entry %s.".formatted(last));
+        throw LogError.NO_LEADER.fault("No entry could be committed after entry %s.", last);
       }
       awaitPurge(last);
       DurableFile.sync(groupDirectory.resolve(StoredLog.SEGMENT_DIRECTORY));
@@ -41,7 +39,7 @@ record LogCompactor(ReplicatedLog log, RaftLog entries, Path groupDirectory) {
       snapshots.deleteOldSnapshots();
       DurableFile.sync(snapshots.path());
     } catch (IOException e) {
-      throw new Fault(LogError.LOG_FAILED, "Cannot compact %s.".formatted(groupDirectory), e);
+      throw LogError.LOG_FAILED.fault(e, "Cannot compact %s.", groupDirectory);
     }
   }
 

@@ -203,7 +203,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
       getLifeCycle().transition(LifeCycle.State.PAUSED);
       syncMark.onSnapshotReceived(snapshotter.acceptReceived());
     } catch (IOException e) {
-      throw new Fault(LogError.LOG_FAILED, "Cannot store the leader's snapshot.", e);
+      throw LogError.LOG_FAILED.fault(e, "Cannot store the leader's snapshot.");
     } finally {
       applyLock.unlock();
     }
@@ -219,8 +219,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
       halt.accept(
           e instanceof Fault fault
               ? fault
-              : new Fault(
-                  StoreError.STORE_UNAVAILABLE, "Cannot install the leader's snapshot.", e));
+              : StoreError.STORE_UNAVAILABLE.fault(e, "Cannot install the leader's snapshot."));
       FailedUpdater.allowExit(division());
       throw e;
     }
@@ -239,9 +238,8 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
       }
       if (latest.getTerm() > applier.applied().term()) {
         // While the log is empty, Ratis uses the term in the file name for elections.
-        throw new Fault(
-            LogError.SNAPSHOT_MALFORMED,
-            "%s has been renamed to a later term.".formatted(latest.getFile().getPath()));
+        throw LogError.SNAPSHOT_MALFORMED.fault(
+            "%s has been renamed to a later term.", latest.getFile().getPath());
       }
     }
     refreshAppliedIndex();
@@ -262,7 +260,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   @Override
   public void close() {
     getLifeCycle().checkStateAndClose();
-    halt.accept(new Fault(LogError.LOG_FAILED, "Ratis closed the log."));
+    halt.accept(LogError.LOG_FAILED.fault("Ratis closed the log."));
   }
 
   /**

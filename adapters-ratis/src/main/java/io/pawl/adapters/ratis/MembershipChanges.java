@@ -116,15 +116,13 @@ final class MembershipChanges {
       }
     }
     if (wasMember) {
-      throw new Fault(
-          LogError.MEMBER_REMOVED,
-          "Member %s has been removed from the cluster or replaced.".formatted(node.id()));
+      throw LogError.MEMBER_REMOVED.fault(
+          "Member %s has been removed from the cluster or replaced.", node.id());
     }
     if (requiredVersion().isAfter(supported)) {
-      throw new Fault(
-          CoreError.RELEASE_TOO_OLD,
-          "The cluster requires version %s, but %s supports only %s."
-              .formatted(requiredVersion(), node.node(), supported));
+      throw CoreError.RELEASE_TOO_OLD.fault(
+          "The cluster requires version %s, but %s supports only %s.",
+          requiredVersion(), node.node(), supported);
     }
     for (RaftPeer existing : current) {
       NodeName name = RatisSettings.member(existing).name();
@@ -134,17 +132,14 @@ final class MembershipChanges {
           throw changeInProgress(current);
         }
         if (isReachable(existing)) {
-          throw new Fault(
-              LogError.NAME_IN_USE,
-              "%s is running at %s.".formatted(existing.getId(), existing.getAddress()));
+          throw LogError.NAME_IN_USE.fault(
+              "%s is running at %s.", existing.getId(), existing.getAddress());
         }
         throw startChange(current, without(current, existing.getId()));
       }
       if (NodeId.of(name).slot().equals(NodeId.of(node.name()).slot())) {
-        throw new Fault(
-            CoreError.SLOT_TAKEN,
-            "The node names %s and %s hash to the same slot."
-                .formatted(name.value(), node.name().value()));
+        throw CoreError.SLOT_TAKEN.fault(
+            "The node names %s and %s hash to the same slot.", name.value(), node.name().value());
       }
     }
     throw startChange(
@@ -196,10 +191,8 @@ final class MembershipChanges {
       return;
     }
     if (remaining.isEmpty()) {
-      throw new Fault(
-          CoreError.INPUT_MALFORMED,
-          "Cannot remove %s, the only member. To shut down the cluster, stop that node."
-              .formatted(member));
+      throw CoreError.INPUT_MALFORMED.fault(
+          "Cannot remove %s, the only member. To shut down the cluster, stop that node.", member);
     }
     if (id.equals(division.getId())) {
       requireQuorum(current, remaining);
@@ -224,7 +217,7 @@ final class MembershipChanges {
    */
   private List<RaftPeer> stableMembers() {
     if (!division.getInfo().isLeader() || !division.getInfo().isLeaderReady()) {
-      throw new Fault(LogError.NO_LEADER, "This member is not the leader.");
+      throw LogError.NO_LEADER.fault("This member is not the leader.");
     }
     RaftConfiguration members = division.getRaftConf();
     if (!pending.isDone() || !members.getPreviousPeers().isEmpty()) {
@@ -240,10 +233,9 @@ final class MembershipChanges {
   }
 
   private static Fault changeInProgress(Collection<RaftPeer> current) {
-    return new Fault(
-        LogError.MEMBERS_CHANGING,
-        "A membership change is in progress. The current members are %s."
-            .formatted(names(current, any -> true)));
+    return LogError.MEMBERS_CHANGING.fault(
+        "A membership change is in progress. The current members are %s.",
+        names(current, any -> true));
   }
 
   private static String names(Collection<RaftPeer> members, Predicate<RaftPeer> filter) {
@@ -307,10 +299,9 @@ final class MembershipChanges {
     if (waited < QUORUM_TIMEOUT_MILLIS) {
       throw changeInProgress(current);
     }
-    throw new Fault(
-        LogError.MEMBERS_MISSING,
-        "A membership change could lose the quorum while these members are unreachable: %s."
-            .formatted(names(current, hasResponded.negate())));
+    throw LogError.MEMBERS_MISSING.fault(
+        "A membership change could lose the quorum while these members are unreachable: %s.",
+        names(current, hasResponded.negate()));
   }
 
   private static long millis(long nanos) {
@@ -366,7 +357,7 @@ final class MembershipChanges {
   private Fault transferLeadership(List<RaftPeer> others) {
     RaftPeerId next = successorAmong(others.stream()).orElseThrow();
     pending = startTransfer(next);
-    return new Fault(LogError.NO_LEADER, "Leadership is being transferred to %s.".formatted(next));
+    return LogError.NO_LEADER.fault("Leadership is being transferred to %s.", next);
   }
 
   /** Transfers leadership to the most up-to-date reachable candidate, if there is one. */

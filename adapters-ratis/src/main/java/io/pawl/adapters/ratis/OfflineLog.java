@@ -157,6 +157,6 @@ public record OfflineLog(Path directory, ClusterId cluster) {
   }
 
   private Fault failure(String action, IOException cause) {
-    return new Fault(LogError.LOG_FAILED, "Cannot %s in %s.".formatted(action, directory), cause);
+    return LogError.LOG_FAILED.fault(cause, "Cannot %s in %s.", action, directory);
   }
 }

@@ -56,7 +56,7 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
               .map(latest -> SnapshotDirectory.positionOf(latest).getIndex())
               .orElse(NONE));
     } catch (IOException e) {
-      throw new Fault(LogError.LOG_FAILED, "Cannot read %s.".formatted(directory), e);
+      throw LogError.LOG_FAILED.fault(e, "Cannot read %s.", directory);
     }
   }
 
@@ -87,7 +87,7 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
       LogInspection.of(log(), held(applier), entry -> apply(entry, authenticator, applier))
           .requireComplete(snapshotIndex);
     } catch (IOException e) {
-      throw new Fault(LogError.LOG_FAILED, "Cannot read %s.".formatted(directory), e);
+      throw LogError.LOG_FAILED.fault(e, "Cannot read %s.", directory);
     }
   }
 
@@ -154,10 +154,8 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
       inspection.repair();
       return history;
     } catch (IOException | UncheckedIOException e) {
-      throw new Fault(
-          LogError.LOG_FAILED,
-          "Cannot recover the log in %s: %s.".formatted(directory, e.getMessage()),
-          e);
+      throw LogError.LOG_FAILED.fault(
+          e, "Cannot recover the log in %s: %s.", directory, e.getMessage());
     }
   }
 
@@ -168,8 +166,7 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
   private void prepareConfiguration(AuthenticatedHistory history, long held) throws IOException {
     // The state at index 1 may have been restored from a backup, before any configuration.
     if (held > 1 && history.newestConfiguration(Long.MAX_VALUE).isEmpty()) {
-      throw new Fault(
-          LogError.LOG_DAMAGED, "%s is missing or corrupt.".formatted(log().configurationFile()));
+      throw LogError.LOG_DAMAGED.fault("%s is missing or corrupt.", log().configurationFile());
     }
     Optional<LogEntryProto> applied = history.newestConfiguration(held);
     if (applied.isPresent()) {
@@ -187,7 +184,7 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
       return;
     }
     if (!isLogEmpty() || snapshotIndex != NONE) {
-      throw new Fault(LogError.VOTE_LOST, "%s is missing or damaged.".formatted(vote.file()));
+      throw LogError.VOTE_LOST.fault("%s is missing or damaged.", vote.file());
     }
     DurableFile.createDirectories(directory.resolve(StoredLog.SEGMENT_DIRECTORY));
     vote.write(RaftStorageMetadata.getDefault());

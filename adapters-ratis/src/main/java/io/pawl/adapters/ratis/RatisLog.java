@@ -164,8 +164,7 @@ public final class RatisLog implements ReplicatedLog {
   /** Called by Ratis for each Raft group that it finds in the storage directory. */
   private LogStateMachine stateMachineFor(RaftGroupId found, RaftGroupId expected) {
     if (!found.equals(expected)) {
-      throw new Fault(
-          LogError.STATE_MISMATCH, "The data directory contains another cluster's log.");
+      throw LogError.STATE_MISMATCH.fault("The data directory contains another cluster's log.");
     }
     return stateMachine;
   }
@@ -344,7 +343,7 @@ public final class RatisLog implements ReplicatedLog {
       new LogScrub(new StoredLog(groupDirectory), snapshots::latestIndex, cipher, pace).run();
       snapshots.verifyLatest(pace);
     } catch (IOException e) {
-      throw new Fault(LogError.LOG_FAILED, "Cannot read %s.".formatted(groupDirectory), e);
+      throw LogError.LOG_FAILED.fault(e, "Cannot read %s.", groupDirectory);
     }
   }
 

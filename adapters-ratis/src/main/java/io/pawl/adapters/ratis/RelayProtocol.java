@@ -161,7 +161,7 @@ final class RelayProtocol {
       case DONE -> readDone(reader);
       case REFUSED -> new Result.Refused(readSentinel(reader), reader.string("detail"));
       case UNKNOWN -> new Result.Unknown();
-      default -> throw reader.malformed(CoreError.INPUT_MALFORMED, "Unknown result kind %s.", kind);
+      default -> throw CoreError.INPUT_MALFORMED.fault("Unknown result kind %s.", kind);
     };
   }
 
@@ -178,8 +178,7 @@ final class RelayProtocol {
     String name = reader.string("sentinel");
     return sentinels
         .named(name)
-        .orElseThrow(
-            () -> reader.malformed(CoreError.INPUT_MALFORMED, "Unknown sentinel %s.", name));
+        .orElseThrow(() -> CoreError.INPUT_MALFORMED.fault("Unknown sentinel %s.", name));
   }
 
   private static MethodDescriptor<Bytes, Bytes> method(String name) {

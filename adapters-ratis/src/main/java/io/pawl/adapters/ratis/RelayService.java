@@ -134,11 +134,9 @@ final class RelayService {
     RelayRequest request = parse(message, RelayRequest::read);
     if (!request.cluster().equals(settings.cluster())
         || !request.receiver().equals(settings.self().id())) {
-      throw new Fault(
-          LogError.NO_LEADER,
-          "Reached %s of cluster %s instead of %s of cluster %s."
-              .formatted(
-                  settings.self().id(), settings.cluster(), request.receiver(), request.cluster()));
+      throw LogError.NO_LEADER.fault(
+          "Reached %s of cluster %s instead of %s of cluster %s.",
+          settings.self().id(), settings.cluster(), request.receiver(), request.cluster());
     }
     return request;
   }

@@ -107,7 +107,7 @@ final class RemoteLeader implements Leader, AutoCloseable {
     return CompletableFuture.failedFuture(
         failure.getCause() instanceof Fault refusal
             ? refusal
-            : new Fault(LogError.NO_LEADER, "The leader did not respond.", failure));
+            : LogError.NO_LEADER.fault(failure, "The leader did not respond."));
   }
 
   /** Fails with a {@link Fault} only if the request was refused or never sent. */
@@ -122,7 +122,7 @@ final class RemoteLeader implements Leader, AutoCloseable {
   }
 
   private static Fault noLeader() {
-    return new Fault(LogError.NO_LEADER, "No leader is currently known.");
+    return LogError.NO_LEADER.fault("No leader is currently known.");
   }
 
   private CompletableFuture<Bytes> send(
@@ -138,8 +138,7 @@ final class RemoteLeader implements Leader, AutoCloseable {
               discard(target);
               return CompletableFuture.failedFuture(
                   wasNeverSent(failure)
-                      ? new Fault(
-                          LogError.NO_LEADER, "Cannot connect to %s.".formatted(receiver), failure)
+                      ? LogError.NO_LEADER.fault(failure, "Cannot connect to %s.", receiver)
                       : failure);
             });
   }

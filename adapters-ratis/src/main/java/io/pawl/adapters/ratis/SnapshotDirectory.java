@@ -134,8 +134,7 @@ final class SnapshotDirectory implements StateMachineStorage {
         Files.notExists(file) || !digestOf(file, pace).equals(snapshot.getFile().getFileDigest());
     // A missing file is not damage if a newer snapshot has replaced it in the meantime.
     if (isChanged && snapshot.equals(latest)) {
-      throw new Fault(
-          LogError.SNAPSHOT_MALFORMED, "The snapshot %s has changed on disk.".formatted(file));
+      throw LogError.SNAPSHOT_MALFORMED.fault("The snapshot %s has changed on disk.", file);
     }
   }
 
@@ -270,8 +269,7 @@ final class SnapshotDirectory implements StateMachineStorage {
       reader.accept(file);
     } catch (Fault fault) {
       if (HEADER_FAULTS.contains(fault.sentinel()) && hasChanged(file)) {
-        throw new Fault(
-            LogError.SNAPSHOT_MALFORMED, "%s does not match its digest.".formatted(file), fault);
+        throw LogError.SNAPSHOT_MALFORMED.fault(fault, "%s does not match its digest.", file);
       }
       throw fault;
     }
@@ -290,9 +288,8 @@ final class SnapshotDirectory implements StateMachineStorage {
     read(file, applier::readSnapshot);
     long index = applier.applied().index();
     if (index != positionOf(file).getIndex()) {
-      throw new Fault(
-          LogError.SNAPSHOT_MALFORMED,
-          "%s has been renamed: it ends at entry %s.".formatted(file, index));
+      throw LogError.SNAPSHOT_MALFORMED.fault(
+          "%s has been renamed: it ends at entry %s.", file, index);
     }
   }
 

@@ -6,7 +6,6 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.util.concurrent.MoreExecutors;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.Applier;
 import io.pawl.ports.error.LogError;
@@ -161,7 +160,7 @@ final class Snapshotter implements AutoCloseable {
    */
   synchronized CompletableFuture<LogPosition> take() {
     if (applier.applied().index() == 0) {
-      return CompletableFuture.failedFuture(new Fault(LogError.SNAPSHOT_EMPTY, ""));
+      return CompletableFuture.failedFuture(LogError.SNAPSHOT_EMPTY.fault(""));
     }
     requestedIndex = applier.applied().index();
     startIfIdle();
@@ -196,8 +195,7 @@ final class Snapshotter implements AutoCloseable {
         directory.publish(tempFile, position);
         return position;
       } catch (IOException e) {
-        throw new Fault(
-            LogError.LOG_FAILED, "Cannot write the snapshot: %s.".formatted(e.getMessage()), e);
+        throw LogError.LOG_FAILED.fault(e, "Cannot write the snapshot: %s.", e.getMessage());
       } finally {
         deleteTempFile();
       }

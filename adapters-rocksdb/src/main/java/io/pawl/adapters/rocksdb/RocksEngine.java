@@ -47,8 +47,7 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
       resources.add(DirectoryLock.acquire(directory, LOCK));
       ShutdownMarker marker = new ShutdownMarker(directory, MANIFEST);
       if (marker.verify() == ShutdownMarker.Verdict.CHANGED) {
-        throw new Fault(
-            StoreError.STORE_CORRUPTED,
+        throw StoreError.STORE_CORRUPTED.fault(
             "The store in " + directory + " failed its integrity check.");
       }
       RocksOptions options = resources.add(new RocksOptions());
@@ -78,8 +77,7 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
     Fault failure;
     if (Manifest.isDamaged(directory)) {
       failure =
-          new Fault(
-              StoreError.STORE_CORRUPTED,
+          StoreError.STORE_CORRUPTED.fault(
               "The manifest in " + directory + " is missing or corrupted.");
     } else {
       try {

@@ -139,7 +139,7 @@ final class RocksStore implements WriterRegistryStore {
     } catch (RocksDBException e) {
       throw failure("close", e);
     } catch (IOException e) {
-      throw new Fault(StoreError.STORE_UNAVAILABLE, "Cannot record RocksDB's clean shutdown.", e);
+      throw StoreError.STORE_UNAVAILABLE.fault(e, "Cannot record RocksDB's clean shutdown.");
     }
   }
 

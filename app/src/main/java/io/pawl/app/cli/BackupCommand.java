@@ -12,7 +12,6 @@ import io.pawl.app.cli.offline.BackupCheck;
 import io.pawl.app.cli.offline.BackupValues;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.server.state.mount.ValueOwner.StoredVersion;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
 import java.io.IOException;
@@ -220,19 +219,15 @@ final class BackupCommand extends ClusterCommand {
       long number = version == null ? history.lastKey() : version;
       StoredVersion found = history.get(number);
       if (found == null) {
-        throw new Fault(
-            CliError.NOT_IN_BACKUP, "The backup has no version %s of %s.".formatted(number, name));
+        throw CliError.NOT_IN_BACKUP.fault("The backup has no version %s of %s.", number, name);
       }
       if (found.destroyed()) {
-        throw new Fault(
-            CliError.NOT_IN_BACKUP,
-            "Version %s of %s was destroyed before the backup.".formatted(number, name));
+        throw CliError.NOT_IN_BACKUP.fault(
+            "Version %s of %s was destroyed before the backup.", number, name);
       }
       if (found.deleted() && version == null) {
-        throw new Fault(
-            CliError.NOT_IN_BACKUP,
-            "%s is deleted or has expired. To read it anyway, pass --version %s."
-                .formatted(name, number));
+        throw CliError.NOT_IN_BACKUP.fault(
+            "%s is deleted or has expired. To read it anyway, pass --version %s.", name, number);
       }
       return found;
     }

@@ -151,7 +151,7 @@ final class ExecCommand extends KvCommand {
       Map<String, String> variables, String start, String prefix, PawlClient pawl) {
     List<ValueApi.Version> values = pawl.list(prefix).toList();
     if (values.isEmpty()) {
-      throw new Fault(KvError.VALUE_UNKNOWN, "No values match prefix '%s'.".formatted(prefix));
+      throw KvError.VALUE_UNKNOWN.fault("No values match prefix '%s'.", prefix);
     }
     for (ValueApi.Version value : values) {
       String variable = start + normalize(value.name().substring(prefix.lastIndexOf('/') + 1));
@@ -187,6 +187,6 @@ final class ExecCommand extends KvCommand {
 
   @FormatMethod
   private static Fault malformed(String format, Object... arguments) {
-    return new Fault(CoreError.INPUT_MALFORMED, format.formatted(arguments));
+    return CoreError.INPUT_MALFORMED.fault(format.formatted(arguments));
   }
 }

@@ -9,7 +9,6 @@ import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.ExitCode;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.app.client.PawlClient;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.LogPosition;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -371,8 +370,7 @@ final class MemberCommands {
       ClusterApi.Member newest =
           withNewestLog(members).stream()
               .min(Comparator.comparing(member -> !member.toStatus().hasCompleteLog()))
-              .orElseThrow(
-                  () -> new Fault(ClusterError.NOT_INITIALIZED, "No reachable node has data."));
+              .orElseThrow(() -> ClusterError.NOT_INITIALIZED.fault("No reachable node has data."));
       return Stream.of(
           new RecoveryPlan(
               newest.name(),

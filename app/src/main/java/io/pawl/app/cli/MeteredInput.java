@@ -40,8 +40,7 @@ final class MeteredInput extends FilterInputStream {
       }
       return read;
     } catch (IOException e) {
-      throw new Fault(
-          RequestError.FILE_UNREADABLE, "Cannot read the input: %s.".formatted(e.getMessage()), e);
+      throw RequestError.FILE_UNREADABLE.fault(e, "Cannot read the input: %s.", e.getMessage());
     }
   }
 

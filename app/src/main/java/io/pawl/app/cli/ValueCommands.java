@@ -102,7 +102,7 @@ final class ValueCommands {
                   newest ->
                       "%s is at version %s, not %s.".formatted(name, newest.version(), expected))
               .orElse("%s does not exist, but version %s was expected.".formatted(name, expected));
-      return new Fault(KvError.VERSION_MISMATCH, detail);
+      return KvError.VERSION_MISMATCH.fault(detail);
     }
   }
 
@@ -182,9 +182,8 @@ final class ValueCommands {
               : pawl.get(reference.name(), version)
                   .orElseThrow(
                       () ->
-                          new Fault(
-                              KvError.VERSION_UNKNOWN,
-                              "%s has no version %s.".formatted(reference.name(), version)));
+                          KvError.VERSION_UNKNOWN.fault(
+                              "%s has no version %s.", reference.name(), version));
       Bytes content = reference.select(value);
       output.write(console, content.toArray());
       return output.isFile()
@@ -239,7 +238,7 @@ final class ValueCommands {
     Stream<Version> runOnValue(PawlClient pawl, Console console) {
       List<ValueApi.Version> versions = pawl.history(name);
       if (versions.isEmpty()) {
-        throw new Fault(KvError.VALUE_UNKNOWN, name + " does not exist.");
+        throw KvError.VALUE_UNKNOWN.fault(name + " does not exist.");
       }
       return versions.stream().map(Version::of);
     }

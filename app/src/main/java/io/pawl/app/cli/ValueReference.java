@@ -28,13 +28,11 @@ record ValueReference(String name, String field) {
   }
 
   Fault noSuchValue() {
-    return new Fault(KvError.VALUE_UNKNOWN, name + " does not exist.");
+    return KvError.VALUE_UNKNOWN.fault(name + " does not exist.");
   }
 
   private Fault noSuchField() {
-    return new Fault(
-        CliError.FIELD_UNKNOWN,
-        "%s#%s does not exist: the value is not a JSON object with that field."
-            .formatted(name, field));
+    return CliError.FIELD_UNKNOWN.fault(
+        "%s#%s does not exist: the value is not a JSON object with that field.", name, field);
   }
 }

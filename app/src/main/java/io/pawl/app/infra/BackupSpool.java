@@ -7,7 +7,6 @@ import io.pawl.app.api.DiskSpace;
 import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.server.service.cluster.BackupService;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.error.LogError;
 import java.io.IOException;
@@ -50,7 +49,7 @@ public final class BackupSpool implements BackupService.Spool {
     if (isForOperator) {
       lock.lock();
     } else if (!lock.tryLock()) {
-      throw new Fault(LogError.OVERLOADED, "This member is busy with another backup.");
+      throw LogError.OVERLOADED.fault("This member is busy with another backup.");
     }
     try {
       return replace(isForOperator);
@@ -61,7 +60,7 @@ public final class BackupSpool implements BackupService.Spool {
 
   private BackupService.Backup replace(boolean isForOperator) {
     if (current.isPresent() && isHeldByOperator && !isForOperator) {
-      throw new Fault(LogError.OVERLOADED, "An operator is downloading a backup from this member.");
+      throw LogError.OVERLOADED.fault("An operator is downloading a backup from this member.");
     }
     isHeldByOperator = isForOperator;
     current = Optional.empty();
@@ -96,8 +95,7 @@ public final class BackupSpool implements BackupService.Spool {
 
   private void requireCurrent(String id) {
     if (!current.equals(Optional.of(id))) {
-      throw new Fault(
-          ClusterError.BACKUP_UNKNOWN,
+      throw ClusterError.BACKUP_UNKNOWN.fault(
           "This backup has been downloaded, has expired, or was replaced by a newer one.");
     }
   }

@@ -11,6 +11,6 @@ public final class DiskFaults {
   private DiskFaults() {}
 
   public static Fault unavailable(Path file, IOException cause) {
-    return new Fault(StoreError.STORE_UNAVAILABLE, "%s: %s.".formatted(file, cause), cause);
+    return StoreError.STORE_UNAVAILABLE.fault(cause, "%s: %s.", file, cause);
   }
 }

@@ -2,7 +2,6 @@
 package io.pawl.app.infra;
 
 import com.google.common.collect.ImmutableList;
-import io.pawl.domain.fault.Fault;
 import io.pawl.ports.WriterRegistryStore.Engine;
 import io.pawl.ports.error.StoreError;
 import java.util.List;
@@ -19,10 +18,9 @@ public final class Engines {
         .findFirst()
         .orElseThrow(
             () ->
-                new Fault(
-                    StoreError.STORE_UNSUPPORTED,
-                    "Unknown storage engine '%s'. Available: %s."
-                        .formatted(name, String.join(", ", names()))));
+                StoreError.STORE_UNSUPPORTED.fault(
+                    "Unknown storage engine '%s'. Available: %s.",
+                    name, String.join(", ", names())));
   }
 
   /** Returns their names in alphabetical order. */

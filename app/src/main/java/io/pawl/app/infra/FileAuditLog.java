@@ -233,15 +233,13 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
   }
 
   private Fault failure(IOException cause) {
-    return new Fault(
-        RequestError.AUDIT_FAILED, "Cannot write to %s: %s.".formatted(destination, cause), cause);
+    return RequestError.AUDIT_FAILED.fault(cause, "Cannot write to %s: %s.", destination, cause);
   }
 
   private Fault stall() {
-    return new Fault(
-        RequestError.AUDIT_FAILED,
-        "A write to %s has not completed within %s seconds."
-            .formatted(destination, WRITE_TIMEOUT.toSeconds()));
+    return RequestError.AUDIT_FAILED.fault(
+        "A write to %s has not completed within %s seconds.",
+        destination, WRITE_TIMEOUT.toSeconds());
   }
 
   /** Writes the remaining records and summaries, unless the disk hangs. */

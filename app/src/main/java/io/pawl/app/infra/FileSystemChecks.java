@@ -3,7 +3,6 @@ package io.pawl.app.infra;
 
 import com.google.common.io.MoreFiles;
 import io.pawl.app.api.error.ClusterError;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
@@ -37,10 +36,8 @@ public final class FileSystemChecks {
       DurableFile.replace(file, Bytes.EMPTY);
       Files.delete(file);
     } catch (IOException e) {
-      throw new Fault(
-          ClusterError.FILESYSTEM_UNSUPPORTED,
-          "A test write in %s failed: %s.".formatted(existing, e),
-          e);
+      throw ClusterError.FILESYSTEM_UNSUPPORTED.fault(
+          e, "A test write in %s failed: %s.", existing, e);
     }
   }
 
@@ -82,7 +79,7 @@ public final class FileSystemChecks {
 
   public static void requireNotLink(Path path) {
     if (Files.isSymbolicLink(path)) {
-      throw new Fault(ClusterError.SYMLINK_FOUND, "%s is a symbolic link.".formatted(path));
+      throw ClusterError.SYMLINK_FOUND.fault("%s is a symbolic link.", path);
     }
   }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.logging;
 
+import io.pawl.domain.fault.Sentinel;
+import java.util.stream.Stream;
 import static java.time.ZoneOffset.UTC;
 
 import ch.qos.logback.classic.Level;
@@ -43,10 +45,11 @@ record LogLine(Instant time, Level level, String source, String message) {
   }
 
   private static String describe(IThrowableProxy exception) {
-    var frames = exception.getStackTraceElementProxyArray();
+    // Skip Sentinel.fault, whose caller is where the failure was found.
+var origin = Stream.of(exception.getStackTraceElementProxyArray()).filter(it -> !it.getStackTraceElement().getClassName().equals(Sentinel.class.getName())).findFirst();
     return exception.getClassName()
         + (exception.getMessage() == null ? "" : ": " + exception.getMessage())
-        + (frames.length == 0 ? "" : " " + frames[0]);
+        + origin.map(frame -> " " + frame).orElse("");
   }
 
   String timestamp() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.logging;
 
+import io.pawl.domain.fault.CoreError;
 import static io.pawl.app.logging.RepeatLimiter.MAX_KINDS;
 import static io.pawl.app.logging.RepeatLimiter.MAX_REPEATS;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -95,7 +96,16 @@ final class ServerLogTest {
   }
 
   @Test
-  void aNameCannotAddFieldsToAJsonLine() {
+void aFaultIsLoggedWithThePlaceThatCreatedIt() {
+start();
+
+logger.warn("Failed", CoreError.INTEGRITY.fault(END));
+
+assertThat(linesUpTo(END)).singleElement().asString().contains("(ServerLogTest.java:");
+}
+
+@Test
+void aNameCannotAddFieldsToAJsonLine() {
     start();
     log.setJson(true);
 

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.fault;
 
+import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.Immutable;
 import java.io.Serializable;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A named error, with a description and a remedy. Each part of an application declares its own in
@@ -29,6 +31,21 @@ public interface Sentinel extends Serializable {
 
   default String remedy() {
     return definition().remedy();
+  }
+
+  /** Returns an exception for this error, with the given {@linkplain Fault#detail detail}. */
+  default Fault fault(String detail) {
+    return new Fault(this, detail);
+  }
+
+  @FormatMethod
+  default Fault fault(String template, @Nullable Object... arguments) {
+    return new Fault(this, String.format(template, arguments));
+  }
+
+  @FormatMethod
+  default Fault fault(Throwable cause, String template, @Nullable Object... arguments) {
+    return new Fault(this, String.format(template, arguments), cause);
   }
 
   default boolean isAnyOf(Sentinel... candidates) {

@@ -58,10 +58,9 @@ public record ClusterVersion(int value) {
    */
   public void requireSupported(String subject) {
     if (isAfter(SUPPORTED)) {
-      throw new Fault(
-          CoreError.RELEASE_TOO_OLD,
-          "%s requires cluster version %s, but this release supports only %s."
-              .formatted(subject, this, SUPPORTED));
+      throw CoreError.RELEASE_TOO_OLD.fault(
+          "%s requires cluster version %s, but this release supports only %s.",
+          subject, this, SUPPORTED);
     }
   }
 

@@ -72,6 +72,6 @@ public sealed interface Result {
     }
     throw this instanceof Refused refused
         ? new Fault(refused.sentinel(), refused.detail())
-        : new Fault(CoreError.OUTCOME_UNKNOWN, "No member responded in time.");
+        : CoreError.OUTCOME_UNKNOWN.fault("No member responded in time.");
   }
 }

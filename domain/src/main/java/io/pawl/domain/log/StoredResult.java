@@ -48,8 +48,7 @@ public sealed interface StoredResult permits Done, Refusal {
       case 3 -> readRegistered(in, Inserted::new);
       case 4 -> readRegistered(in, Advanced::new);
       case 5 -> readRegistered(in, Replayed::new);
-      default ->
-          throw in.malformed(CoreError.STORED_VALUE_MALFORMED, "Unknown result kind %s.", kind);
+      default -> throw CoreError.STORED_VALUE_MALFORMED.fault("Unknown result kind %s.", kind);
     };
   }
 

@@ -130,7 +130,7 @@ public final class Catalog {
     int code = in.u8(field);
     Function<ByteReader, T> decoder = decoders.get(code);
     if (decoder == null) {
-      throw in.malformed(unknown, "Unknown %s %02x.", field, code);
+      throw unknown.fault("Unknown %s %02x.", field, code);
     }
     return decoder.apply(in);
   }

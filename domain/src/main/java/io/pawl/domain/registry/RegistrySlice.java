@@ -75,7 +75,7 @@ public final class RegistrySlice implements Slice {
     if (in.u8("opcode") == Rotate.OPCODE && readRotateOrRewrap(in) instanceof Rotate rotation) {
       return rotation;
     }
-    throw in.malformed(CoreError.ENTRY_MALFORMED, "Expected a rotation.");
+    throw CoreError.ENTRY_MALFORMED.fault("Expected a rotation.");
   }
 
   private static Command readRotateOrRewrap(ByteReader in) {
@@ -89,8 +89,7 @@ public final class RegistrySlice implements Slice {
         Stream.of(Rotate.Kind.values())
             .filter(candidate -> candidate.subtag == subtag)
             .findFirst()
-            .orElseThrow(
-                () -> in.malformed(CoreError.ENTRY_SUBTAG_UNKNOWN, "Unknown kind %02x.", subtag));
+            .orElseThrow(() -> CoreError.ENTRY_SUBTAG_UNKNOWN.fault("Unknown kind %02x.", subtag));
     DekId id = RegistryCodec.readDekId(in);
     Purpose purpose = Purpose.ofCode(in.u8("purpose"));
     WrappedKey key = new WrappedKey(id, new WrappedDek(in.blob("wrapped")));

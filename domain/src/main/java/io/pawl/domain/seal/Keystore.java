@@ -43,7 +43,7 @@ public final class Keystore implements AutoCloseable {
     checkState(!closed, "The keystore is closed.");
     Dek key = keys.get(id);
     if (key == null) {
-      throw new Fault(CoreError.KEY_UNKNOWN, "Key %s is not loaded.".formatted(id));
+      throw CoreError.KEY_UNKNOWN.fault("Key %s is not loaded.", id);
     }
     return key;
   }
@@ -69,9 +69,8 @@ public final class Keystore implements AutoCloseable {
         return;
       }
       if (isSameKey || existing.binding().id().equals(binding.id())) {
-        throw new Fault(
-            CoreError.KEY_CONFLICT,
-            "Key %s conflicts with key %s.".formatted(binding.id(), existing.binding().id()));
+        throw CoreError.KEY_CONFLICT.fault(
+            "Key %s conflicts with key %s.", binding.id(), existing.binding().id());
       }
     }
     keys.put(binding.id(), new Dek(binding, dek.copy()));

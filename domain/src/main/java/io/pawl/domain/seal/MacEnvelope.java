@@ -68,7 +68,7 @@ public record MacEnvelope(DekId dek, Bytes tag, Bytes content) {
    */
   public void verify(Keystore keys, byte[] context) {
     if (!MessageDigest.isEqual(tag.toArray(), tag(keys.get(dek), content, context))) {
-      throw new Fault(CoreError.INTEGRITY, "Authentication failed under key %s.".formatted(dek));
+      throw CoreError.INTEGRITY.fault("Authentication failed under key %s.", dek);
     }
   }
 

@@ -50,8 +50,7 @@ public final class NonceSequence {
   Nonce next() {
     long count = next.getAndUpdate(last -> last == EXHAUSTED ? EXHAUSTED : last + 1);
     if (count == EXHAUSTED) {
-      throw new Fault(
-          CoreError.WRITE_COUNT_EXHAUSTED, "No nonce is left for %s.".formatted(registration));
+      throw CoreError.WRITE_COUNT_EXHAUSTED.fault("No nonce is left for %s.", registration);
     }
     return new Nonce(registration.node().slot(), registration.epoch(), count);
   }

@@ -37,8 +37,7 @@ public final class Opener {
               Envelope.associatedData(dek.binding(), context))
           .doFinal(envelope, Envelope.HEADER_LENGTH, envelope.length - Envelope.HEADER_LENGTH);
     } catch (AEADBadTagException altered) {
-      throw new Fault(
-          CoreError.INTEGRITY, "Authentication failed under key %s.".formatted(parts.dek()));
+      throw CoreError.INTEGRITY.fault("Authentication failed under key %s.", parts.dek());
     } catch (GeneralSecurityException e) {
       throw XaesGcm.bug(e);
     } finally {

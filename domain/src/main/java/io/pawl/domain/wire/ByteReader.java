@@ -5,7 +5,6 @@ import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -146,12 +145,6 @@ public final class ByteReader {
     return elements;
   }
 
-  /** Returns an exception that aborts the parse with this sentinel. */
-  @FormatMethod
-  public Fault malformed(Sentinel sentinel, @FormatString String template, Object... values) {
-    return new Fault(sentinel, String.format(template, values));
-  }
-
   /** Aborts the parse as malformed unless the condition holds. */
   @FormatMethod
   public void require(boolean condition, @FormatString String template, Object... values) {
@@ -163,7 +156,7 @@ public final class ByteReader {
   public void require(
       boolean condition, Sentinel sentinel, @FormatString String template, Object... values) {
     if (!condition) {
-      throw malformed(sentinel, template, values);
+      throw sentinel.fault(template, values);
     }
   }
 

@@ -3,7 +3,6 @@ package io.pawl.adapters.ratis.internals;
 
 import static java.util.stream.Collectors.joining;
 
-import io.pawl.domain.fault.Fault;
 import io.pawl.ports.error.LogError;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Executable;
@@ -42,7 +41,7 @@ final class Members {
       return Class.forName(
           "org.apache.ratis." + name, /* initialize= */ false, Members.class.getClassLoader());
     } catch (ClassNotFoundException e) {
-      throw new Fault(LogError.LOG_UNSUPPORTED, "Ratis has no class %s.".formatted(name), e);
+      throw LogError.LOG_UNSUPPORTED.fault(e, "Ratis has no class %s.", name);
     }
   }
 
@@ -50,8 +49,7 @@ final class Members {
       String owner, String wanted, Stream<M> members, Function<M, String> describe) {
     List<M> found = members.filter(member -> describe.apply(member).equals(wanted)).toList();
     if (found.size() != 1 || !found.get(0).trySetAccessible()) {
-      throw new Fault(
-          LogError.LOG_UNSUPPORTED, "Cannot access `%s` in Ratis' %s.".formatted(wanted, owner));
+      throw LogError.LOG_UNSUPPORTED.fault("Cannot access `%s` in Ratis' %s.", wanted, owner);
     }
     return found.get(0);
   }

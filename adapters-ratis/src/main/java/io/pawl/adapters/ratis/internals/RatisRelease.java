@@ -31,9 +31,8 @@ public final class RatisRelease {
     for (String artifact : ARTIFACTS) {
       String found = versionOf(artifact);
       if (!found.equals(VERSION)) {
-        throw new Fault(
-            LogError.LOG_UNSUPPORTED,
-            "The version of %s is %s, but Pawl needs %s.".formatted(artifact, found, VERSION));
+        throw LogError.LOG_UNSUPPORTED.fault(
+            "The version of %s is %s, but Pawl needs %s.", artifact, found, VERSION);
       }
     }
     Stream.of(RatisField.values()).forEach(RatisField::resolve);
@@ -50,7 +49,7 @@ public final class RatisRelease {
       }
       return properties.getProperty("version", "unknown");
     } catch (IOException e) {
-      throw new Fault(LogError.LOG_UNSUPPORTED, "Cannot read %s.".formatted(resource), e);
+      throw LogError.LOG_UNSUPPORTED.fault(e, "Cannot read %s.", resource);
     }
   }
 }

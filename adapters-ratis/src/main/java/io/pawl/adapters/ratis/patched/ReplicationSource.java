@@ -29,7 +29,7 @@ record ReplicationSource(StateMachine stateMachine) {
   }
 
   private Fault report(String detail) {
-    Fault corruption = new Fault(LogError.SNAPSHOT_MALFORMED, detail);
+    Fault corruption = LogError.SNAPSHOT_MALFORMED.fault(detail);
     stateMachine.event().notifyLogFailed(corruption, null);
     return corruption;
   }

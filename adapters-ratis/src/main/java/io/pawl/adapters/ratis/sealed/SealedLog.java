@@ -82,7 +82,7 @@ public final class SealedLog {
       return openWhenKeyIsAvailable(entry);
     }
     if (transaction.getClientRequest() == null) {
-      throw new Fault(LogError.LOG_ENTRY_PLAIN, "");
+      throw LogError.LOG_ENTRY_PLAIN.fault("");
     }
     // The leader applies its own entries from memory, where they are still plaintext.
     return entry.getStateMachineLogEntry().getLogData();
@@ -94,7 +94,7 @@ public final class SealedLog {
         return UnsafeByteOperations.unsafeWrap(SealedEntry.open(entry, group, cipher));
       } catch (Fault fault) {
         if (SealedEntry.isAltered(fault)) {
-          throw new Fault(LogError.LOG_ENTRY_ALTERED, fault.detail());
+          throw LogError.LOG_ENTRY_ALTERED.fault(fault.detail());
         }
         // A failure of the KEK says nothing about the entry. The member keeps voting meanwhile.
         if (!(fault.sentinel() instanceof KekError) || isClosing.getAsBoolean()) {

@@ -79,10 +79,9 @@ public final class AuthenticatedHistory {
       @Nullable TermIndex loadedLast, @Nullable RaftConfiguration loaded, long appliedTerm) {
     if ((loadedLast != null && loadedLast.compareTo(last) > 0)
         || (loaded != null && !terms.containsKey(loaded))) {
-      throw new Fault(
-          LogError.LOG_ENTRY_ALTERED,
-          "Ratis read entries that were not authenticated. Its log ends at %s, with configuration %s."
-              .formatted(loadedLast, loaded));
+      throw LogError.LOG_ENTRY_ALTERED.fault(
+          "Ratis read entries that were not authenticated. Its log ends at %s, with configuration %s.",
+          loadedLast, loaded);
     }
     if (terms.getOrDefault(loaded, 0L) < Math.max(last.getTerm(), appliedTerm)) {
       outdated = loaded;

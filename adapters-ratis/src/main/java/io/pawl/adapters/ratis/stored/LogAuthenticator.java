@@ -2,7 +2,6 @@
 package io.pawl.adapters.ratis.stored;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.LogCipher;
 import io.pawl.ports.error.LogError;
@@ -59,7 +58,7 @@ public final class LogAuthenticator {
       }
       return history;
     } catch (InvalidProtocolBufferException e) {
-      throw new Fault(LogError.LOG_DAMAGED, "%s is corrupt.".formatted(log.configurationFile()), e);
+      throw LogError.LOG_DAMAGED.fault(e, "%s is corrupt.", log.configurationFile());
     }
   }
 }

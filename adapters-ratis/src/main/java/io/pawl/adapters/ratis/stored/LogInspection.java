@@ -183,7 +183,7 @@ public final class LogInspection {
 
   private Fault damaged(String finding) {
     String place = latestFlaw.isEmpty() ? "See %s.".formatted(log.directory()) : latestFlaw;
-    return new Fault(LogError.LOG_DAMAGED, finding + " " + place);
+    return LogError.LOG_DAMAGED.fault(finding + " " + place);
   }
 
   /**

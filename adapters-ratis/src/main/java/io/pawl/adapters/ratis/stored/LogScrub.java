@@ -32,7 +32,7 @@ public record LogScrub(
     verifyEntries();
     verifyConfiguration();
     if (!log.voteFile().isIntact()) {
-      throw new Fault(LogError.VOTE_LOST, "%s is damaged.".formatted(log.voteFile().file()));
+      throw LogError.VOTE_LOST.fault("%s is damaged.", log.voteFile().file());
     }
   }
 
@@ -69,7 +69,7 @@ public record LogScrub(
   }
 
   private static Fault damaged(String detail) {
-    return new Fault(LogError.LOG_DAMAGED, detail);
+    return LogError.LOG_DAMAGED.fault(detail);
   }
 
   private static final class Entries implements LogVisitor {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.stored;
 
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
 import io.pawl.ports.error.LogError;
 import java.io.IOException;
@@ -21,7 +20,7 @@ public final class RequiredKeys implements LogVisitor {
       log.readConfiguration().ifPresent(required::entry);
       return required.keys;
     } catch (IOException e) {
-      throw new Fault(LogError.LOG_FAILED, "Cannot read %s.".formatted(log.directory()), e);
+      throw LogError.LOG_FAILED.fault(e, "Cannot read %s.", log.directory());
     }
   }
 
@@ -32,6 +31,6 @@ public final class RequiredKeys implements LogVisitor {
 
   @Override
   public void damaged(long offset, String reason) {
-    throw new Fault(LogError.LOG_DAMAGED, "At offset %s: %s".formatted(offset, reason));
+    throw LogError.LOG_DAMAGED.fault("At offset %s: %s", offset, reason);
   }
 }

@@ -99,7 +99,6 @@ public final class StoredEntry {
   }
 
   private Fault altered(String reason) {
-    return new Fault(
-        LogError.LOG_ENTRY_ALTERED, "Entry %s is not authentic. %s".formatted(index(), reason));
+    return LogError.LOG_ENTRY_ALTERED.fault("Entry %s is not authentic. %s", index(), reason);
   }
 }

@@ -41,10 +41,9 @@ public final class Problems {
     try {
       return of(Json.readResponse(response.body(), Api.Problem.class));
     } catch (Fault malformed) {
-      return new Fault(
-          RequestError.REQUEST_MALFORMED,
-          "Unexpected response from %s (HTTP %s). Check that this is a Pawl node."
-              .formatted(response.uri(), response.statusCode()));
+      return RequestError.REQUEST_MALFORMED.fault(
+          "Unexpected response from %s (HTTP %s). Check that this is a Pawl node.",
+          response.uri(), response.statusCode());
     }
   }
 
@@ -54,8 +53,7 @@ public final class Problems {
       return new Fault(known.get(), problem.detail());
     }
     String detail = problem.detail().isEmpty() ? problem.title() : problem.detail();
-    return new Fault(
-        RequestError.SENTINEL_UNKNOWN,
-        "%s: %s %s".formatted(problem.sentinel(), detail, problem.remedy()));
+    return RequestError.SENTINEL_UNKNOWN.fault(
+        "%s: %s %s", problem.sentinel(), detail, problem.remedy());
   }
 }

@@ -126,7 +126,7 @@ public record ClientSettings(
 
   private static void checkTls(boolean condition, URI member, String problem) {
     if (!condition) {
-      throw new Fault(RequestError.TLS_REQUIRED, "%s %s.".formatted(member, problem));
+      throw RequestError.TLS_REQUIRED.fault("%s %s.", member, problem);
     }
   }
 

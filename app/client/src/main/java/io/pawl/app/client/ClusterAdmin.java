@@ -82,10 +82,7 @@ public final class ClusterAdmin {
         members().stream()
             .filter(member -> member.name().equals(name))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new Fault(
-                        ClusterError.MEMBER_UNKNOWN, "No member is named %s.".formatted(name)));
+            .orElseThrow(() -> ClusterError.MEMBER_UNKNOWN.fault("No member is named %s.", name));
     var unused =
         transport.read(Api.WriteResponse.class, Call.of("DELETE", "/v1/members/" + removed.id()));
   }

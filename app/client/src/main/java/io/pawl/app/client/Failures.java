@@ -47,7 +47,7 @@ final class Failures {
           failure);
     }
     if (failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException) {
-      return new Fault(LogError.NO_LEADER, "Cannot connect to %s.".formatted(member), failure);
+      return LogError.NO_LEADER.fault(failure, "Cannot connect to %s.", member);
     }
     return new Fault(
         isRead ? LogError.NO_LEADER : CoreError.OUTCOME_UNKNOWN,

@@ -86,13 +86,11 @@ public final class FileCipher {
   private String wrappedKey(String header) {
     Matcher fields = HEADER.matcher(header);
     if (!fields.matches()) {
-      throw new Fault(CoreError.INPUT_MALFORMED, "Not a file from `pawl encrypt` (bad header).");
+      throw CoreError.INPUT_MALFORMED.fault("Not a file from `pawl encrypt` (bad header).");
     }
     if (!fields.group(1).equals(transit.key())) {
-      throw new Fault(
-          CoreError.INPUT_MALFORMED,
-          "The file's header specifies key '%s', not '%s'."
-              .formatted(fields.group(1), transit.key()));
+      throw CoreError.INPUT_MALFORMED.fault(
+          "The file's header specifies key '%s', not '%s'.", fields.group(1), transit.key());
     }
     return fields.group(2);
   }
@@ -104,13 +102,13 @@ public final class FileCipher {
       throw unreadable.getCause();
     } catch (IOException notAuthentic) {
       // Not kept as the cause, because its message dumps the state of the stream.
-      throw new Fault(CoreError.INTEGRITY, "The file is truncated or failed authentication.");
+      throw CoreError.INTEGRITY.fault("The file is truncated or failed authentication.");
     }
   }
 
   private static StreamingCipher cipher(byte[] dataKey, String associatedData) {
     if (dataKey.length != SecretBytes.LENGTH) {
-      throw new Fault(CoreError.INTEGRITY, "The file's header does not contain a data key.");
+      throw CoreError.INTEGRITY.fault("The file's header does not contain a data key.");
     }
     try (SecretBytes secret = SecretBytes.copyOf(dataKey, SecretAccess.granted())) {
       return new StreamingCipher(secret, Bytes.utf8(associatedData));

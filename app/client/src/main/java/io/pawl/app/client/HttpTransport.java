@@ -168,7 +168,7 @@ final class HttpTransport implements AutoCloseable {
     long deadline = System.nanoTime() + timeout.toNanos();
     for (int attempt = 0; !condition.getAsBoolean(); attempt++) {
       if (!backOff(attempt, deadline)) {
-        throw new Fault(CoreError.OUTCOME_UNKNOWN, detail);
+        throw CoreError.OUTCOME_UNKNOWN.fault(detail);
       }
     }
   }
@@ -207,10 +207,8 @@ final class HttpTransport implements AutoCloseable {
         HttpResponse<byte[]> response = attempt(call, member, Math.min(remaining, attemptTimeout));
         boolean isSameCluster = endpoints.update(response.headers());
         if (isSameCluster && mayHaveCommitted && INCONCLUSIVE.contains(response.statusCode())) {
-          throw new Fault(
-              CoreError.OUTCOME_UNKNOWN,
-              "The response was lost, and a retry was refused.",
-              Problems.fromResponse(response));
+          throw CoreError.OUTCOME_UNKNOWN.fault(
+              Problems.fromResponse(response), "The response was lost, and a retry was refused.");
         }
         if (isSameCluster && !RETRYABLE.contains(response.statusCode())) {
           return response;
@@ -218,13 +216,12 @@ final class HttpTransport implements AutoCloseable {
         failure =
             isSameCluster
                 ? Problems.fromResponse(response)
-                : new Fault(
-                    LogError.NO_LEADER, "%s now belongs to a different cluster.".formatted(member));
+                : LogError.NO_LEADER.fault("%s now belongs to a different cluster.", member);
         reported = Optional.of(failure);
       } catch (IOException e) {
         failure =
             observed == null && Failures.serverRequiresTls(member, e)
-                ? new Fault(RequestError.TLS_REQUIRED, "%s requires TLS.".formatted(member), e)
+                ? RequestError.TLS_REQUIRED.fault(e, "%s requires TLS.", member)
                 : Failures.of(member, e, isRead);
       }
       mayHaveCommitted |=
@@ -271,7 +268,7 @@ final class HttpTransport implements AutoCloseable {
       return response;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new Fault(CoreError.OUTCOME_UNKNOWN, "The request was interrupted.", e);
+      throw CoreError.OUTCOME_UNKNOWN.fault(e, "The request was interrupted.");
     }
   }
 

@@ -3,7 +3,6 @@ package io.pawl.app.client;
 
 import com.google.common.base.CharMatcher;
 import io.pawl.app.api.error.RequestError;
-import io.pawl.domain.fault.Fault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,10 +64,8 @@ public final class Login {
     try {
       return Files.readString(file).strip();
     } catch (IOException e) {
-      throw new Fault(
-          RequestError.FILE_UNREADABLE,
-          "Cannot read the service account token %s.".formatted(file),
-          e);
+      throw RequestError.FILE_UNREADABLE.fault(
+          e, "Cannot read the service account token %s.", file);
     }
   }
 }

@@ -87,7 +87,7 @@ final class Session implements AutoCloseable {
 
   private Lease awaitLogin() {
     if (!Uninterruptibles.tryLockUninterruptibly(lock, timeout)) {
-      throw new Fault(LogError.NO_LEADER, "The login did not complete in time.");
+      throw LogError.NO_LEADER.fault("The login did not complete in time.");
     }
     try {
       Lease lease = current.get();

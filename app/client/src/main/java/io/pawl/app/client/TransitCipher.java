@@ -64,10 +64,8 @@ public final class TransitCipher {
       return HttpTransport.parse(OutputResponse.class, response).data();
     } catch (Fault e) {
       if (e.sentinel() == RequestError.REQUEST_MALFORMED) {
-        throw new Fault(
-            AccessError.MOUNT_UNKNOWN,
-            "%s is not a transit mount. If the path is unused, create one there.".formatted(mount),
-            e);
+        throw AccessError.MOUNT_UNKNOWN.fault(
+            e, "%s is not a transit mount. If the path is unused, create one there.", mount);
       }
       if (e.sentinel() == TransitError.TRANSIT_KEY_UNKNOWN) {
         throw new Fault(e.sentinel(), "%skeys/%s does not exist.".formatted(mount, key), e);

@@ -33,7 +33,7 @@ public sealed interface WriteResult {
   record Conflict(String detail) implements WriteResult {
     @Override
     public Written orThrow() {
-      throw new Fault(KvError.VERSION_MISMATCH, detail);
+      throw KvError.VERSION_MISMATCH.fault(detail);
     }
   }
 }

@@ -177,7 +177,7 @@ final class AwsKmsClient implements AutoCloseable {
   }
 
   private Fault unavailable(String problem) {
-    return new Fault(KekError.KEK_UNAVAILABLE, "Cannot use %s: %s.".formatted(arn, problem));
+    return KekError.KEK_UNAVAILABLE.fault("Cannot use %s: %s.", arn, problem);
   }
 
   @Override

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.kek;
 
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.KeyWrap;
@@ -38,7 +37,7 @@ record FileKek(SecretBytes kek) implements Kek {
             : bytes[SecretBytes.LENGTH] == '\n'
                 ? "a newline after the 32-byte key"
                 : "more than 32 bytes";
-    throw new Fault(KekError.KEK_MALFORMED, "%s has %s.".formatted(file, problem));
+    throw KekError.KEK_MALFORMED.fault("%s has %s.", file, problem);
   }
 
   static void generate(Path file) {
@@ -47,12 +46,9 @@ record FileKek(SecretBytes kek) implements Kek {
     try {
       DurableFile.create(file, Bytes.copyOf(key));
     } catch (FileAlreadyExistsException e) {
-      throw new Fault(KekError.KEK_EXISTS, "Refusing to overwrite %s.".formatted(file), e);
+      throw KekError.KEK_EXISTS.fault(e, "Refusing to overwrite %s.", file);
     } catch (IOException e) {
-      throw new Fault(
-          KekError.KEK_UNAVAILABLE,
-          "Cannot create %s: %s.".formatted(file, PrivateFile.reason(e)),
-          e);
+      throw KekError.KEK_UNAVAILABLE.fault(e, "Cannot create %s: %s.", file, PrivateFile.reason(e));
     } finally {
       Arrays.fill(key, (byte) 0);
     }

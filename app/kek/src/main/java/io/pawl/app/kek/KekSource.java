@@ -42,7 +42,7 @@ public sealed interface KekSource {
   record Unconfigured() implements KekSource {
     @Override
     public Kek open() {
-      throw new Fault(KekError.KEK_REQUIRED, "No KEK is configured.");
+      throw KekError.KEK_REQUIRED.fault("No KEK is configured.");
     }
 
     @Override

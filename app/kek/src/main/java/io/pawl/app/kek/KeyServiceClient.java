@@ -129,7 +129,7 @@ final class KeyServiceClient implements AutoCloseable {
   }
 
   static Fault unavailable(Object subject, String problem) {
-    return new Fault(KekError.KEK_UNAVAILABLE, "%s %s.".formatted(subject, problem));
+    return KekError.KEK_UNAVAILABLE.fault("%s %s.", subject, problem);
   }
 
   /** Reads the token. Every failure is transient, because an agent may soon replace the file. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.kek;
 
-import io.pawl.domain.fault.Fault;
 import io.pawl.ports.error.KekError;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -36,9 +35,8 @@ public interface Pin {
     char[] pin = Arrays.copyOf(chars.array(), length);
     Arrays.fill(chars.array(), '\0');
     if (length == 0 || bytes.length > MAX_LENGTH) {
-      throw new Fault(
-          KekError.KEK_UNAVAILABLE,
-          "%s must contain a PIN of 1 to %s bytes on a single line.".formatted(file, MAX_LENGTH));
+      throw KekError.KEK_UNAVAILABLE.fault(
+          "%s must contain a PIN of 1 to %s bytes on a single line.", file, MAX_LENGTH);
     }
     return pin;
   }

@@ -36,29 +36,27 @@ record Pkcs11Token(Location location, Provider provider, SecretKey key) {
     Provider provider = provider(location);
     Key key = key(location, pin, provider);
     if (key == null) {
-      throw new Fault(KekError.KEK_UNAVAILABLE, "Key not found: %s.".formatted(location));
+      throw KekError.KEK_UNAVAILABLE.fault("Key not found: %s.", location);
     }
     if (!(key instanceof SecretKey secret)
         || !key.getAlgorithm().equals("AES")
         || !HAS_256_BITS.matcher(key.toString()).find()) {
-      throw new Fault(KekError.KEK_MALFORMED, "Not an AES-256 key: %s.".formatted(location));
+      throw KekError.KEK_MALFORMED.fault("Not an AES-256 key: %s.", location);
     }
     if (exposesKeyMaterial(key) || EXPORTABLE.matcher(key.toString()).find()) {
-      throw new Fault(
-          KekError.KEK_INSECURE, "Key can be exported from its token: %s.".formatted(location));
+      throw KekError.KEK_INSECURE.fault("Key can be exported from its token: %s.", location);
     }
     return new Pkcs11Token(location, provider, secret);
   }
 
   private static Provider provider(Location location) {
     if (!Files.isRegularFile(location.library())) {
-      throw new Fault(
-          KekError.KEK_UNAVAILABLE, "PKCS#11 library not found: %s.".formatted(location.library()));
+      throw KekError.KEK_UNAVAILABLE.fault("PKCS#11 library not found: %s.", location.library());
     }
     Provider unconfigured = Security.getProvider("SunPKCS11");
     if (unconfigured == null) {
-      throw new Fault(
-          KekError.KEK_UNAVAILABLE, "This Java runtime lacks the jdk.crypto.cryptoki module.");
+      throw KekError.KEK_UNAVAILABLE.fault(
+          "This Java runtime lacks the jdk.crypto.cryptoki module.");
     }
     try {
       return unconfigured.configure(configuration(location));
@@ -97,7 +95,7 @@ record Pkcs11Token(Location location, Provider provider, SecretKey key) {
   static Fault unavailable(Location location, Exception e) {
     Throwable root = Throwables.getRootCause(e);
     String reason = root.getMessage() == null ? root.getClass().getSimpleName() : root.getMessage();
-    return new Fault(KekError.KEK_UNAVAILABLE, "%s: %s.".formatted(location, reason), e);
+    return KekError.KEK_UNAVAILABLE.fault(e, "%s: %s.", location, reason);
   }
 
   /** Where a key is. Its string form is for use in messages. */

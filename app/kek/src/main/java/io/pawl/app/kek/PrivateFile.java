@@ -72,8 +72,7 @@ final class PrivateFile {
       }
       return reader.apply(bytes);
     } catch (IOException e) {
-      throw new Fault(
-          KekError.KEK_UNAVAILABLE, "Cannot read %s: %s.".formatted(path, reason(e)), e);
+      throw KekError.KEK_UNAVAILABLE.fault(e, "Cannot read %s: %s.", path, reason(e));
     } finally {
       Arrays.fill(bytes, (byte) 0);
     }
@@ -106,7 +105,7 @@ final class PrivateFile {
   }
 
   private Fault insecure(String problem) {
-    return new Fault(KekError.KEK_INSECURE, "%s %s.".formatted(path, problem));
+    return KekError.KEK_INSECURE.fault("%s %s.", path, problem);
   }
 
   /** Uses a direct buffer, because the JDK would leave a copy of a heap buffer in its own cache. */

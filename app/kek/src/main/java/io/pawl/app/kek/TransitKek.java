@@ -5,7 +5,6 @@ import static com.google.common.base.Preconditions.checkState;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretAccess;
@@ -70,7 +69,7 @@ final class TransitKek implements Kek {
     // Check once that decryption fails with the wrong associated data. An older service ignores it,
     // which would let an attacker substitute one wrapped key for another.
     if (!checksAssociatedData && decrypt(ciphertext, PROBE).isPresent()) {
-      throw new Fault(KekError.KEK_INSECURE, "%s ignores associated data.".formatted(keyUrl));
+      throw KekError.KEK_INSECURE.fault("%s ignores associated data.", keyUrl);
     }
     checksAssociatedData = true;
     return new WrappedDek(Bytes.utf8(ciphertext));

@@ -72,8 +72,7 @@ public record EncryptedEngine(
   private EncryptedStore open(WriterRegistryStore raw, WrappedDek wrapped) {
     try (SecretBytes key =
         kek.unwrap(binding(), wrapped)
-            .orElseThrow(
-                () -> new Fault(KekError.KEK_MISMATCH, "Cannot unwrap the store's key."))) {
+            .orElseThrow(() -> KekError.KEK_MISMATCH.fault("Cannot unwrap the store's key."))) {
       EncryptedStore store = EncryptedStore.open(raw, cipher(key), new RowIndex());
       return kek.all().get(0).canUnwrap(binding(), wrapped) ? store : withNewKey(store::rekey);
     }
@@ -81,12 +80,12 @@ public record EncryptedEngine(
 
   private EncryptedStore create(WriterRegistryStore raw) {
     if (raw.get(UNENCRYPTED_MARKER).isPresent()) {
-      throw new Fault(StoreError.STORE_UNSUPPORTED, "The store is from Pawl 1.1 or earlier.");
+      throw StoreError.STORE_UNSUPPORTED.fault("The store is from Pawl 1.1 or earlier.");
     }
     raw.scan(
         Bytes.EMPTY,
         (key, row) -> {
-          throw new Fault(StoreError.STORE_CORRUPTED, "The store has rows, but no key.");
+          throw StoreError.STORE_CORRUPTED.fault("The store has rows, but no key.");
         });
     return withNewKey((cipher, wrapped) -> EncryptedStore.create(raw, cipher, wrapped));
   }

@@ -2,7 +2,6 @@
 package io.pawl.app.replica;
 
 import com.google.common.collect.Maps;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.Bytes;
@@ -121,8 +120,8 @@ public final class EncryptedStore implements WriterRegistryStore {
     synchronized (commitLock) {
       Optional<Bytes> storedRow = store.get(storedKey);
       if (!matchesIndex(storedKey, storedRow)) {
-        throw new Fault(
-            StoreError.STORE_CORRUPTED, "A row of the store is missing, or is not the latest one.");
+        throw StoreError.STORE_CORRUPTED.fault(
+            "A row of the store is missing, or is not the latest one.");
       }
       return storedRow;
     }
@@ -246,8 +245,7 @@ public final class EncryptedStore implements WriterRegistryStore {
     void finish() {
       visitUnsorted();
       if (from.isEmpty() && !isStopped && !expectedSum.equals(OptionalLong.of(sum))) {
-        throw new Fault(
-            StoreError.STORE_CORRUPTED,
+        throw StoreError.STORE_CORRUPTED.fault(
             "The store does not match its digest: rows were deleted, or replaced with older ones.");
       }
     }

@@ -4,7 +4,6 @@ package io.pawl.app.replica;
 import static com.google.common.base.Preconditions.checkState;
 
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
@@ -165,7 +164,7 @@ public final class RaftCipher implements LogCipher {
         .or(() -> bootstrapIn(entry).flatMap(RaftCipher::raftKeyIn))
         .map(this::load)
         .map(this::macUnder)
-        .orElseThrow(() -> new Fault(LogError.NO_LEADER, "The leader has no raft key yet."));
+        .orElseThrow(() -> LogError.NO_LEADER.fault("The leader has no raft key yet."));
   }
 
   private BinaryOperator<byte[]> macUnder(DekId key) {
@@ -218,8 +217,7 @@ public final class RaftCipher implements LogCipher {
       var unused =
           raftKey(id)
               .map(this::load)
-              .orElseThrow(
-                  () -> new Fault(CoreError.INTEGRITY, "Key %s is not a raft key.".formatted(id)));
+              .orElseThrow(() -> CoreError.INTEGRITY.fault("Key %s is not a raft key.", id));
     }
   }
 

@@ -8,7 +8,6 @@ import com.google.common.hash.Hashing;
 import com.google.crypto.tink.DeterministicAead;
 import com.google.crypto.tink.subtle.AesSiv;
 import com.google.crypto.tink.subtle.Hkdf;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
@@ -127,7 +126,7 @@ final class RowCipher {
       return Bytes.wrap(aead.decryptDeterministically(ciphertext.toArray(), context.toArray()));
     } catch (GeneralSecurityException e) {
       // The key is left out, because it may be the digest of a credential, or untrusted input.
-      throw new Fault(StoreError.STORE_CORRUPTED, "A row of the store failed authentication.", e);
+      throw StoreError.STORE_CORRUPTED.fault(e, "A row of the store failed authentication.");
     }
   }
 

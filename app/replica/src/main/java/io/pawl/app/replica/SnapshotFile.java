@@ -149,10 +149,8 @@ public final class SnapshotFile {
         throw new IOException("Unexpected data after the last row.");
       }
     } catch (IOException e) {
-      throw new Fault(
-          LogError.SNAPSHOT_MALFORMED,
-          "%s failed authentication: it was truncated, corrupted or modified.".formatted(file),
-          e);
+      throw LogError.SNAPSHOT_MALFORMED.fault(
+          e, "%s failed authentication: it was truncated, corrupted or modified.", file);
     }
   }
 
@@ -230,12 +228,11 @@ public final class SnapshotFile {
 
   private static KeyRing requireRing(Optional<Bytes> row) {
     return row.map(ring -> KeyRingCodec.decode(ring).orElseThrow())
-        .orElseThrow(() -> new Fault(LogError.SNAPSHOT_EMPTY, "The cluster has no keys yet."));
+        .orElseThrow(() -> LogError.SNAPSHOT_EMPTY.fault("The cluster has no keys yet."));
   }
 
   private static Fault failure(Path file, String action, Exception cause) {
-    return new Fault(
-        StoreError.STORE_UNAVAILABLE, "%s could not be %s.".formatted(file, action), cause);
+    return StoreError.STORE_UNAVAILABLE.fault(cause, "%s could not be %s.", file, action);
   }
 
   /** An output stream that fails rather than use up the reserved disk space. */

@@ -89,10 +89,9 @@ record SnapshotHeader(ClusterId cluster, DekId key, WrappedDek wrapped) {
         keys.unwrap(new KeyBinding(cluster, key, Purpose.RAFT), wrapped)
             .orElseThrow(
                 () ->
-                    new Fault(
-                        KekError.KEK_MISMATCH,
-                        "Cannot unwrap key %s of %s. It needs another KEK, or its header is corrupt."
-                            .formatted(key, file)))) {
+                    KekError.KEK_MISMATCH.fault(
+                        "Cannot unwrap key %s of %s. It needs another KEK, or its header is corrupt.",
+                        key, file))) {
       return new StreamingCipher(secret, encode());
     }
   }

@@ -76,6 +76,6 @@ public record StorageCipher(
   }
 
   private static Fault noKeys() {
-    return new Fault(LogError.NO_LEADER, "The cluster has no keys yet.");
+    return LogError.NO_LEADER.fault("The cluster has no keys yet.");
   }
 }

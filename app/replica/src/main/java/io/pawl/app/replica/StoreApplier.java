@@ -190,15 +190,13 @@ public final class StoreApplier implements Applier {
   private SnapshotFile verified(Path file) {
     SnapshotFile snapshot = SnapshotFile.verify(file, snapshotKeys);
     if (!snapshot.cluster().equals(cluster)) {
-      throw new Fault(
-          LogError.SNAPSHOT_FOREIGN,
-          "%s belongs to cluster %s, not %s.".formatted(file, snapshot.cluster(), cluster));
+      throw LogError.SNAPSHOT_FOREIGN.fault(
+          "%s belongs to cluster %s, not %s.", file, snapshot.cluster(), cluster);
     }
     // Reject a retired key: a header carries its own key, and can be copied from an old snapshot.
     if (KeyTable.isRetired(stored, snapshot.key())) {
-      throw new Fault(
-          LogError.SNAPSHOT_MALFORMED,
-          "%s is encrypted under key %s, which has been retired.".formatted(file, snapshot.key()));
+      throw LogError.SNAPSHOT_MALFORMED.fault(
+          "%s is encrypted under key %s, which has been retired.", file, snapshot.key());
     }
     return snapshot;
   }
@@ -286,7 +284,7 @@ public final class StoreApplier implements Applier {
 
     private void requireNoInstallationSince(long before) {
       if (before % 2 != 0 || installations.get() != before) {
-        throw new Fault(LogError.NO_LEADER, "This member is installing a snapshot.");
+        throw LogError.NO_LEADER.fault("This member is installing a snapshot.");
       }
     }
   }

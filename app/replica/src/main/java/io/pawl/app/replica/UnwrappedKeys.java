@@ -114,8 +114,7 @@ public final class UnwrappedKeys implements AutoCloseable {
 
   SecretBytes unwrap(RingKey key) {
     return kek.unwrap(binding(key), key.wrapped())
-        .orElseThrow(
-            () -> new Fault(KekError.KEK_MISMATCH, "Cannot unwrap key %s.".formatted(key.id())));
+        .orElseThrow(() -> KekError.KEK_MISMATCH.fault("Cannot unwrap key %s.", key.id()));
   }
 
   KeyBinding binding(RingKey key) {

@@ -198,17 +198,15 @@ public final class WriterSessions {
         return new Slot(node, row);
       }
     }
-    throw new Fault(
-        CoreError.SLOT_TAKEN,
-        "The slots of %s and all its fallback names are taken.".formatted(writer.value()));
+    throw CoreError.SLOT_TAKEN.fault(
+        "The slots of %s and all its fallback names are taken.", writer.value());
   }
 
   private static LocalEpoch nextEpoch(Optional<WriterRow> row) {
     int last = row.map(existing -> existing.lastEpoch().value()).orElse(-1);
     if (last == LocalEpoch.MAX) {
-      throw new Fault(
-          CoreError.EPOCH_EXHAUSTED,
-          "No epoch is left under this key: %s.".formatted(row.orElseThrow()));
+      throw CoreError.EPOCH_EXHAUSTED.fault(
+          "No epoch is left under this key: %s.", row.orElseThrow());
     }
     return new LocalEpoch(last + 1);
   }
@@ -227,6 +225,6 @@ public final class WriterSessions {
   }
 
   private static Fault unavailable() {
-    return new Fault(LogError.NO_LEADER, "This member could not register an epoch.");
+    return LogError.NO_LEADER.fault("This member could not register an epoch.");
   }
 }

@@ -140,8 +140,7 @@ public final class GroupCommands extends PawlCommand {
       String path = MountPaths.loginMethod(method) + "/";
       String accessor = api.read("sys/auth").orElse(Data.EMPTY).object(path).string("accessor");
       if (accessor.isEmpty()) {
-        throw new Fault(
-            AccessError.LOGIN_METHOD_UNKNOWN, "auth/%s does not exist.".formatted(path));
+        throw AccessError.LOGIN_METHOD_UNKNOWN.fault("auth/%s does not exist.", path);
       }
       Data old = api.read(group.path()).orElse(Data.EMPTY).object("alias");
       boolean isUnchanged =

@@ -43,8 +43,7 @@ final class MissingMounts {
       var unused = api.read("sys/internal/ui/mounts/" + path);
     } catch (Fault e) {
       throw e.sentinel() == AccessError.NOT_PERMITTED
-          ? new Fault(
-              AccessError.MOUNT_UNKNOWN, "No mount or login method serves %s.".formatted(path), e)
+          ? AccessError.MOUNT_UNKNOWN.fault(e, "No mount or login method serves %s.", path)
           : e;
     }
   }

@@ -11,7 +11,6 @@ import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient.Data;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.Fault;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,9 +45,8 @@ public final class RoleCommands extends PawlCommand {
       String role = MountPaths.loginMethod(name);
       int slash = role.lastIndexOf('/');
       if (slash < 0) {
-        throw new Fault(
-            CoreError.INPUT_MALFORMED,
-            "Name the role with its login method, as in approle/%s.".formatted(role));
+        throw CoreError.INPUT_MALFORMED.fault(
+            "Name the role with its login method, as in approle/%s.", role);
       }
       return "auth/%s/role/%s".formatted(role.substring(0, slash), role.substring(slash + 1));
     }

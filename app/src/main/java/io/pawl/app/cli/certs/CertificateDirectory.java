@@ -2,7 +2,6 @@
 package io.pawl.app.cli.certs;
 
 import io.pawl.app.api.error.RequestError;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
@@ -75,10 +74,9 @@ record CertificateDirectory(Path directory) {
     Path file = directory.resolve(name + ".pem");
     boolean isNew = !Files.exists(file);
     if (isNew && Files.exists(directory.resolve(key))) {
-      throw new Fault(
-          RequestError.CERTIFICATE_UNUSABLE,
-          "%s exists, but %s does not. Restore the certificate, or move the key elsewhere."
-              .formatted(directory.resolve(key), file));
+      throw RequestError.CERTIFICATE_UNUSABLE.fault(
+          "%s exists, but %s does not. Restore the certificate, or move the key elsewhere.",
+          directory.resolve(key), file);
     }
     try {
       if (isNew) {
@@ -93,11 +91,11 @@ record CertificateDirectory(Path directory) {
           isNew,
           issued.getNotAfter().toInstant().toEpochMilli());
     } catch (GeneralSecurityException e) {
-      throw new Fault(
-          RequestError.CERTIFICATE_UNUSABLE,
-          "%s cannot be verified with %s.pem in the same directory. Move it and its key elsewhere."
-              .formatted(file, ca),
-          e);
+      throw RequestError.CERTIFICATE_UNUSABLE.fault(
+          e,
+          "%s cannot be verified with %s.pem in the same directory. Move it and its key elsewhere.",
+          file,
+          ca);
     }
   }
 
@@ -143,9 +141,8 @@ record CertificateDirectory(Path directory) {
     Process keytool = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (keytool.onExit().join().exitValue() != 0) {
-      throw new Fault(
-          RequestError.CERTIFICATE_UNUSABLE,
-          "keytool failed for %s: %s".formatted(directory, output.strip()));
+      throw RequestError.CERTIFICATE_UNUSABLE.fault(
+          "keytool failed for %s: %s", directory, output.strip());
     }
   }
 

@@ -45,10 +45,7 @@ public record Console(InputStream in, OutputStream out, OutputStream err, Option
       out.write(bytes);
       out.flush();
     } catch (IOException e) {
-      throw new Fault(
-          CliError.OUTPUT_FAILED,
-          "Cannot write to standard output: %s.".formatted(e.getMessage()),
-          e);
+      throw CliError.OUTPUT_FAILED.fault(e, "Cannot write to standard output: %s.", e.getMessage());
     }
   }
 

@@ -45,7 +45,7 @@ public final class ValueInput {
   public static String readText(@Nullable Path file, Console console) {
     return Bytes.wrap(read(file, console, MAX_TEXT_LENGTH))
         .decodeUtf8()
-        .orElseThrow(() -> new Fault(CoreError.INPUT_MALFORMED, "The input is not UTF-8 text."));
+        .orElseThrow(() -> CoreError.INPUT_MALFORMED.fault("The input is not UTF-8 text."));
   }
 
   /** Reads {@code file}, or standard input if it is null. */
@@ -53,8 +53,7 @@ public final class ValueInput {
     try (InputStream source = file == null ? console.in() : new FileInputStream(file.toFile())) {
       byte[] bytes = source.readNBytes(maxLength);
       if (source.read() >= 0) {
-        throw new Fault(
-            RequestError.VALUE_TOO_LARGE, "The input exceeds %s bytes.".formatted(maxLength));
+        throw RequestError.VALUE_TOO_LARGE.fault("The input exceeds %s bytes.", maxLength);
       }
       return bytes;
     } catch (IOException e) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.command;
 
-import io.pawl.domain.fault.Fault;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -61,13 +60,13 @@ public final class ValueOutput {
         writeAtomically(
             Files.exists(file) ? file.toRealPath() : file, content, StandardCopyOption.ATOMIC_MOVE);
       } else if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-        throw new Fault(CliError.FILE_EXISTS, "%s already exists.".formatted(file));
+        throw CliError.FILE_EXISTS.fault("%s already exists.", file);
       } else {
         writeAtomically(file, content);
       }
     } catch (IOException e) {
       Path target = file == null ? STANDARD_OUTPUT : file;
-      throw new Fault(CliError.OUTPUT_FAILED, "%s: %s.".formatted(target, e), e);
+      throw CliError.OUTPUT_FAILED.fault(e, "%s: %s.", target, e);
     }
   }
 

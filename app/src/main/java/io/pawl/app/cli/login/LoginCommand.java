@@ -154,7 +154,7 @@ public final class LoginCommand extends ClusterCommand {
           .string("client_token");
     } catch (Fault e) {
       throw e.sentinel() == CoreError.OUTCOME_UNKNOWN
-          ? new Fault(LoginError.LOGIN_FAILED, "The response was lost. Run `pawl login` again.", e)
+          ? LoginError.LOGIN_FAILED.fault(e, "The response was lost. Run `pawl login` again.")
           : e;
     }
   }

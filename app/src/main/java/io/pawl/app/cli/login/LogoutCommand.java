@@ -47,8 +47,7 @@ public final class LogoutCommand extends ClusterCommand {
     Optional<Sentinel> refusal = revoke(token);
     saved.delete(token);
     if (refusal.equals(Optional.of(AccessError.NOT_PERMITTED))) {
-      throw new Fault(
-          AccessError.NOT_PERMITTED,
+      throw AccessError.NOT_PERMITTED.fault(
           "The token was deleted here, but may not revoke itself. Ask an operator to revoke it.");
     }
     return Stream.of(new LoggedOut(refusal.isEmpty()));

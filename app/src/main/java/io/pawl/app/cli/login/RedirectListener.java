@@ -11,7 +11,6 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.pawl.app.api.error.LoginError;
-import io.pawl.domain.fault.Fault;
 import io.pawl.ports.error.LogError;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -49,10 +48,8 @@ final class RedirectListener implements AutoCloseable {
       }
     } catch (IOException e) {
       close();
-      throw new Fault(
-          LogError.ADDRESS_UNAVAILABLE,
-          "Cannot listen on port %s. Another login may be waiting there.".formatted(port),
-          e);
+      throw LogError.ADDRESS_UNAVAILABLE.fault(
+          e, "Cannot listen on port %s. Another login may be waiting there.", port);
     }
   }
 
@@ -73,18 +70,17 @@ final class RedirectListener implements AutoCloseable {
     Map<String, String> received =
         redirect.completeOnTimeout(Map.of(), timeout.toMillis(), TimeUnit.MILLISECONDS).join();
     if (received.isEmpty()) {
-      throw new Fault(
-          LoginError.LOGIN_FAILED, "Timed out waiting for the browser. Run `pawl login` again.");
+      throw LoginError.LOGIN_FAILED.fault(
+          "Timed out waiting for the browser. Run `pawl login` again.");
     }
     if (received.containsKey("error")) {
       String reason =
           Joiner.on(": ")
               .skipNulls()
               .join(received.get("error"), received.get("error_description"));
-      throw new Fault(
-          LoginError.LOGIN_FAILED,
-          "The provider refused the login: %s."
-              .formatted(CharMatcher.javaIsoControl().replaceFrom(reason, '?')));
+      throw LoginError.LOGIN_FAILED.fault(
+          "The provider refused the login: %s.",
+          CharMatcher.javaIsoControl().replaceFrom(reason, '?'));
     }
     return Maps.filterKeys(received, Set.of("state", "code", "iss")::contains);
   }

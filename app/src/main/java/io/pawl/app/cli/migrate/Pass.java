@@ -36,7 +36,7 @@ public record Pass(
     return vault
         .read(path)
         .orElseThrow(
-            () -> new Fault(CoreError.INPUT_MALFORMED, "Vault lists it, but does not return it."));
+            () -> CoreError.INPUT_MALFORMED.fault("Vault lists it, but does not return it."));
   }
 
   /** Runs {@code copy} if the status and the mode call for it, and reports the outcome. */

@@ -63,10 +63,9 @@ public final class BackupValues {
         return mount;
       }
     }
-    throw new Fault(
-        CliError.NOT_IN_BACKUP,
-        "The backup has no KV mount at %s. Available for --mount: %s."
-            .formatted(path, mounts.stream().map(Mount::path).toList()));
+    throw CliError.NOT_IN_BACKUP.fault(
+        "The backup has no KV mount at %s. Available for --mount: %s.",
+        path, mounts.stream().map(Mount::path).toList());
   }
 
   /** Visits every version of the values with matching names, ordered by name and then by number. */
@@ -87,9 +86,8 @@ public final class BackupValues {
     NavigableMap<Long, StoredVersion> history = new TreeMap<>();
     forEach(name::equals, version -> history.put(version.number(), version));
     if (history.isEmpty()) {
-      throw new Fault(
-          CliError.NOT_IN_BACKUP,
-          "The backup has no value %s in the mount %s.".formatted(name, mount.path()));
+      throw CliError.NOT_IN_BACKUP.fault(
+          "The backup has no value %s in the mount %s.", name, mount.path());
     }
     return history;
   }
@@ -101,9 +99,8 @@ public final class BackupValues {
             .envelopeOf(state, version)
             .orElseThrow(
                 () ->
-                    new Fault(
-                        CoreError.STORED_VALUE_MALFORMED,
-                        "The ciphertext of %s is missing.".formatted(version.name())));
+                    CoreError.STORED_VALUE_MALFORMED.fault(
+                        "The ciphertext of %s is missing.", version.name()));
     try (UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(backup.cluster()))) {
       keys.load(KeyTable.ring(state).orElseThrow());
       return Bytes.wrap(envelope.open(keys.keystore()));

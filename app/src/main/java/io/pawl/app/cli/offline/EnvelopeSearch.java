@@ -99,7 +99,7 @@ record EnvelopeSearch(
       } catch (OverlappingFileLockException e) {
         // The lock is held by a server in this JVM.
       }
-      throw new Fault(StoreError.STORE_LOCKED, "%s is locked by a running server.".formatted(lock));
+      throw StoreError.STORE_LOCKED.fault("%s is locked by a running server.", lock);
     }
   }
 

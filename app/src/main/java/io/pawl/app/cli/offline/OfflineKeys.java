@@ -49,7 +49,7 @@ final class OfflineKeys implements AutoCloseable {
 
   Kek kekFor(Path file) {
     if (source instanceof KekSource.Unconfigured) {
-      throw new Fault(KekError.KEK_REQUIRED, "%s is encrypted.".formatted(file));
+      throw KekError.KEK_REQUIRED.fault("%s is encrypted.", file);
     }
     if (kek == null) {
       kek = closeables.add(source.open());
@@ -65,10 +65,9 @@ final class OfflineKeys implements AutoCloseable {
     try {
       Path file = segment.toRealPath();
       if (!file.toString().matches(SEGMENT_PATH)) {
-        throw new Fault(
-            RequestError.FILE_UNREADABLE,
-            "%s is a segment of Pawl's log, and can be decrypted only in the directory of that log."
-                .formatted(segment));
+        throw RequestError.FILE_UNREADABLE.fault(
+            "%s is a segment of Pawl's log, and can be decrypted only in the directory of that log.",
+            segment);
       }
       Path directory = file.resolve("../..").normalize();
       Log log = logs.get(directory);

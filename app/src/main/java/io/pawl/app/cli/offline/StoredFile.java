@@ -68,10 +68,8 @@ final class StoredFile {
                   Math.max(StoredLog.SEGMENT_HEADER.length(), SnapshotFile.MAGIC.length())));
     }
     if (prefix.startsWith(StoredLog.SEGMENT_HEADER)) {
-      throw new Fault(
-          RequestError.FILE_UNREADABLE,
-          "%s is a log segment that has been renamed. Restore its original file name."
-              .formatted(file));
+      throw RequestError.FILE_UNREADABLE.fault(
+          "%s is a log segment that has been renamed. Restore its original file name.", file);
     } else if (prefix.startsWith(SnapshotFile.MAGIC)
         || String.valueOf(file.getFileName()).matches(SNAPSHOT_NAME)) {
       SnapshotFile.verify(file, keys.kekFor(file)::unwrap)
@@ -84,9 +82,8 @@ final class StoredFile {
 
   /** The failure for a file that the user has named, but {@link #read} does not recognize. */
   static Fault unrecognized(Path file) {
-    return new Fault(
-        RequestError.FILE_UNREADABLE,
-        "%s is not a snapshot, a backup or a log segment.".formatted(file));
+    return RequestError.FILE_UNREADABLE.fault(
+        "%s is not a snapshot, a backup or a log segment.", file);
   }
 
   static Envelope envelope(Bytes bytes) {
@@ -127,7 +124,7 @@ final class StoredFile {
 
     @Override
     public void damaged(long offset, String reason) {
-      throw new Fault(LogError.LOG_DAMAGED, "%s, at offset %s: %s".formatted(file, offset, reason));
+      throw LogError.LOG_DAMAGED.fault("%s, at offset %s: %s", file, offset, reason);
     }
   }
 }

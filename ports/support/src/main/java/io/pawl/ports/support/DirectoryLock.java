@@ -73,7 +73,7 @@ public final class DirectoryLock implements AutoCloseable {
   }
 
   private static Fault locked(Path directory, String holder) {
-    return new Fault(StoreError.STORE_LOCKED, "%s is locked by %s.".formatted(directory, holder));
+    return StoreError.STORE_LOCKED.fault("%s is locked by %s.", directory, holder);
   }
 
   /** Releases the lock. */

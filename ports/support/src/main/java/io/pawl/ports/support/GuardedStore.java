@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.support;
 
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.error.StoreError;
@@ -95,7 +94,7 @@ public final class GuardedStore implements WriterRegistryStore {
 
   private void requireOpen() {
     if (closed) {
-      throw new Fault(StoreError.STORE_CLOSED, "The node is stopping.");
+      throw StoreError.STORE_CLOSED.fault("The node is stopping.");
     }
   }
 }

@@ -3,7 +3,6 @@ package io.pawl.adapters.ratis.patched.reflect;
 
 import io.pawl.adapters.ratis.internals.RatisField;
 import io.pawl.adapters.ratis.stored.StoredLog;
-import io.pawl.domain.fault.Fault;
 import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
@@ -117,10 +116,9 @@ public final class LogHook {
     boolean isRolledBack =
         vote.getTerm() < authenticTerm && (last != null || authentic.getIndex() > 1);
     if (isRolledBack || vote.getTerm() > authenticTerm + MAX_TERMS_WITHOUT_ENTRY) {
-      throw new Fault(
-          LogError.VOTE_LOST,
-          "The stored term %s is corrupt: the last entry is from term %s."
-              .formatted(vote.getTerm(), authenticTerm));
+      throw LogError.VOTE_LOST.fault(
+          "The stored term %s is corrupt: the last entry is from term %s.",
+          vote.getTerm(), authenticTerm);
     }
     return vote;
   }

@@ -97,7 +97,7 @@ public record TlsIdentity(
   }
 
   private static Fault unusable(Path file, String reason) {
-    return new Fault(RequestError.CERTIFICATE_UNUSABLE, "%s %s.".formatted(file, reason));
+    return RequestError.CERTIFICATE_UNUSABLE.fault("%s %s.", file, reason);
   }
 
   static List<X509Certificate> certificates(Path file) {

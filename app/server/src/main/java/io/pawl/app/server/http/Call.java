@@ -124,7 +124,7 @@ public final class Call {
     if (decoded.indexOf('\uFFFD') >= 0
         && CharMatcher.is('\uFFFD').countIn(decoded)
             >= Splitter.on("%EF%BF%BD").splitToList(Ascii.toUpperCase(encoded)).size()) {
-      throw new Fault(RequestError.NAME_MALFORMED, "The name is not valid UTF-8.");
+      throw RequestError.NAME_MALFORMED.fault("The name is not valid UTF-8.");
     }
     return decoded;
   }
@@ -134,7 +134,7 @@ public final class Call {
     try {
       return decoder.get();
     } catch (IllegalArgumentException e) {
-      throw new Fault(CoreError.INPUT_MALFORMED, "The URL has an invalid percent-encoding.");
+      throw CoreError.INPUT_MALFORMED.fault("The URL has an invalid percent-encoding.");
     }
   }
 

@@ -157,7 +157,7 @@ final class Exchange {
     keepsAlive = false;
     if (incoming != null) {
       String detail = "The request is not valid HTTP/1.1, or its headers are too long.";
-      refuse(incoming.head(), new Fault(CoreError.INPUT_MALFORMED, detail));
+      refuse(incoming.head(), CoreError.INPUT_MALFORMED.fault(detail));
     } else {
       completeIfDone();
     }

@@ -127,10 +127,8 @@ public final class HttpServer implements AutoCloseable {
       listeners.add(listener.bind(address).syncUninterruptibly().channel());
     } catch (Exception e) {
       // Netty rethrows the checked exception from bind without declaring it.
-      throw new Fault(
-          LogError.ADDRESS_UNAVAILABLE,
-          "Cannot serve HTTP on %s: %s.".formatted(address, e.getMessage()),
-          e);
+      throw LogError.ADDRESS_UNAVAILABLE.fault(
+          e, "Cannot serve HTTP on %s: %s.", address, e.getMessage());
     }
   }
 

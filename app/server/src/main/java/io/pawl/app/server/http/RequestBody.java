@@ -28,7 +28,7 @@ final class RequestBody {
 
   void ensureCapacity(long required) {
     if (required > MAX_BYTES) {
-      throw new Fault(RequestError.VALUE_TOO_LARGE, "The request body exceeds 2 MiB.");
+      throw RequestError.VALUE_TOO_LARGE.fault("The request body exceeds 2 MiB.");
     }
     if (required > bytes.length) {
       int capacity = Math.max((int) required, Math.min(MAX_BYTES, 2 * bytes.length));

@@ -160,8 +160,6 @@ public final class Routes {
     boolean isMounted = alternatives.stream().anyMatch(route -> route.pattern().isBelowMount());
     return Operation.refused(
         isMounted ? Permission.AUTHENTICATED : Permission.PUBLIC,
-        new Fault(
-            RequestError.METHOD_UNKNOWN,
-            "Supported: %s.".formatted(Joiner.on(", ").join(alternatives))));
+        RequestError.METHOD_UNKNOWN.fault("Supported: %s.", Joiner.on(", ").join(alternatives)));
   }
 }

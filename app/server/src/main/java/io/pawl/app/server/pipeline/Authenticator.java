@@ -42,8 +42,7 @@ public record Authenticator(boolean hasTls, Set<String> operators) {
   Token byToken(Bytes digest, State state, long now) {
     return TokenTable.valid(state, digest, now)
         .orElseThrow(
-            () ->
-                new Fault(AccessError.TOKEN_UNKNOWN, "The token is invalid, expired or revoked."));
+            () -> AccessError.TOKEN_UNKNOWN.fault("The token is invalid, expired or revoked."));
   }
 
   /** The principal of the connection. Throws {@code NOT_AUTHENTICATED}, which is final. */
@@ -52,21 +51,17 @@ public record Authenticator(boolean hasTls, Set<String> operators) {
       return Principal.UNRESTRICTED;
     }
     Caller.Certificate certificate =
-        caller
-            .certificate()
-            .orElseThrow(() -> new Fault(AccessError.NOT_AUTHENTICATED, NO_CERTIFICATE));
+        caller.certificate().orElseThrow(() -> AccessError.NOT_AUTHENTICATED.fault(NO_CERTIFICATE));
     if (certificate.expiresAt() <= now) {
-      throw new Fault(
-          AccessError.NOT_AUTHENTICATED,
-          "The certificate of %s has expired.".formatted(certificate.name()));
+      throw AccessError.NOT_AUTHENTICATED.fault(
+          "The certificate of %s has expired.", certificate.name());
     }
     if (certificate.isMember()) {
       return new Principal(certificate.name(), Principal.Kind.MEMBER);
     }
     if (!Principal.isAvailable(certificate.name())) {
-      throw new Fault(
-          AccessError.NOT_AUTHENTICATED,
-          "The certificate's name is too long, or starts with %s.".formatted(Principal.ASSIGNED));
+      throw AccessError.NOT_AUTHENTICATED.fault(
+          "The certificate's name is too long, or starts with %s.", Principal.ASSIGNED);
     }
     return Principal.client(certificate.name(), operators.contains(certificate.name()));
   }

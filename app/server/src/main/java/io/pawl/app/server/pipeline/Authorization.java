@@ -117,7 +117,7 @@ final class Authorization {
       become(valid.identity(), state);
       if (valid.hasUseLimit() && !hasSpentUse) {
         // The pipeline catches this, commits a use if any are left, and authenticates again.
-        throw new Fault(AccessError.TOKEN_UNKNOWN, "The token has been used up.");
+        throw AccessError.TOKEN_UNKNOWN.fault("The token has been used up.");
       }
       return;
     }
@@ -144,8 +144,7 @@ final class Authorization {
 
   private void require(Permission permission) {
     if (!permits(permission)) {
-      throw new Fault(
-          AccessError.NOT_PERMITTED, "%s %s.".formatted(principal.name(), lack(permission)));
+      throw AccessError.NOT_PERMITTED.fault("%s %s.", principal.name(), lack(permission));
     }
   }
 

@@ -104,7 +104,7 @@ final class Execution {
 
   void requireClient() {
     if (request.lease().isAbandoned()) {
-      throw new Fault(RequestError.CLIENT_DISCONNECTED, "The connection has been closed.");
+      throw RequestError.CLIENT_DISCONNECTED.fault("The connection has been closed.");
     }
   }
 
@@ -120,13 +120,13 @@ final class Execution {
 
   CompletableFuture<Void> barrier() {
     if (environment.log().isEmpty()) {
-      throw new Fault(ClusterError.NOT_INITIALIZED, "This node cannot verify tokens yet.");
+      throw ClusterError.NOT_INITIALIZED.fault("This node cannot verify tokens yet.");
     }
     return catchUp()
         .thenAccept(
             isCurrent -> {
               if (!isCurrent) {
-                throw new Fault(LogError.NO_LEADER, "This member cannot catch up with a quorum.");
+                throw LogError.NO_LEADER.fault("This member cannot catch up with a quorum.");
               }
               authorize();
             });
@@ -164,7 +164,7 @@ final class Execution {
 
   private void requireRouted(State state) {
     if (route.isPresent() && !route.get().isCurrentIn(state)) {
-      throw new Fault(AccessError.MOUNT_CHANGED, "The mount was added, removed or upgraded.");
+      throw AccessError.MOUNT_CHANGED.fault("The mount was added, removed or upgraded.");
     }
   }
 

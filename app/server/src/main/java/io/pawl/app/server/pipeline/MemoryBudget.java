@@ -98,10 +98,9 @@ public final class MemoryBudget {
     /** Like {@link #reserve}, for memory that takes the place of what has been reserved so far. */
     public synchronized void growTo(long totalBytes) {
       if (totalBytes > bytes && !tryResize(totalBytes)) {
-        throw new Fault(
-            LogError.OVERLOADED,
-            "The requests in progress for %s have used up their share of this node's memory."
-                .formatted(account));
+        throw LogError.OVERLOADED.fault(
+            "The requests in progress for %s have used up their share of this node's memory.",
+            account);
       }
     }
 

@@ -238,7 +238,7 @@ public final class Pipeline {
                       && refused.sentinel() == LogError.NO_LEADER)) {
                 return execution.isOverdue()
                     ? failedFuture(
-                        new Fault(LogError.NO_LEADER, "The use of the token could not be counted."))
+                        LogError.NO_LEADER.fault("The use of the token could not be counted."))
                     : execution.after(RETRY_DELAY).thenCompose(elapsed -> spend(execution, use));
               }
               result.orThrow();
@@ -254,7 +254,7 @@ public final class Pipeline {
       return new Outcome.Failure<>(fault, Optional.empty());
     }
     return new Outcome.Failure<>(
-        new Fault(CoreError.OUTCOME_UNKNOWN, "No attempt could be confirmed."),
+        CoreError.OUTCOME_UNKNOWN.fault("No attempt could be confirmed."),
         Optional.of(execution.attempts().idempotencyKey()));
   }
 
@@ -297,14 +297,13 @@ public final class Pipeline {
           CoreError.INPUT_MALFORMED, String.valueOf(malformed.getMessage()), malformed);
     }
     if (cause instanceof RejectedExecutionException) {
-      return new Fault(StoreError.STORE_CLOSED, "The node is stopping.");
+      return StoreError.STORE_CLOSED.fault("The node is stopping.");
     }
     // The exception's message is left out, because it may quote a secret from the request.
     LOG.error(
         "A request failed because of a bug: {} {}",
         cause.getClass().getName(),
         Arrays.toString(cause.getStackTrace()));
-    return new Fault(
-        CoreError.INTERNAL_ERROR, "Unexpected %s.".formatted(cause.getClass().getSimpleName()));
+    return CoreError.INTERNAL_ERROR.fault("Unexpected %s.", cause.getClass().getSimpleName());
   }
 }

@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.pawl.app.server.pipeline.Operation.Decided;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
@@ -65,7 +64,7 @@ record ReadModifyWrite<C extends Command>(
   private CompletableFuture<Decided<C>> startOver(int round) {
     if (execution.isOverdue()) {
       String resources = String.join(", ", execution.operation().resources());
-      throw new Fault(LogError.OVERLOADED, resources + " changes too often.");
+      throw LogError.OVERLOADED.fault(resources + " changes too often.");
     }
     return execution.barrier().thenCompose(current -> run(round));
   }

@@ -19,7 +19,6 @@ import io.pawl.app.server.http.vault.Fields;
 import io.pawl.app.server.http.vault.TokenRoutes;
 import io.pawl.app.server.http.vault.VaultResponse;
 import io.pawl.app.server.pipeline.Operation;
-import io.pawl.domain.fault.Fault;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -153,7 +152,7 @@ public record AppRoleRoutes(RoleService roles, AppRoleService appRoles)
   /** As in Vault, only an unknown accessor is an error. */
   private static Response notFound(Call call) {
     if (hasAccessor(call)) {
-      throw new Fault(LoginError.SECRET_ID_UNKNOWN, "It may have expired, or been used up.");
+      throw LoginError.SECRET_ID_UNKNOWN.fault("It may have expired, or been used up.");
     }
     return Response.of(204);
   }

@@ -29,7 +29,6 @@ import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.token.Token;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.wire.Bytes;
@@ -74,7 +73,7 @@ public record AppRoleService(LoginService logins, Entropy entropy) {
 
     public static SecretIdRef byAccessor(String accessor) {
       if (!Token.isAccessor(accessor)) {
-        throw new Fault(LoginError.SECRET_ID_UNKNOWN, "This is not an accessor that Pawl issues.");
+        throw LoginError.SECRET_ID_UNKNOWN.fault("This is not an accessor that Pawl issues.");
       }
       return new SecretIdRef(SECRET_ID + "-accessor", Bytes.ofHex(accessor));
     }
@@ -96,8 +95,7 @@ public record AppRoleService(LoginService logins, Entropy entropy) {
                     .flatMap(role -> verify(mount, role, digest, context))
                     .orElseThrow(
                         () ->
-                            new Fault(
-                                LoginError.LOGIN_FAILED,
+                            LoginError.LOGIN_FAILED.fault(
                                 AppRoleRefusal.SECRET_ID_INVALID.format().message()))));
   }
 

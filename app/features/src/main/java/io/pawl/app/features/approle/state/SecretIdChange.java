@@ -189,8 +189,7 @@ public sealed interface SecretIdChange extends Command {
               TokenCodec.readDigest(in), TokenCodec.readToken(TokenCodec.readDigest(in), in));
       case 3 -> new Destroy(in.u64("mount_id"), LoginCodec.readName(in), TokenCodec.readDigest(in));
       case 4 -> new Sweep(in.u64("at_ms"), in.listToEnd(SecretIdCodec::readKey));
-      default ->
-          throw in.malformed(CoreError.ENTRY_MALFORMED, "Unknown secret ID change %s.", kind);
+      default -> throw CoreError.ENTRY_MALFORMED.fault("Unknown secret ID change %s.", kind);
     };
   }
 }

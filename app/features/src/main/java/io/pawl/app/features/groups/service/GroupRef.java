@@ -4,7 +4,6 @@ package io.pawl.app.features.groups.service;
 import io.pawl.app.api.error.GroupError;
 import io.pawl.app.features.groups.state.Group;
 import io.pawl.app.features.groups.state.GroupTable;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.State;
 import java.util.Optional;
 
@@ -33,6 +32,6 @@ public record GroupRef(GroupTable.Selector selector, String value) {
   Group existing(State state) {
     return find(state)
         .orElseThrow(
-            () -> new Fault(GroupError.GROUP_UNKNOWN, "There is no such group or group alias."));
+            () -> GroupError.GROUP_UNKNOWN.fault("There is no such group or group alias."));
   }
 }

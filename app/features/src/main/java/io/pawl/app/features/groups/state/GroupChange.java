@@ -129,7 +129,7 @@ public sealed interface GroupChange extends Command {
       case 1 -> new Put(in.list(in.u8("count"), Group::read));
       case 2 -> new Delete(in.string("id"));
       case 3 -> new DeleteAlias(in.string("alias_id"));
-      default -> throw in.malformed(CoreError.ENTRY_MALFORMED, "Unknown group change %s.", kind);
+      default -> throw CoreError.ENTRY_MALFORMED.fault("Unknown group change %s.", kind);
     };
   }
 }

@@ -101,6 +101,6 @@ public record JwtLogin(LoginService logins, RoleService roles, JwtVerifier verif
   }
 
   private static Fault failed(String detail) {
-    return new Fault(LoginError.LOGIN_FAILED, detail);
+    return LoginError.LOGIN_FAILED.fault(detail);
   }
 }

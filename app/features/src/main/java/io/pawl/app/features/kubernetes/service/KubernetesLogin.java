@@ -88,6 +88,6 @@ public record KubernetesLogin(
   }
 
   private static Fault denied(String reason) {
-    return new Fault(LoginError.LOGIN_DENIED, reason);
+    return LoginError.LOGIN_DENIED.fault(reason);
   }
 }

@@ -32,7 +32,6 @@ import io.pawl.app.server.pipeline.MountLookup;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.policy.Permission;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.wire.Bytes;
 import java.time.Instant;
@@ -83,7 +82,7 @@ public record ValueRoutes(ValueReads reads, ValueWrites writes, ValueGrants gran
             () ->
                 Operation.refusedAfterBarrier(
                     new Permission.Within(path),
-                    new Fault(AccessError.MOUNT_UNKNOWN, "No KV engine is mounted at this path.")));
+                    AccessError.MOUNT_UNKNOWN.fault("No KV engine is mounted at this path.")));
   }
 
   static ValuePath path(Call call) {

@@ -88,6 +88,6 @@ final class VaultSecret {
   }
 
   private static Fault malformed(String detail) {
-    return new Fault(CoreError.INPUT_MALFORMED, detail);
+    return CoreError.INPUT_MALFORMED.fault(detail);
   }
 }

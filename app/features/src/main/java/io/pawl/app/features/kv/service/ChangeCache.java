@@ -6,7 +6,6 @@ import io.pawl.app.api.error.KvError;
 import io.pawl.app.features.kv.state.ChangeTable;
 import io.pawl.app.features.kv.state.ChangeTable.ChangeSet;
 import io.pawl.app.replica.Caches;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
@@ -81,10 +80,9 @@ final class ChangeCache {
   static void requireRetained(State state, long after) {
     long newest = state.revision();
     if (!ChangeTable.retains(state, after, newest)) {
-      throw new Fault(
-          KvError.CHANGES_FORGOTTEN,
-          "The changes after revision %s have been compacted. The latest revision is %s."
-              .formatted(after, newest));
+      throw KvError.CHANGES_FORGOTTEN.fault(
+          "The changes after revision %s have been compacted. The latest revision is %s.",
+          after, newest);
     }
   }
 }

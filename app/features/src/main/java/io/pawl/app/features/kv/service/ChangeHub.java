@@ -6,7 +6,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import com.google.common.collect.Lists;
 import io.pawl.app.features.kv.service.ChangeCache.Segment;
 import io.pawl.app.server.pipeline.Context;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.State;
 import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.Scheduler;
@@ -192,7 +191,7 @@ public final class ChangeHub {
   private synchronized void continueTicking(boolean hasQuorum) {
     isTicking = false;
     if (!hasQuorum) {
-      endFeeds(new Fault(LogError.NO_LEADER, "This member cannot catch up with a quorum."));
+      endFeeds(LogError.NO_LEADER.fault("This member cannot catch up with a quorum."));
     } else if (!idle.isEmpty()) {
       tick();
       wakeOldest(HEARTBEATS_PER_TICK);

@@ -10,7 +10,6 @@ import io.pawl.app.features.kv.state.ValueChange.Permitted;
 import io.pawl.app.features.kv.state.ValueChange.Put;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
 
@@ -33,9 +32,8 @@ public sealed interface Edit {
       checkArgument(type.equals(type.strip()), "A media type must not start or end with a space.");
       if (plaintext.length() > Put.MAX_LENGTH) {
         // Omit the actual length: after a patch, it includes fields that the caller may not read.
-        throw new Fault(
-            RequestError.VALUE_TOO_LARGE,
-            "The value would exceed %s bytes.".formatted(Put.MAX_LENGTH));
+        throw RequestError.VALUE_TOO_LARGE.fault(
+            "The value would exceed %s bytes.", Put.MAX_LENGTH);
       }
     }
 

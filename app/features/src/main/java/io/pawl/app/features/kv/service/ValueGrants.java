@@ -20,7 +20,6 @@ import io.pawl.app.server.state.policy.PathPattern;
 import io.pawl.app.server.state.policy.Policy;
 import io.pawl.app.server.state.policy.Principal;
 import io.pawl.app.server.state.policy.Rule;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.Result.Done;
 import java.util.List;
 import java.util.Set;
@@ -60,9 +59,8 @@ public final class ValueGrants {
               List<Rule> kept =
                   rules.stream().filter(rule -> !removed.contains(rule.pattern())).toList();
               if (kept.size() == rules.size()) {
-                throw new Fault(
-                    AccessError.RULE_UNKNOWN,
-                    "%s has no rule for prefix '%s'.".formatted(principal, prefix));
+                throw AccessError.RULE_UNKNOWN.fault(
+                    "%s has no rule for prefix '%s'.", principal, prefix);
               }
               return kept;
             })

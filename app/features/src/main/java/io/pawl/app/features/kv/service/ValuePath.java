@@ -27,7 +27,7 @@ public record ValuePath(Mount mount, ValueName name) {
   public static ValuePath of(Mount mount, String name) {
     Optional<String> error = ValueName.validate(name);
     if (error.isPresent()) {
-      throw new Fault(RequestError.NAME_MALFORMED, error.get());
+      throw RequestError.NAME_MALFORMED.fault(error.get());
     }
     return new ValuePath(mount, new ValueName(mount.id(), name));
   }

@@ -124,8 +124,7 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
       if (ValueTable.history(state, name)
           .flatMap(all -> all.version(version.number()))
           .equals(found)) {
-        throw new Fault(
-            CoreError.STORED_VALUE_MALFORMED, "The ciphertext of %s is missing.".formatted(name));
+        throw CoreError.STORED_VALUE_MALFORMED.fault("The ciphertext of %s is missing.", name);
       }
       return read(name, number, context);
     }
@@ -187,7 +186,7 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
           }
           // Fail rather than end the page here, because its cursor would reveal a hidden name.
           if (context.isOverdue()) {
-            throw new Fault(LogError.OVERLOADED, "Listing %s takes too long.".formatted(prefix));
+            throw LogError.OVERLOADED.fault("Listing %s takes too long.", prefix);
           }
           return false;
         };
@@ -232,14 +231,13 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
       children.add(child);
       bytes += Utf8.encodedLength(child);
       if (children.size() > MAX_CHILDREN || bytes > MAX_CHILDREN_KIB << 10) {
-        throw new Fault(
-            RequestError.DIRECTORY_TOO_LARGE,
-            "Directory '%s' has more than %s entries, or more than %s KiB of names."
-                .formatted(directory, MAX_CHILDREN, MAX_CHILDREN_KIB));
+        throw RequestError.DIRECTORY_TOO_LARGE.fault(
+            "Directory '%s' has more than %s entries, or more than %s KiB of names.",
+            directory, MAX_CHILDREN, MAX_CHILDREN_KIB);
       }
     }
     if (children.isEmpty()) {
-      throw new Fault(KvError.VALUE_UNKNOWN, "Directory '%s' is empty.".formatted(directory));
+      throw KvError.VALUE_UNKNOWN.fault("Directory '%s' is empty.", directory);
     }
     return children;
   }
@@ -303,10 +301,8 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
               if (start < prefix.mount().id()) {
                 // The client may have seen the values of an earlier mount, which vanished without
                 // events.
-                throw new Fault(
-                    KvError.CHANGES_FORGOTTEN,
-                    "%s was mounted at revision %s."
-                        .formatted(prefix.mount().path(), prefix.mount().id()));
+                throw KvError.CHANGES_FORGOTTEN.fault(
+                    "%s was mounted at revision %s.", prefix.mount().path(), prefix.mount().id());
               }
               return completedFuture(new ChangeFeed(context, changes, prefix, start));
             })
@@ -315,8 +311,7 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
 
   static Fault notFound(ValueName name, long number) {
     return number == LATEST
-        ? new Fault(KvError.VALUE_UNKNOWN, "%s does not exist.".formatted(name.value()))
-        : new Fault(
-            KvError.VERSION_UNKNOWN, "%s has no version %s.".formatted(name.value(), number));
+        ? KvError.VALUE_UNKNOWN.fault("%s does not exist.", name.value())
+        : KvError.VERSION_UNKNOWN.fault("%s has no version %s.", name.value(), number);
   }
 }

@@ -31,7 +31,6 @@ import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.mount.ValueSettings;
 import io.pawl.app.server.state.policy.Permission;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
@@ -248,8 +247,7 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
    */
   private static Condition implied(ValuePath path, ValueReads.Value current, Context context) {
     if (current.metadata().settings().combinedWith(defaults(path, context)).casRequired()) {
-      throw new Fault(
-          KvError.CONDITION_REQUIRED, "cas_required is set for %s.".formatted(path.name().value()));
+      throw KvError.CONDITION_REQUIRED.fault("cas_required is set for %s.", path.name().value());
     }
     return new Condition(current.version().revision());
   }
@@ -259,9 +257,8 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
     Optional<ValueHistory> history = ValueReads.history(path.name(), context);
     long newest = history.map(ValueHistory::newestNumber).orElse(0L);
     if (newest != expected) {
-      throw new Fault(
-          KvError.VERSION_MISMATCH,
-          "%s is at version %s, not %s.".formatted(path.name().value(), newest, expected));
+      throw KvError.VERSION_MISMATCH.fault(
+          "%s is at version %s, not %s.", path.name().value(), newest, expected);
     }
     return history
         .flatMap(ValueHistory::current)

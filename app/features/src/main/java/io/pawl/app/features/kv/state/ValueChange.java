@@ -250,8 +250,7 @@ public sealed interface ValueChange {
               MarkKind.ofCode(in.u8("mark")),
               in.list(in.u8("count"), each -> each.u64("version")));
       case 6 -> new Configure(name, readPermitted(in), ValueCodec.readUpdate(in));
-      default ->
-          throw in.malformed(CoreError.ENTRY_MALFORMED, "Unknown value change kind %02x.", kind);
+      default -> throw CoreError.ENTRY_MALFORMED.fault("Unknown value change kind %02x.", kind);
     };
   }
 

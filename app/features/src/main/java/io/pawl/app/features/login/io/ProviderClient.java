@@ -194,6 +194,6 @@ public final class ProviderClient {
   /** Logs a provider's problem, which only the client would see otherwise, and returns a fault. */
   public static Fault unavailable(Endpoint endpoint, String problem) {
     LOG.warn("The identity provider at {} {}.", endpoint.url(), problem);
-    return new Fault(LoginError.PROVIDER_UNAVAILABLE, "%s %s.".formatted(endpoint.url(), problem));
+    return LoginError.PROVIDER_UNAVAILABLE.fault("%s %s.", endpoint.url(), problem);
   }
 }

@@ -10,7 +10,6 @@ import io.pawl.app.features.login.state.LoginConfig;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -44,7 +43,7 @@ public record ConfigSecrets(ValueReads values) {
         .thenApply(
             secret -> {
               if (secret.isEmpty()) {
-                throw new Fault(CoreError.AUTHORIZATION_STALE, "The configuration has changed.");
+                throw CoreError.AUTHORIZATION_STALE.fault("The configuration has changed.");
               }
               return secret;
             });

@@ -9,7 +9,6 @@ import com.google.common.hash.Hashing;
 import io.pawl.app.api.error.LoginError;
 import io.pawl.app.replica.Caches;
 import io.pawl.app.server.pipeline.Account;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.time.Duration;
@@ -96,10 +95,8 @@ final class LoginLimiter {
     for (Bucket bucket : buckets) {
       if (level(emptyAt.getIfPresent(bucket.key()), now) + bucket.scope().nanosPerFailure
           > DRAIN_NANOS) {
-        throw new Fault(
-            LoginError.LOGIN_RATE_LIMITED,
-            "Logins %s keep failing for %s."
-                .formatted(bucket.scope().description, bucket.origin()));
+        throw LoginError.LOGIN_RATE_LIMITED.fault(
+            "Logins %s keep failing for %s.", bucket.scope().description, bucket.origin());
       }
     }
   }

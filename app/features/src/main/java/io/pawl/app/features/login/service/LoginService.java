@@ -50,17 +50,13 @@ public final class LoginService {
           .flatMap(valid -> LoginTable.role(context.state(), mount.id(), valid))
           .orElseThrow(
               () ->
-                  new Fault(
-                      LoginError.LOGIN_FAILED,
-                      "invalid role name: %s has no such role.".formatted(mount.path())));
+                  LoginError.LOGIN_FAILED.fault(
+                      "invalid role name: %s has no such role.", mount.path()));
     }
 
     public LoginConfig config(Context context) {
       return LoginTable.config(context.state(), mount.id())
-          .orElseThrow(
-              () ->
-                  new Fault(
-                      LoginError.LOGIN_FAILED, "%s is not configured.".formatted(mount.path())));
+          .orElseThrow(() -> LoginError.LOGIN_FAILED.fault("%s is not configured.", mount.path()));
     }
 
     /** Prefixes a user's name with the mount's, as Vault does. The result is safe to print. */

@@ -16,7 +16,6 @@ import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.PolicyName;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.State;
@@ -104,9 +103,8 @@ public final class RoleService {
                     LoginTable.config(context.state(), mount.id())
                         .orElseThrow(
                             () ->
-                                new Fault(
-                                    LoginError.ROLE_UNKNOWN,
-                                    "%s is not configured.".formatted(mount.path())))))
+                                LoginError.ROLE_UNKNOWN.fault(
+                                    "%s is not configured.", mount.path()))))
         .withResources(mount.path());
   }
 
@@ -133,9 +131,6 @@ public final class RoleService {
 
   public static Role existing(Mount mount, RoleName name, State state) {
     return LoginTable.role(state, mount.id(), name)
-        .orElseThrow(
-            () ->
-                new Fault(
-                    LoginError.ROLE_UNKNOWN, "%s has no role %s.".formatted(mount.path(), name)));
+        .orElseThrow(() -> LoginError.ROLE_UNKNOWN.fault("%s has no role %s.", mount.path(), name));
   }
 }

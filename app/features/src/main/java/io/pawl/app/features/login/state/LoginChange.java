@@ -162,7 +162,7 @@ public sealed interface LoginChange extends Command {
               mountId,
               LoginCodec.readConfig(in, slices),
               in.optional("has_secret", it -> it.bytes(it.u16("length"), "envelope")));
-      default -> throw in.malformed(CoreError.ENTRY_MALFORMED, "Unknown login change %s.", kind);
+      default -> throw CoreError.ENTRY_MALFORMED.fault("Unknown login change %s.", kind);
     };
   }
 

@@ -44,7 +44,6 @@ import io.pawl.app.features.oidc.service.Flow;
 import io.pawl.app.features.oidc.service.OidcProvider;
 import io.pawl.app.features.oidc.service.RelyingParty;
 import io.pawl.app.features.oidc.state.OidcConfig;
-import io.pawl.domain.fault.Fault;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.time.Duration;
@@ -187,9 +186,7 @@ public final class NimbusOidcProvider implements OidcProvider {
           reply.status() == 429
               ? "It is limiting requests, so sign in again later."
               : "Sign in again. If that fails too, check oidc_client_id and oidc_client_secret.";
-      throw new Fault(
-          LoginError.LOGIN_FAILED,
-          "The provider refused the code (%s). %s".formatted(code, remedy));
+      throw LoginError.LOGIN_FAILED.fault("The provider refused the code (%s). %s", code, remedy);
     }
     OIDCTokens tokens =
         parse(reply, "tokens", json -> OIDCTokenResponse.parse(JSONObjectUtils.parse(json)))

@@ -23,7 +23,6 @@ import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.policy.Permission;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Entropy;
 import java.time.Duration;
@@ -130,7 +129,7 @@ public record OidcLogin(
 
   private static void require(boolean condition, String detail) {
     if (!condition) {
-      throw new Fault(LoginError.LOGIN_FAILED, detail);
+      throw LoginError.LOGIN_FAILED.fault(detail);
     }
   }
 

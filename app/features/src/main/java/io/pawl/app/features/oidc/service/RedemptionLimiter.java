@@ -8,7 +8,6 @@ import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
 import io.pawl.app.api.error.LoginError;
 import io.pawl.app.server.pipeline.Account;
-import io.pawl.domain.fault.Fault;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -27,9 +26,8 @@ public final class RedemptionLimiter {
         others < MAX_PER_ADDRESS
             ? completedFuture(redemption).thenCompose(Supplier::get)
             : failedFuture(
-                new Fault(
-                    LoginError.LOGIN_RATE_LIMITED,
-                    "Too many logins of %s are waiting for the provider.".formatted(origin)));
+                LoginError.LOGIN_RATE_LIMITED.fault(
+                    "Too many logins of %s are waiting for the provider.", origin));
     return result.whenComplete((value, failure) -> inFlight.remove(origin));
   }
 }

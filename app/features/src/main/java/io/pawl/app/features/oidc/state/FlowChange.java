@@ -101,7 +101,7 @@ public sealed interface FlowChange extends Command {
     return switch (kind) {
       case 1 -> new Complete(FlowId.read(in), TokenCodec.readToken(TokenCodec.readDigest(in), in));
       case 2 -> new Sweep(in.listToEnd(FlowId::read));
-      default -> throw in.malformed(CoreError.ENTRY_MALFORMED, "Unknown flow change %s.", kind);
+      default -> throw CoreError.ENTRY_MALFORMED.fault("Unknown flow change %s.", kind);
     };
   }
 }

@@ -17,7 +17,6 @@ import io.pawl.app.server.pipeline.Outcome;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -74,8 +73,7 @@ public record TransitRoutes(TransitService transit) {
   private static Operation<Response> unsupported(Call call) {
     return Operation.refusedAfterBarrier(
         Permission.on(call.mount().path() + call.wildcard(), Capability.values()),
-        new Fault(
-            CoreError.INPUT_MALFORMED,
+        CoreError.INPUT_MALFORMED.fault(
             "Pawl's transit engine supports only keys, encrypt, decrypt, rewrap and datakey. It does not sign, hash, import or export."));
   }
 

@@ -99,7 +99,7 @@ public final class TransitCipher {
           new Opener(unlocked.keystore()).open(envelope.toArray(), associatedData.toArray()));
     } catch (Fault notAuthentic) {
       metrics.recordDecryptionFailure(CiphertextSource.CLIENT);
-      throw new Fault(CoreError.INTEGRITY, "cipher: message authentication failed.");
+      throw CoreError.INTEGRITY.fault("cipher: message authentication failed.");
     }
   }
 }

@@ -146,7 +146,7 @@ public record TransitKeyService(TransitCipher cipher) {
   }
 
   static Fault unknownKey() {
-    return new Fault(
-        TransitError.TRANSIT_KEY_UNKNOWN, TransitRefusal.TRANSIT_KEY_UNKNOWN.format().message());
+    return TransitError.TRANSIT_KEY_UNKNOWN.fault(
+        TransitRefusal.TRANSIT_KEY_UNKNOWN.format().message());
   }
 }

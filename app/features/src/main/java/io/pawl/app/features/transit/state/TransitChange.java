@@ -196,7 +196,7 @@ public sealed interface TransitChange extends Command {
       case 3 -> new Configure(name, TransitCodec.readUpdate(in));
       case 4 -> new Delete(name);
       case 5 -> new Reencrypt(name, in.u64("number"), TransitCodec.readMaterial(in));
-      default -> throw in.malformed(CoreError.ENTRY_MALFORMED, "Unknown transit change %s.", kind);
+      default -> throw CoreError.ENTRY_MALFORMED.fault("Unknown transit change %s.", kind);
     };
   }
 

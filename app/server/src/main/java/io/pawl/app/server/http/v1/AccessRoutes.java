@@ -21,7 +21,6 @@ import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.policy.Rule;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenSpec;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.wire.Bytes;
@@ -78,8 +77,7 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
   }
 
   private static Done revoked(Optional<Done> revocation) {
-    return revocation.orElseThrow(
-        () -> new Fault(AccessError.TOKEN_NOT_FOUND, "No token has this id."));
+    return revocation.orElseThrow(() -> AccessError.TOKEN_NOT_FOUND.fault("No token has this id."));
   }
 
   private Operation<Response> deny(Call call) {

@@ -13,7 +13,6 @@ import io.pawl.app.server.service.access.ReservedPaths;
 import io.pawl.app.server.service.cluster.StandbyService;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
-import io.pawl.domain.fault.Fault;
 import java.util.regex.Pattern;
 
 /** Assembles the routes that Vault's clients use. */
@@ -76,12 +75,11 @@ public final class VaultApi {
     if (LOGIN_PATH.matcher(path).matches()) {
       return Operation.refusedAfterBarrier(
           Permission.PUBLIC,
-          new Fault(AccessError.LOGIN_METHOD_UNKNOWN, "No login method is enabled at this path."));
+          AccessError.LOGIN_METHOD_UNKNOWN.fault("No login method is enabled at this path."));
     }
     return Operation.refusedAfterBarrier(
         Permission.on(path, Capability.values()),
-        new Fault(
-            RequestError.REQUEST_MALFORMED,
+        RequestError.REQUEST_MALFORMED.fault(
             "no handler for route. Nothing is mounted at this path, or Pawl does not implement this part of Vault's API."));
   }
 }

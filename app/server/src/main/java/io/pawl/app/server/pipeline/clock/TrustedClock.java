@@ -70,11 +70,11 @@ public final class TrustedClock {
     Verdict current = verdict;
     Optional<String> suspicion = suspicion(current);
     if (suspicion.isPresent()) {
-      return Optional.of(new Fault(RequestError.CLOCK_UNTRUSTED, suspicion.get()));
+      return Optional.of(RequestError.CLOCK_UNTRUSTED.fault(suspicion.get()));
     }
     if (current.origin().isEmpty()) {
       String detail = "This member has not compared its clock with a majority yet.";
-      return Optional.of(new Fault(LogError.NO_LEADER, detail));
+      return Optional.of(LogError.NO_LEADER.fault(detail));
     }
     return Optional.empty();
   }

@@ -27,7 +27,6 @@ import io.pawl.app.server.state.token.RoleOwner;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.app.server.state.token.TokenTable;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
@@ -188,14 +187,10 @@ public final class AccessService {
     Mount mount =
         MountTable.get(context.state(), path)
             .orElseThrow(
-                () ->
-                    new Fault(
-                        AccessError.MOUNT_UNKNOWN,
-                        "No login method is enabled at %s.".formatted(path)));
+                () -> AccessError.MOUNT_UNKNOWN.fault("No login method is enabled at %s.", path));
     String name = Ascii.toLowerCase(principal.substring(nameStart));
     return RoleOwner.find(context.state(), new TokenSpec.Login(path, mount.id(), name))
-        .orElseThrow(
-            () -> new Fault(LoginError.ROLE_UNKNOWN, "%s has no role %s.".formatted(path, name)));
+        .orElseThrow(() -> LoginError.ROLE_UNKNOWN.fault("%s has no role %s.", path, name));
   }
 
   private static Explanation explain(Identity identity, String path, State state) {

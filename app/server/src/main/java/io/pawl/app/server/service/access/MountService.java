@@ -15,7 +15,6 @@ import io.pawl.app.server.state.mount.MountTable;
 import io.pawl.app.server.state.mount.MountType;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.State;
@@ -98,7 +97,7 @@ public final class MountService {
     private Mount find(Context context) {
       return MountTable.get(context.state(), path())
           .orElseThrow(
-              () -> new Fault(AccessError.MOUNT_UNKNOWN, endpoint.notFound.formatted(name + "/")));
+              () -> AccessError.MOUNT_UNKNOWN.fault(endpoint.notFound.formatted(name + "/")));
     }
   }
 
@@ -194,8 +193,7 @@ public final class MountService {
                         .filter(mount -> context.permits(new Permission.Within(mount.path())))
                         .orElseThrow(
                             () ->
-                                new Fault(
-                                    AccessError.NOT_PERMITTED,
+                                AccessError.NOT_PERMITTED.fault(
                                     "Nothing is mounted at this path, or no policy grants access to the mount."))))
         .withResources(path);
   }

@@ -16,7 +16,6 @@ import io.pawl.app.server.state.policy.Policy;
 import io.pawl.app.server.state.policy.PolicyChange;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.policy.PolicyTable;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
@@ -60,8 +59,7 @@ public final class PolicyService {
 
   private static String source(PolicyName name, State state) {
     return PolicyTable.get(state, name)
-        .orElseThrow(
-            () -> new Fault(AccessError.POLICY_UNKNOWN, "There is no policy %s.".formatted(name)))
+        .orElseThrow(() -> AccessError.POLICY_UNKNOWN.fault("There is no policy %s.", name))
         .source();
   }
 

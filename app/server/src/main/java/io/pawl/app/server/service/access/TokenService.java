@@ -19,7 +19,6 @@ import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.app.server.state.token.TokenTable;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
@@ -183,8 +182,7 @@ public record TokenService(Entropy entropy) {
                   context
                       .identity()
                       .orElseThrow(
-                          () ->
-                              new Fault(AccessError.NOT_AUTHENTICATED, "This login requires TLS."));
+                          () -> AccessError.NOT_AUTHENTICATED.fault("This login requires TLS."));
               requireOwnRole(role, client, context.state());
               TokenSpec spec = TokenSpec.of(client, CERTIFICATE_LOGIN_TTL.toMillis());
               return issue(secret, spec, Optional.empty(), context);
@@ -305,9 +303,7 @@ public record TokenService(Entropy entropy) {
                 found
                     .filter(token -> isUsable(token, context.unguardedState(), context.now()))
                     .orElseThrow(
-                        () ->
-                            new Fault(
-                                AccessError.TOKEN_NOT_FOUND, "There is no such valid token.")));
+                        () -> AccessError.TOKEN_NOT_FOUND.fault("There is no such valid token.")));
   }
 
   private static boolean isUsable(Token token, State state, long now) {
@@ -381,9 +377,8 @@ public record TokenService(Entropy entropy) {
       Page<Token> page = TokenTable.list(state, after.get(), Page.MAX_ITEMS);
       scanned += page.items().size();
       if (scanned > MAX_LISTED_ACCESSORS) {
-        throw new Fault(
-            RequestError.DIRECTORY_TOO_LARGE,
-            "There are more than %s tokens.".formatted(MAX_LISTED_ACCESSORS));
+        throw RequestError.DIRECTORY_TOO_LARGE.fault(
+            "There are more than %s tokens.", MAX_LISTED_ACCESSORS);
       }
       page.items().stream()
           .filter(token -> isUsable(token, state, now))

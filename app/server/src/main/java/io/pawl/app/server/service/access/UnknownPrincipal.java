@@ -44,7 +44,7 @@ record UnknownPrincipal(String name) {
       sentences.add("Did you mean %s?".formatted(similarNames));
     }
     sentences.add("Search all tokens with `pawl token list %s`.".formatted(name));
-    return new Fault(AccessError.RULE_UNKNOWN, String.join(" ", sentences));
+    return AccessError.RULE_UNKNOWN.fault(String.join(" ", sentences));
   }
 
   private static List<Token> someTokens(State state, long now) {

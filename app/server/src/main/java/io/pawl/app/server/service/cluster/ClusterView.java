@@ -148,8 +148,7 @@ public record ClusterView(
     String detail =
         "This member has diverged: after entry %s, the members have %s different states.";
     return diverges
-        ? Optional.of(
-            new Fault(ClusterError.HISTORY_DIVERGED, detail.formatted(index, counts.size())))
+        ? Optional.of(ClusterError.HISTORY_DIVERGED.fault(detail.formatted(index, counts.size())))
         : Optional.empty();
   }
 

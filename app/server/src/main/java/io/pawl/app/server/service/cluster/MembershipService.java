@@ -5,7 +5,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.policy.Permission;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.ports.Member;
@@ -30,9 +29,8 @@ public record MembershipService(ClusterId cluster, ReplicatedLog log) {
                 new Permission.Join(node.name()),
                 context -> {
                   if (!claimed.equals(cluster.toString())) {
-                    throw new Fault(
-                        LogError.STATE_MISMATCH,
-                        "%s belongs to cluster %s, not %s.".formatted(node.id(), claimed, cluster));
+                    throw LogError.STATE_MISMATCH.fault(
+                        "%s belongs to cluster %s, not %s.", node.id(), claimed, cluster);
                   }
                   return context.resume(log.join(node, supported, wasMember));
                 })

@@ -9,7 +9,6 @@ import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.cluster.ClusterView.Report;
 import io.pawl.app.server.state.policy.Permission;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
@@ -49,7 +48,7 @@ public record UpgradeService(ClusterView cluster) {
     List<String> objections =
         members.stream().flatMap(member -> objection(member, target).stream()).toList();
     if (!objections.isEmpty()) {
-      throw new Fault(ClusterError.UPGRADE_BLOCKED, String.join(" ", objections));
+      throw ClusterError.UPGRADE_BLOCKED.fault(String.join(" ", objections));
     }
     List<String> ids = members.stream().map(report -> report.member().id()).toList();
     return context

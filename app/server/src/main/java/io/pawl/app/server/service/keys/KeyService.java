@@ -12,7 +12,6 @@ import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.cluster.ClusterView;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyState;
@@ -103,9 +102,7 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
                     .filter(key -> key.revision() == rotation.revision())
                     .findFirst()
                     .orElseThrow(
-                        () ->
-                            new Fault(
-                                CoreError.KEY_UNKNOWN, "The new key has since been retired.")));
+                        () -> CoreError.KEY_UNKNOWN.fault("The new key has since been retired.")));
   }
 
   /** Sets the age at which the leader rotates the active keys. Zero turns that off. */
@@ -147,11 +144,10 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
     MemberStatus status =
         report
             .status()
-            .orElseThrow(
-                () -> new Fault(ClusterError.MEMBERS_NOT_READY, node + " is unreachable."));
+            .orElseThrow(() -> ClusterError.MEMBERS_NOT_READY.fault(node + " is unreachable."));
     // The new KEK must be the member's current one, because that KEK wraps its store's key.
     if (status.kekIds().indexOf(generator.keys().kekIds().get(0)) != 0) {
-      throw new Fault(ClusterError.MEMBERS_NOT_READY, node + " does not have the new KEK.");
+      throw ClusterError.MEMBERS_NOT_READY.fault(node + " does not have the new KEK.");
     }
   }
 }

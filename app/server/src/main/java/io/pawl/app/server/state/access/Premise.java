@@ -92,7 +92,7 @@ public sealed interface Premise {
     return switch (kind) {
       case 1 -> Row.read(in, slices);
       case 2 -> new Mounted(in.string("path"), in.u64("id"), MountCodec.readType(in, slices));
-      default -> throw in.malformed(CoreError.ENTRY_MALFORMED, "Unknown premise %02x.", kind);
+      default -> throw CoreError.ENTRY_MALFORMED.fault("Unknown premise %02x.", kind);
     };
   }
 

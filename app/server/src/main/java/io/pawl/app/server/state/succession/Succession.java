@@ -93,7 +93,7 @@ public sealed interface Succession extends Command {
       case 1 -> new HandOver(Successor.read(in));
       case 2 -> new TakeOver(Predecessors.read(in));
       case 3 -> new Abandon();
-      default -> throw in.malformed(CoreError.ENTRY_MALFORMED, "Unknown succession %s.", kind);
+      default -> throw CoreError.ENTRY_MALFORMED.fault("Unknown succession %s.", kind);
     };
   }
 }

@@ -15,9 +15,8 @@ import io.pawl.domain.wire.ByteWriter;
 public record Successor(ClusterId cluster, String firstMember) {
   /** Why the old cluster refuses requests. Anyone may read it. */
   public Fault refusal() {
-    return new Fault(
-        ClusterError.RESTORE_IN_PROGRESS,
-        "Waiting for member %s to start the restored cluster.".formatted(firstMember));
+    return ClusterError.RESTORE_IN_PROGRESS.fault(
+        "Waiting for member %s to start the restored cluster.", firstMember);
   }
 
   ByteWriter writeTo(ByteWriter out) {

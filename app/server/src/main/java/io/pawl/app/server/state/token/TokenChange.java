@@ -210,7 +210,7 @@ public sealed interface TokenChange extends Command {
       case 3 -> new Use(TokenCodec.readDigest(in), in.u64("at_ms"));
       case 4 -> new Revoke(TokenCodec.readDigest(in));
       case 5 -> new Sweep(in.u64("at_ms"), in.listToEnd(TokenCodec::readDigest));
-      default -> throw in.malformed(CoreError.ENTRY_MALFORMED, "Unknown token change %s.", kind);
+      default -> throw CoreError.ENTRY_MALFORMED.fault("Unknown token change %s.", kind);
     };
   }
 }
