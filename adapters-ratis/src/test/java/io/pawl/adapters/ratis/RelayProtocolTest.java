@@ -10,18 +10,13 @@ import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Catalog;
-import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
-import io.pawl.domain.machine.Slices;
-import io.pawl.domain.row.Table;
-import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.error.KekError;
 import io.pawl.ports.error.LogError;
 import io.pawl.ports.error.StoreError;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** A refusal crosses the wire as the name of its sentinel, which the follower must resolve. */
@@ -37,18 +32,8 @@ class RelayProtocolTest {
 
   private static final class PrinterSlice implements Slice {
     @Override
-    public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
-      return Map.of();
-    }
-
-    @Override
-    public List<Table> tables(Slices all) {
-      return List.of();
-    }
-
-    @Override
-    public List<RefusalCode> refusals() {
-      return List.of(
+    public void declare(Schema schema) {
+      schema.refusals(
           () -> new RefusalCode.Format(RefusalCode.code(200), PrinterError.OUT_OF_PAPER, ""));
     }
   }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.logging;
 
-import io.pawl.domain.fault.Sentinel;
-import java.util.stream.Stream;
 import static java.time.ZoneOffset.UTC;
 
 import ch.qos.logback.classic.Level;
@@ -10,9 +8,11 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import com.google.common.base.Ascii;
 import io.pawl.app.api.json.Json;
+import io.pawl.domain.fault.Sentinel;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * One line of the server log. Messages quote names that clients and peers choose, so they are
@@ -46,7 +46,11 @@ record LogLine(Instant time, Level level, String source, String message) {
 
   private static String describe(IThrowableProxy exception) {
     // Skip Sentinel.fault, whose caller is where the failure was found.
-var origin = Stream.of(exception.getStackTraceElementProxyArray()).filter(it -> !it.getStackTraceElement().getClassName().equals(Sentinel.class.getName())).findFirst();
+    var origin =
+        Stream.of(exception.getStackTraceElementProxyArray())
+            .filter(
+                it -> !it.getStackTraceElement().getClassName().equals(Sentinel.class.getName()))
+            .findFirst();
     return exception.getClassName()
         + (exception.getMessage() == null ? "" : ": " + exception.getMessage())
         + origin.map(frame -> " " + frame).orElse("");

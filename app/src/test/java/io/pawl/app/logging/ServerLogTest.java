@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.logging;
 
-import io.pawl.domain.fault.CoreError;
 import static io.pawl.app.logging.RepeatLimiter.MAX_KINDS;
 import static io.pawl.app.logging.RepeatLimiter.MAX_REPEATS;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -12,6 +11,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.server.ports.AuditMarkers;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.ports.testkit.Deadline;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -96,16 +96,16 @@ final class ServerLogTest {
   }
 
   @Test
-void aFaultIsLoggedWithThePlaceThatCreatedIt() {
-start();
+  void aFaultIsLoggedWithThePlaceThatCreatedIt() {
+    start();
 
-logger.warn("Failed", CoreError.INTEGRITY.fault(END));
+    logger.warn("Failed", CoreError.INTEGRITY.fault(END));
 
-assertThat(linesUpTo(END)).singleElement().asString().contains("(ServerLogTest.java:");
-}
+    assertThat(linesUpTo(END)).singleElement().asString().contains("(ServerLogTest.java:");
+  }
 
-@Test
-void aNameCannotAddFieldsToAJsonLine() {
+  @Test
+  void aNameCannotAddFieldsToAJsonLine() {
     start();
     log.setJson(true);
 

@@ -31,6 +31,7 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.RecordedSchema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.StateMachine;
@@ -126,7 +127,7 @@ class FormatsPageTest {
           .as(name)
           .flatMap(cell -> findAll("`(\\w+)`", cell))
           .containsExactlyInAnyOrderElementsOf(
-              slice.commands(slices).keySet().stream().map("%02x"::formatted).toList());
+              RecordedSchema.of(slice, slices).opcodes().stream().map("%02x"::formatted).toList());
     }
   }
 

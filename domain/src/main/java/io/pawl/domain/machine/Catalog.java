@@ -32,6 +32,7 @@ public final class Catalog {
   private final Map<Integer, Function<ByteReader, Command>> commands = new LinkedHashMap<>();
   private final Map<Integer, Function<ByteReader, Guard>> guards = new LinkedHashMap<>();
   private final NavigableMap<Bytes, Table> tables = new TreeMap<>();
+  private final Map<Integer, RefusalCode> refusals = new TreeMap<>();
 
   /**
    * Combines slices with the state machine's own.
@@ -40,22 +41,41 @@ public final class Catalog {
    *     name or row
    */
   public Catalog(List<Slice> contents) {
-    slices = new Slices(Stream.concat(Stream.of(new MachineSlice()), contents.stream()).toList());
-    Map<Integer, RefusalCode> refusals = new TreeMap<>();
-    for (Slice slice : slices.implementing(Slice.class)) {
-      slice
-          .commands(slices)
-          .forEach((opcode, decoder) -> claim("Opcode", commands, opcode, decoder));
-      slice.guards(slices).forEach((kind, decoder) -> claim("Guard", guards, kind, decoder));
-      slice
-          .refusals()
-          .forEach(it -> claim("Refusal code", refusals, it.format().layout().code(), it));
-      slice.tables(slices).forEach(this::claim);
-      slice.validate(slices);
-    }
+    List<Slice> all = Stream.concat(Stream.of(new MachineSlice()), contents.stream()).toList();
+    slices = new Slices(all, refusals.values());
+    all.forEach(slice -> slice.declare(new Claims()));
     sentinels =
         Sentinels.CORE.with(
             refusals.values().stream().map(it -> it.format().sentinel()).toArray(Sentinel[]::new));
+  }
+
+  private final class Claims implements Schema {
+    @Override
+    public Slices slices() {
+      return slices;
+    }
+
+    @Override
+    public void command(int opcode, Function<ByteReader, Command> decoder) {
+      claim("Opcode", commands, opcode, decoder);
+    }
+
+    @Override
+    public void guard(int kind, Function<ByteReader, Guard> decoder) {
+      claim("Guard", guards, kind, decoder);
+    }
+
+    @Override
+    public void tables(List<Table> declared) {
+      declared.forEach(Catalog.this::claim);
+    }
+
+    @Override
+    public void refusals(RefusalCode... codes) {
+      for (RefusalCode code : codes) {
+        claim("Refusal code", refusals, code.format().layout().code(), code);
+      }
+    }
   }
 
   private static <T> void claim(String what, Map<Integer, T> claimed, int code, T value) {

@@ -14,7 +14,7 @@ public interface Guard {
 
   boolean holdsIn(State state);
 
-  /** Writes the byte that selects its {@linkplain Slice#guards decoder}, and the fields. */
+  /** Writes the byte that selects its {@linkplain Schema#guard decoder}, and the fields. */
   ByteWriter writeTo(ByteWriter out);
 
   /** The cluster version that introduced this guard. */

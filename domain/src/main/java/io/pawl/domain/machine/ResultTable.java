@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
-import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.StoredResult;
@@ -10,7 +9,6 @@ import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The results of recent proposals, which make retries idempotent.
@@ -31,9 +29,7 @@ final class ResultTable {
   }
 
   static Result decode(Bytes row, Slices slices) {
-    Stream<RefusalCode> known =
-        slices.implementing(Slice.class).stream().flatMap(slice -> slice.refusals().stream());
-    return StoredResult.decode(row, known).orElseThrow().toResult();
+    return StoredResult.decode(row, slices.refusals()).orElseThrow().toResult();
   }
 
   static String describeLastRemoved(Bytes row) {

@@ -14,8 +14,8 @@ import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The cluster's wrapped keys, in one row that {@link KeyRingCodec} encodes, and their lifecycle.
@@ -31,8 +31,8 @@ public final class KeyTable {
 
   private KeyTable() {}
 
-  static Stream<Table> tables() {
-    return Stream.of(
+  static List<Table> tables() {
+    return List.of(
         new Table(KeyRingCodec.KEY, (key, row) -> KeyRingCodec.decode(row).orElseThrow()),
         Table.ofNumbers(RETIRED),
         Table.ofNumbers(ROTATION_PERIOD));

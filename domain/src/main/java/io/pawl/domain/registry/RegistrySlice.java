@@ -3,10 +3,8 @@ package io.pawl.domain.registry;
 
 import static io.pawl.domain.machine.CommandHeader.requireVersion2;
 
-import com.google.common.collect.ImmutableMap;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.CoreRefusal;
-import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
@@ -15,44 +13,34 @@ import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
-import io.pawl.domain.machine.Slices;
 import io.pawl.domain.registry.KeyChange.AutoRotate;
 import io.pawl.domain.registry.KeyChange.Bootstrap;
 import io.pawl.domain.registry.KeyChange.Retire;
 import io.pawl.domain.registry.KeyChange.Rewrap;
 import io.pawl.domain.registry.KeyChange.Rotate;
 import io.pawl.domain.registry.KeyChange.ScheduleRotation;
-import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteReader;
-import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The writer registry and the key ring. Every encrypted state machine needs this slice. */
 public final class RegistrySlice implements Slice {
   @Override
-  public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
-    return ImmutableMap.of(
-        Register.OPCODE, Register::read,
-        Bootstrap.OPCODE, in -> readBootstrap(in, ClusterVersion.INITIAL),
-        Bootstrap.OPCODE_WITH_VERSION, RegistrySlice::readBootstrapWithVersion,
-        Rotate.OPCODE, RegistrySlice::readRotateOrRewrap,
-        Retire.OPCODE, in -> new Retire(RegistryCodec.readDekId(requireVersion2(in))),
-        ScheduleRotation.OPCODE, in -> new ScheduleRotation(requireVersion2(in).u64("period_ms")),
+  public void declare(Schema schema) {
+    schema.command(Register.OPCODE, Register::read);
+    schema.command(Bootstrap.OPCODE, in -> readBootstrap(in, ClusterVersion.INITIAL));
+    schema.command(Bootstrap.OPCODE_WITH_VERSION, RegistrySlice::readBootstrapWithVersion);
+    schema.command(Rotate.OPCODE, RegistrySlice::readRotateOrRewrap);
+    schema.command(Retire.OPCODE, in -> new Retire(RegistryCodec.readDekId(requireVersion2(in))));
+    schema.command(
+        ScheduleRotation.OPCODE, in -> new ScheduleRotation(requireVersion2(in).u64("period_ms")));
+    schema.command(
         AutoRotate.OPCODE,
-            in -> new AutoRotate(RegistryCodec.readDekId(requireVersion2(in)), readRotation(in)));
-  }
-
-  @Override
-  public List<Table> tables(Slices all) {
-    return Stream.concat(KeyTable.tables(), WriterTable.tables()).toList();
-  }
-
-  @Override
-  public List<RefusalCode> refusals() {
-    return List.of(CoreRefusal.values());
+        in -> new AutoRotate(RegistryCodec.readDekId(requireVersion2(in)), readRotation(in)));
+    schema.tables(KeyTable.tables());
+    schema.tables(WriterTable.tables());
+    schema.refusals(CoreRefusal.values());
   }
 
   private static Bootstrap readBootstrapWithVersion(ByteReader in) {

@@ -18,7 +18,6 @@ import io.pawl.domain.writer.WriterKey;
 import io.pawl.domain.writer.WriterRow;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The writer registry: one row per key and slot, encoded by {@link StoredRowCodec}. Each key also
@@ -45,9 +44,9 @@ public final class WriterTable {
 
   private WriterTable() {}
 
-  static Stream<Table> tables() {
+  static List<Table> tables() {
     Bytes writers = StoredRowCodec.NAMESPACE;
-    return Stream.of(
+    return List.of(
         new Table(
             writers, (key, row) -> StoredRowCodec.decode(writers.concat(key), row).orElseThrow()),
         Table.of(SUMMARIES, Summary::read));

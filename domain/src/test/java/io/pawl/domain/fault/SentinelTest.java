@@ -42,6 +42,17 @@ class SentinelTest {
   }
 
   @Test
+  void a_detail_is_formatted_only_if_it_has_arguments() {
+    Exception jam = new Exception();
+
+    assertThat(OtherError.OUT_OF_PAPER.fault("0% left.").detail()).isEqualTo("0% left.");
+    assertThat(OtherError.OUT_OF_PAPER.fault("Tray %s.", 2).detail()).isEqualTo("Tray 2.");
+    assertThat(OtherError.OUT_OF_PAPER.fault(jam, "Tray %s.", 2))
+        .hasMessage("OUT_OF_PAPER: Tray 2. Add paper.")
+        .hasCause(jam);
+  }
+
+  @Test
   void a_sentinel_is_compared_by_identity_and_not_by_name() {
     assertThat(CoreError.SLOT_TAKEN.isAnyOf(OtherError.OUT_OF_PAPER, CoreError.SLOT_TAKEN))
         .isTrue();

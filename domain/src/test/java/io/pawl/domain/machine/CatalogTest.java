@@ -16,13 +16,11 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.Table;
-import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -57,18 +55,10 @@ class CatalogTest {
 
   private record Counter(int opcode, Bytes prefix, RefusalCode refusal) implements Slice {
     @Override
-    public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
-      return Map.of(opcode, in -> new Add(in.u8("amount")));
-    }
-
-    @Override
-    public List<Table> tables(Slices all) {
-      return List.of(Table.ofNumbers(prefix));
-    }
-
-    @Override
-    public List<RefusalCode> refusals() {
-      return List.of(refusal);
+    public void declare(Schema schema) {
+      schema.command(opcode, in -> new Add(in.u8("amount")));
+      schema.tables(List.of(Table.ofNumbers(prefix)));
+      schema.refusals(refusal);
     }
   }
 
@@ -132,8 +122,9 @@ class CatalogTest {
     Slice demanding =
         new EmptySlice() {
           @Override
-          public void validate(Slices all) {
-            checkArgument(!all.implementing(Counter.class).isEmpty(), "Needs a counter.");
+          public void declare(Schema schema) {
+            checkArgument(
+                !schema.slices().implementing(Counter.class).isEmpty(), "Needs a counter.");
           }
         };
 
@@ -147,8 +138,8 @@ class CatalogTest {
     Slice slice =
         new EmptySlice() {
           @Override
-          public List<Table> tables(Slices all) {
-            return List.of(Table.index(secret).withSecretKeys(), Table.index(TOTAL));
+          public void declare(Schema schema) {
+            schema.tables(List.of(Table.index(secret).withSecretKeys(), Table.index(TOTAL)));
           }
         };
 

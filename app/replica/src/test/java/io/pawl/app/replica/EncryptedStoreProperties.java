@@ -5,14 +5,11 @@ import static io.pawl.app.replica.TestStates.KEK;
 import static io.pawl.app.replica.TestStates.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.machine.Catalog;
-import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
-import io.pawl.domain.machine.Slices;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.row.Table;
-import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.KekReplacement;
 import io.pawl.ports.WriterRegistryStore;
@@ -22,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -80,18 +76,8 @@ final class EncryptedStoreProperties {
 
   private static final class SecretSlice implements Slice {
     @Override
-    public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
-      return Map.of();
-    }
-
-    @Override
-    public List<Table> tables(Slices all) {
-      return List.of(Table.index(SECRET_TABLE).withSecretKeys());
-    }
-
-    @Override
-    public List<RefusalCode> refusals() {
-      return List.of();
+    public void declare(Schema schema) {
+      schema.tables(List.of(Table.index(SECRET_TABLE).withSecretKeys()));
     }
   }
 }

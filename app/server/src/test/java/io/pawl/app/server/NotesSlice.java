@@ -4,25 +4,21 @@ package io.pawl.app.server;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountType;
 import io.pawl.app.server.state.mount.Mountable;
-import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Priority;
+import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
-import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.seal.Envelope;
-import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** The state of {@link Notes}. A row holds an envelope, and a counter its version. */
 public final class NotesSlice implements Slice, Mountable {
@@ -90,22 +86,10 @@ public final class NotesSlice implements Slice, Mountable {
   }
 
   @Override
-  public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
-    return Map.of(
-        Put.OPCODE,
-        in -> new Put(in.string("name"), in.blob("envelope")),
-        Purge.OPCODE,
-        in -> new Purge(in.string("name")));
-  }
-
-  @Override
-  public List<Table> tables(Slices all) {
-    return List.of(Table.index(ENVELOPES), Table.ofNumbers(VERSIONS));
-  }
-
-  @Override
-  public List<RefusalCode> refusals() {
-    return List.of();
+  public void declare(Schema schema) {
+    schema.command(Put.OPCODE, in -> new Put(in.string("name"), in.blob("envelope")));
+    schema.command(Purge.OPCODE, in -> new Purge(in.string("name")));
+    schema.tables(List.of(Table.index(ENVELOPES), Table.ofNumbers(VERSIONS)));
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.machine.RecordedSchema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.wire.Bytes;
@@ -101,7 +102,7 @@ final class StolenDiskTest {
     Slices slices = Features.CATALOG.slices();
     try (WriterRegistryStore store = node.openStore(cluster)) {
       slices.implementing(Slice.class).stream()
-          .flatMap(slice -> slice.tables(slices).stream())
+          .flatMap(slice -> RecordedSchema.of(slice, slices).tables().stream())
           .map(table -> table.prefix().concat(Bytes.utf8(PLANTED)))
           .forEach(key -> store.commit(Map.of(key, Optional.of(Bytes.utf8(MARKER)))));
     }

@@ -8,20 +8,14 @@ import io.pawl.app.server.spi.Feature;
 import io.pawl.app.server.spi.Host;
 import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.policy.Permission;
-import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
-import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.Transaction;
-import io.pawl.domain.row.Table;
-import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
-import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
 
 /** The feature that only the {@link NextRelease} has. */
 public final class NextFeature implements Feature, Slice {
@@ -64,17 +58,7 @@ public final class NextFeature implements Feature, Slice {
   }
 
   @Override
-  public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
-    return Map.of(OPCODE, in -> new Next());
-  }
-
-  @Override
-  public List<Table> tables(Slices all) {
-    return List.of();
-  }
-
-  @Override
-  public List<RefusalCode> refusals() {
-    return List.of();
+  public void declare(Schema schema) {
+    schema.command(OPCODE, in -> new Next());
   }
 }

@@ -28,6 +28,7 @@ import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.machine.RecordedSchema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.Table;
@@ -83,6 +84,6 @@ public final class RowCodecs {
 
   static Stream<RefusalCode> codes() {
     return CATALOG.slices().implementing(Slice.class).stream()
-        .flatMap(slice -> slice.refusals().stream());
+        .flatMap(slice -> RecordedSchema.of(slice, CATALOG.slices()).refusals().stream());
   }
 }

@@ -7,17 +7,12 @@ import io.pawl.app.features.login.state.LoginMethod;
 import io.pawl.app.features.login.state.RoleName;
 import io.pawl.app.server.state.Sweepable;
 import io.pawl.app.server.state.mount.MountType;
-import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Slices;
+import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
-import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteReader;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** The stored form of the AppRole login method, and its secret IDs. */
 public final class AppRoleSlice implements LoginMethod, Sweepable {
@@ -37,18 +32,10 @@ public final class AppRoleSlice implements LoginMethod, Sweepable {
   }
 
   @Override
-  public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
-    return Map.of(SecretIdChange.OPCODE, SecretIdChange::read);
-  }
-
-  @Override
-  public List<Table> tables(Slices all) {
-    return SecretIdTable.tables().toList();
-  }
-
-  @Override
-  public List<RefusalCode> refusals() {
-    return List.of(AppRoleRefusal.values());
+  public void declare(Schema schema) {
+    schema.command(SecretIdChange.OPCODE, SecretIdChange::read);
+    schema.tables(SecretIdTable.tables());
+    schema.refusals(AppRoleRefusal.values());
   }
 
   @Override

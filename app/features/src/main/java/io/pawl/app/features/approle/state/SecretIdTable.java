@@ -13,7 +13,6 @@ import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Secret IDs, encoded by {@link SecretIdCodec}. Those of one role form a {@linkplain StorageKey
@@ -40,8 +39,8 @@ public final class SecretIdTable {
 
   private SecretIdTable() {}
 
-  static Stream<Table> tables() {
-    return Stream.of(
+  static List<Table> tables() {
+    return List.of(
         new Table(
             SECRET_IDS,
             (key, row) ->

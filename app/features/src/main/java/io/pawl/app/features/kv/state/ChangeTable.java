@@ -10,7 +10,6 @@ import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The recent changes to values, which watches read.
@@ -50,8 +49,8 @@ public final class ChangeTable {
 
   private ChangeTable() {}
 
-  static Stream<Table> tables() {
-    return Stream.of(
+  static List<Table> tables() {
+    return List.of(
         new Table(CHANGES, ChangeTable::decode), Table.of(LARGE_CHANGES, LargeChanges::read));
   }
 

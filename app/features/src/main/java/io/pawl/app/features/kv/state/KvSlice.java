@@ -7,24 +7,18 @@ import io.pawl.app.server.state.mount.MountData;
 import io.pawl.app.server.state.mount.MountType;
 import io.pawl.app.server.state.mount.Mountable;
 import io.pawl.app.server.state.mount.ValueOwner;
-import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
-import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
 import io.pawl.domain.seal.BoundEnvelope;
-import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -41,18 +35,11 @@ public final class KvSlice implements Slice, Mountable, MountData.Owner, Reencry
   private record Outdated(ValueName name, ValueVersion version) {}
 
   @Override
-  public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
-    return Map.of(Write.OPCODE, Write::read);
-  }
-
-  @Override
-  public List<Table> tables(Slices all) {
-    return Stream.concat(ValueTable.tables(), ChangeTable.tables()).toList();
-  }
-
-  @Override
-  public List<RefusalCode> refusals() {
-    return List.of(KvRefusal.values());
+  public void declare(Schema schema) {
+    schema.command(Write.OPCODE, Write::read);
+    schema.tables(ValueTable.tables());
+    schema.tables(ChangeTable.tables());
+    schema.refusals(KvRefusal.values());
   }
 
   @Override

@@ -40,8 +40,8 @@ public final class ValueTable {
 
   private ValueTable() {}
 
-  static Stream<Table> tables() {
-    return Stream.of(
+  static List<Table> tables() {
+    return List.of(
         new Table(HISTORIES, ValueTable::decodeHistory),
         new Table(ENVELOPES, ValueTable::decodeEnvelope),
         Reencryptable.countsByKey(COUNTS));

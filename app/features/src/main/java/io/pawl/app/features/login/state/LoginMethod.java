@@ -3,16 +3,11 @@ package io.pawl.app.features.login.state;
 
 import io.pawl.app.server.state.mount.MountType;
 import io.pawl.app.server.state.mount.Mountable;
-import io.pawl.domain.fault.RefusalCode;
-import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
-import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.Transaction;
-import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteReader;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
 
 /**
  * The slice of a login method. {@link LoginSlice} stores its roles and its configuration, so most
@@ -34,17 +29,5 @@ public interface LoginMethod extends Slice, Mountable {
   }
 
   @Override
-  default Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
-    return Map.of();
-  }
-
-  @Override
-  default List<Table> tables(Slices all) {
-    return List.of();
-  }
-
-  @Override
-  default List<RefusalCode> refusals() {
-    return List.of();
-  }
+  default void declare(Schema schema) {}
 }

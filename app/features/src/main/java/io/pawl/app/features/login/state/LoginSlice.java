@@ -6,34 +6,20 @@ import io.pawl.app.server.state.mount.MountData;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.token.RoleOwner;
 import io.pawl.app.server.state.token.TokenSpec;
-import io.pawl.domain.fault.RefusalCode;
-import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
-import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.Table;
-import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** The roles and configurations of every {@link LoginMethod}. */
 public final class LoginSlice implements Slice, Rules.Owner, RoleOwner, MountData.Owner {
   @Override
-  public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
-    return Map.of(LoginChange.OPCODE, in -> LoginChange.read(in, all));
-  }
-
-  @Override
-  public List<Table> tables(Slices all) {
-    return LoginTable.tables(all).toList();
-  }
-
-  @Override
-  public List<RefusalCode> refusals() {
-    return List.of(LoginRefusal.values());
+  public void declare(Schema schema) {
+    schema.command(LoginChange.OPCODE, in -> LoginChange.read(in, schema.slices()));
+    schema.tables(LoginTable.tables(schema.slices()));
+    schema.refusals(LoginRefusal.values());
   }
 
   @Override

@@ -9,8 +9,8 @@ import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The roles and configurations of login methods, encoded by {@link LoginCodec}.
@@ -33,8 +33,8 @@ public final class LoginTable {
 
   private LoginTable() {}
 
-  static Stream<Table> tables(Slices slices) {
-    return Stream.of(
+  static List<Table> tables(Slices slices) {
+    return List.of(
         Table.of(ROLES, in -> LoginCodec.readRole(in, slices)),
         Table.of(CONFIGS, in -> LoginCodec.readConfig(in, slices)),
         Table.index(ALIASES).withSecretKeys(),

@@ -6,16 +6,11 @@ import io.pawl.app.features.login.state.LoginConfig;
 import io.pawl.app.features.login.state.LoginMethod;
 import io.pawl.app.server.state.Sweepable;
 import io.pawl.app.server.state.mount.MountType;
-import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Slices;
+import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteReader;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** The stored form of the OIDC login method. */
 public final class OidcSlice implements LoginMethod, Sweepable {
@@ -35,18 +30,10 @@ public final class OidcSlice implements LoginMethod, Sweepable {
   }
 
   @Override
-  public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
-    return Map.of(FlowChange.OPCODE, FlowChange::read);
-  }
-
-  @Override
-  public List<Table> tables(Slices all) {
-    return FlowTable.tables();
-  }
-
-  @Override
-  public List<RefusalCode> refusals() {
-    return List.of(OidcRefusal.values());
+  public void declare(Schema schema) {
+    schema.command(FlowChange.OPCODE, FlowChange::read);
+    schema.tables(FlowTable.tables());
+    schema.refusals(OidcRefusal.values());
   }
 
   @Override

@@ -5,26 +5,20 @@ import io.pawl.app.server.state.Reencryptable;
 import io.pawl.app.server.state.mount.MountData;
 import io.pawl.app.server.state.mount.MountType;
 import io.pawl.app.server.state.mount.Mountable;
-import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
-import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.registry.KeyOwner;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
 import io.pawl.domain.seal.BoundEnvelope;
-import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.WriterKey;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -34,18 +28,10 @@ public final class TransitSlice
   public static final MountType TYPE = MountType.engine(3, "transit", ClusterVersion.INITIAL);
 
   @Override
-  public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
-    return Map.of(TransitChange.OPCODE, TransitChange::read);
-  }
-
-  @Override
-  public List<Table> tables(Slices all) {
-    return TransitTable.tables().toList();
-  }
-
-  @Override
-  public List<RefusalCode> refusals() {
-    return List.of(TransitRefusal.values());
+  public void declare(Schema schema) {
+    schema.command(TransitChange.OPCODE, TransitChange::read);
+    schema.tables(TransitTable.tables());
+    schema.refusals(TransitRefusal.values());
   }
 
   @Override

@@ -13,8 +13,8 @@ import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.NodeSlot;
 import io.pawl.domain.writer.WriterKey;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Transit keys and their versions, encoded by {@link TransitCodec}.
@@ -43,8 +43,8 @@ public final class TransitTable {
 
   private TransitTable() {}
 
-  static Stream<Table> tables() {
-    return Stream.of(
+  static List<Table> tables() {
+    return List.of(
         Table.of(KEYS, TransitCodec::readKey),
         Table.of(VERSIONS, TransitCodec::readVersion),
         Table.index(IDS),

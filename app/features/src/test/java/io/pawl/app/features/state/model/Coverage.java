@@ -27,6 +27,7 @@ import io.pawl.domain.fault.CoreRefusal;
 import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.RecordedSchema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.writer.RegistrationOutcome;
@@ -117,8 +118,9 @@ final class Coverage {
   private static void check(StatisticsCoverage coverage) {
     List<Object> required = new ArrayList<>(EnumSet.allOf(Scenario.class));
     for (Slice slice : CATALOG.slices().implementing(Slice.class)) {
-      required.addAll(slice.refusals());
-      slice.commands(CATALOG.slices()).keySet().forEach(code -> required.add(opcode(code)));
+      RecordedSchema schema = RecordedSchema.of(slice, CATALOG.slices());
+      required.addAll(schema.refusals());
+      schema.opcodes().forEach(code -> required.add(opcode(code)));
     }
     // These limits take too many commands or bytes to reach. StoredResultTest covers their
     // refusals.

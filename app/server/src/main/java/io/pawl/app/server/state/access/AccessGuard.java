@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.state.access;
 
-import com.google.common.collect.ImmutableMap;
 import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.succession.SuccessionSlice;
 import io.pawl.app.server.state.token.Token;
@@ -9,15 +8,14 @@ import io.pawl.app.server.state.token.TokenCodec;
 import io.pawl.app.server.state.token.TokenTable;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Guard;
+import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * The state that a request was authorized against. Checking it again at apply time keeps a lagging
@@ -149,10 +147,10 @@ public sealed interface AccessGuard extends Guard {
         && Rules.version(state) == rulesVersion;
   }
 
-  static Map<Integer, Function<ByteReader, Guard>> decoders(Slices slices) {
-    return ImmutableMap.of(
-        1, in -> new ByRules(in.u64("rules_version")),
-        2, in -> new ByToken(in.u64("rules_version"), TokenCodec.readDigest(in), in.u64("at_ms")),
-        3, in -> ByPremises.read(in, slices));
+  static void declare(Schema schema) {
+    schema.guard(1, in -> new ByRules(in.u64("rules_version")));
+    schema.guard(
+        2, in -> new ByToken(in.u64("rules_version"), TokenCodec.readDigest(in), in.u64("at_ms")));
+    schema.guard(3, in -> ByPremises.read(in, schema.slices()));
   }
 }

@@ -4,8 +4,6 @@ package io.pawl.app.server.state.access;
 import static com.google.common.base.Preconditions.checkArgument;
 import static io.pawl.domain.machine.CommandHeader.requireVersion2;
 
-import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Streams;
 import io.pawl.app.server.state.AccessRefusal;
 import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.Sweepable;
@@ -19,63 +17,51 @@ import io.pawl.app.server.state.policy.PolicyCodec;
 import io.pawl.app.server.state.policy.PolicyTable;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.app.server.state.token.TokenTable;
-import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Guard;
+import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Table;
-import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Tokens, policies and mounts: the state by which the server routes and authorizes requests. */
 public final class AccessSlice implements Slice, Rules.Owner, Sweepable {
   @Override
-  public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
-    return ImmutableMap.of(
-        TokenChange.OPCODE, TokenChange::read,
-        PolicyChange.Put.OPCODE, in -> new PolicyChange.Put(PolicyCodec.read(requireVersion2(in))),
+  public void declare(Schema schema) {
+    Slices all = schema.slices();
+    schema.command(TokenChange.OPCODE, TokenChange::read);
+    schema.command(
+        PolicyChange.Put.OPCODE, in -> new PolicyChange.Put(PolicyCodec.read(requireVersion2(in))));
+    schema.command(
         PolicyChange.Delete.OPCODE,
-            in -> new PolicyChange.Delete(PolicyCodec.readName(requireVersion2(in))),
+        in -> new PolicyChange.Delete(PolicyCodec.readName(requireVersion2(in))));
+    schema.command(
         MountChange.Add.OPCODE,
-            in -> new MountChange.Add(MountCodec.read(requireVersion2(in), all)),
+        in -> new MountChange.Add(MountCodec.read(requireVersion2(in), all)));
+    schema.command(
         MountChange.Tune.OPCODE,
-            in -> new MountChange.Tune(MountCodec.read(requireVersion2(in), all)),
-        MountChange.Remove.OPCODE, in -> new MountChange.Remove(requireVersion2(in).string("path")),
+        in -> new MountChange.Tune(MountCodec.read(requireVersion2(in), all)));
+    schema.command(
+        MountChange.Remove.OPCODE,
+        in -> new MountChange.Remove(requireVersion2(in).string("path")));
+    schema.command(
         MountChange.Sweep.OPCODE, in -> MountChange.Sweep.read(requireVersion2(in), all));
+    AccessGuard.declare(schema);
+    schema.tables(TokenTable.tables());
+    schema.tables(PolicyTable.tables());
+    schema.tables(MountTable.tables(all));
+    schema.tables(List.of(Table.ofNumbers(Rules.VERSION)));
+    schema.refusals(AccessRefusal.values());
+    checkMountTypes(all);
   }
 
-  @Override
-  public List<Table> tables(Slices all) {
-    return Streams.concat(
-            TokenTable.tables(),
-            PolicyTable.tables(),
-            MountTable.tables(all),
-            Stream.of(Table.ofNumbers(Rules.VERSION)))
-        .toList();
-  }
-
-  @Override
-  public List<RefusalCode> refusals() {
-    return List.of(AccessRefusal.values());
-  }
-
-  @Override
-  public Map<Integer, Function<ByteReader, Guard>> guards(Slices all) {
-    return AccessGuard.decoders(all);
-  }
-
-  @Override
-  public void validate(Slices all) {
+  private static void checkMountTypes(Slices all) {
     checkArgument(
         all.implementing(Mountable.class).stream().flatMap(it -> it.initialMount().stream()).count()
             <= 1,

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The mounts, encoded by {@link MountCodec}. No mount's path starts with that of another.
@@ -34,8 +33,8 @@ public final class MountTable {
 
   private MountTable() {}
 
-  public static Stream<Table> tables(Slices slices) {
-    return Stream.of(
+  public static List<Table> tables(Slices slices) {
+    return List.of(
         new Table(MOUNTS, (key, row) -> decode(row, slices)),
         Table.ofNumbers(COUNTS),
         Table.index(REMOVED));

@@ -9,8 +9,8 @@ import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The ACL policies, encoded by {@link PolicyCodec}.
@@ -29,8 +29,8 @@ public final class PolicyTable {
 
   private PolicyTable() {}
 
-  public static Stream<Table> tables() {
-    return Stream.of(Table.of(POLICIES, PolicyCodec::read), Table.ofNumbers(SIZE));
+  public static List<Table> tables() {
+    return List.of(Table.of(POLICIES, PolicyCodec::read), Table.ofNumbers(SIZE));
   }
 
   public static Optional<Policy> get(State state, PolicyName name) {

@@ -2,19 +2,14 @@
 package io.pawl.app.server.state.succession;
 
 import io.pawl.app.server.state.Rules;
-import io.pawl.domain.fault.RefusalCode;
-import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
-import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Table;
-import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * Which clusters this one has replaced, and which one replaces it.
@@ -50,21 +45,13 @@ public final class SuccessionSlice implements Slice, Rules.Owner {
   }
 
   @Override
-  public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
-    return Map.of(Succession.OPCODE, Succession::read);
-  }
-
-  @Override
-  public List<Table> tables(Slices all) {
-    return List.of(
-        Table.ofNumbers(FENCE),
-        Table.of(PREDECESSORS, Predecessors::read),
-        Table.of(SUCCESSOR, Successor::read));
-  }
-
-  @Override
-  public List<RefusalCode> refusals() {
-    return List.of();
+  public void declare(Schema schema) {
+    schema.command(Succession.OPCODE, Succession::read);
+    schema.tables(
+        List.of(
+            Table.ofNumbers(FENCE),
+            Table.of(PREDECESSORS, Predecessors::read),
+            Table.of(SUCCESSOR, Successor::read)));
   }
 
   /** Clears the succession, so that the original cluster's members do not join a restored copy. */

@@ -13,7 +13,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Tokens, encoded by {@link TokenCodec}, and their indexes. A token that is no longer valid stays
@@ -43,8 +42,8 @@ public final class TokenTable {
 
   private TokenTable() {}
 
-  public static Stream<Table> tables() {
-    return Stream.of(
+  public static List<Table> tables() {
+    return List.of(
         new Table(TOKENS, TokenTable::decode),
         Table.ofNumbers(SIZES),
         Table.ofNumbers(CHILD_COUNTS),

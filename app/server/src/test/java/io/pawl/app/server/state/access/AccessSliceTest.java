@@ -17,24 +17,19 @@ import io.pawl.app.server.state.policy.PolicyChange;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
-import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
-import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.row.OrderedBytes;
-import io.pawl.domain.row.Table;
-import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Decoded;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,19 +42,7 @@ final class AccessSliceTest {
 
   private record Engine(List<MountType> mountTypes) implements Slice, Mountable {
     @Override
-    public Map<Integer, Function<ByteReader, Command>> commands(Slices all) {
-      return Map.of();
-    }
-
-    @Override
-    public List<Table> tables(Slices all) {
-      return List.of();
-    }
-
-    @Override
-    public List<RefusalCode> refusals() {
-      return List.of();
-    }
+    public void declare(Schema schema) {}
   }
 
   @Test
