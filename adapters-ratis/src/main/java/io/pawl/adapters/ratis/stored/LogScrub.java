@@ -43,14 +43,15 @@ public record LogScrub(
     long covered = snapshotIndex.getAsLong();
     long needed = Math.min(synced, readMark());
     if (needed > covered && (entries.last < needed || log.firstIndex().orElse(0) > covered + 1)) {
-      throw damaged("Entries up to %s are missing from %s.".formatted(needed, log.directory()));
+      throw LogError.LOG_DAMAGED.fault(
+          "Entries up to %s are missing from %s.", needed, log.directory());
     }
   }
 
   private long readMark() throws IOException {
     return log.syncMark()
         .read()
-        .orElseThrow(() -> damaged("%s is damaged.".formatted(log.syncMark().file())));
+        .orElseThrow(() -> LogError.LOG_DAMAGED.fault("%s is damaged.", log.syncMark().file()));
   }
 
   /**
@@ -64,12 +65,8 @@ public record LogScrub(
               .filter(entry -> entry.requiredKey().map(cipher::accepts).orElse(true))
               .flatMap(entry -> entry.open(log.group(), cipher));
     } catch (InvalidProtocolBufferException e) {
-      throw damaged("%s is corrupt.".formatted(log.configurationFile()));
+      throw LogError.LOG_DAMAGED.fault("%s is corrupt.", log.configurationFile());
     }
-  }
-
-  private static Fault damaged(String detail) {
-    return LogError.LOG_DAMAGED.fault(detail);
   }
 
   private static final class Entries implements LogVisitor {
@@ -94,7 +91,7 @@ public record LogScrub(
 
     @Override
     public void damaged(long offset, String reason) {
-      throw LogScrub.damaged("%s, at offset %s: %s".formatted(segment, offset, reason));
+      throw LogError.LOG_DAMAGED.fault("%s, at offset %s: %s", segment, offset, reason);
     }
   }
 }

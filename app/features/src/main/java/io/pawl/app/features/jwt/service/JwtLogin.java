@@ -17,7 +17,6 @@ import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.Command;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -51,7 +50,8 @@ public record JwtLogin(LoginService logins, RoleService roles, JwtVerifier verif
   public static Role roleOf(Attempt attempt, JwtConfig config, Context context) {
     String name = attempt.role().isEmpty() ? config.defaultRole() : attempt.role();
     if (name.isEmpty()) {
-      throw failed("missing role. Name one, or ask an operator to set default_role.");
+      throw LoginError.LOGIN_FAILED.fault(
+          "missing role. Name one, or ask an operator to set default_role.");
     }
     return attempt.roleNamed(name, context);
   }
@@ -67,7 +67,7 @@ public record JwtLogin(LoginService logins, RoleService roles, JwtVerifier verif
               Claims claims =
                   signed.orElseThrow(
                       () ->
-                          failed(
+                          LoginError.LOGIN_FAILED.fault(
                               "The JWT is malformed, or was not signed by a trusted key with an accepted algorithm."));
               refuseIf(config.violation(claims, context.now()));
               return claims;
@@ -96,11 +96,7 @@ public record JwtLogin(LoginService logins, RoleService roles, JwtVerifier verif
   /** Fails the login if there is a violation. */
   public static void refuseIf(Optional<String> violation) {
     if (violation.isPresent()) {
-      throw failed(violation.get());
+      throw LoginError.LOGIN_FAILED.fault(violation.get());
     }
-  }
-
-  private static Fault failed(String detail) {
-    return LoginError.LOGIN_FAILED.fault(detail);
   }
 }

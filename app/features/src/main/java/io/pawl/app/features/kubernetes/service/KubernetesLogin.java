@@ -19,7 +19,6 @@ import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.state.mount.Mount;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -69,13 +68,14 @@ public record KubernetesLogin(
                     reviewer.review(attempt.credential(), audience, config, reviewerJwt)))
         .thenApply(
             account ->
-                accept(attempt, role, account.orElseThrow(() -> denied("permission denied"))));
+                account.orElseThrow(() -> LoginError.LOGIN_DENIED.fault("permission denied")))
+        .thenApply(account -> accept(attempt, role, account));
   }
 
   private static Verified accept(Attempt attempt, Role role, ServiceAccount account) {
     Optional<String> violation = ((KubernetesBinding) role.binding()).violation(account);
     if (violation.isPresent()) {
-      throw denied(violation.get());
+      throw LoginError.LOGIN_DENIED.fault(violation.get());
     }
     return new Verified(
         role,
@@ -85,9 +85,5 @@ public record KubernetesLogin(
             "service_account_name", account.name(),
             "service_account_namespace", account.namespace(),
             "service_account_uid", account.uid()));
-  }
-
-  private static Fault denied(String reason) {
-    return LoginError.LOGIN_DENIED.fault(reason);
   }
 }

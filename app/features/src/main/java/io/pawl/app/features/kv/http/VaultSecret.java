@@ -53,7 +53,7 @@ final class VaultSecret {
     if (Json.read(body.decodeUtf8().orElse("")) instanceof Map<?, ?> object) {
       return object;
     }
-    throw malformed("The body must be a JSON object.");
+    throw CoreError.INPUT_MALFORMED.fault("The body must be a JSON object.");
   }
 
   /** The plaintext that is stored for the field {@code data} of a request. */
@@ -61,7 +61,7 @@ final class VaultSecret {
     if (data instanceof Map<?, ?> fields) {
       return Bytes.wrap(Json.write(fields).getBytes(StandardCharsets.UTF_8));
     }
-    throw malformed("data must be an object with the fields of the secret.");
+    throw CoreError.INPUT_MALFORMED.fault("data must be an object with the fields of the secret.");
   }
 
   /** Applies a JSON merge patch (RFC 7396). */
@@ -85,9 +85,5 @@ final class VaultSecret {
           }
         });
     return merged;
-  }
-
-  private static Fault malformed(String detail) {
-    return CoreError.INPUT_MALFORMED.fault(detail);
   }
 }
