@@ -34,8 +34,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves the requests that other members relay to this one. See {@link RelayProtocol}. */
-final class RelayService {
+/**
+ * Serves the requests that other members relay to this one. See {@link RelayProtocol}.
+ *
+ * @param leader not called until the server has started
+ */
+record RelayService(RatisSettings settings, Catalog catalog, Supplier<LocalLeader> leader) {
   private static final Logger LOG = LoggerFactory.getLogger(RelayService.class);
 
   /**
@@ -45,19 +49,6 @@ final class RelayService {
   private static final Executor BLOCKING =
       Executors.newCachedThreadPool(
           new ThreadFactoryBuilder().setNameFormat("pawl-member-call-%d").setDaemon(true).build());
-
-  private final RatisSettings settings;
-  private final Catalog catalog;
-  private final Supplier<LocalLeader> leader;
-
-  /**
-   * @param leader not called until the server has started
-   */
-  RelayService(RatisSettings settings, Catalog catalog, Supplier<LocalLeader> leader) {
-    this.settings = settings;
-    this.catalog = catalog;
-    this.leader = leader;
-  }
 
   /** Adds this service to Ratis' server. Proposals and reads stay on the event loop. */
   void addTo(NettyServerBuilder server) {

@@ -28,24 +28,13 @@ import org.slf4j.LoggerFactory;
 /**
  * Encrypts entries as the leader appends them, and decrypts them as they are applied. Followers
  * store the leader's ciphertext. Thread-safe.
+ *
+ * @param isClosing whether the member is shutting down, which ends any wait for a key
  */
-public final class SealedLog {
+public record SealedLog(RaftGroupId group, LogCipher cipher, BooleanSupplier isClosing) {
   private static final Logger LOG = LoggerFactory.getLogger(SealedLog.class);
   private static final Duration RETRY_DELAY = Duration.ofMillis(100);
   private static final int ATTEMPTS_PER_WARNING = 100;
-
-  private final RaftGroupId group;
-  private final LogCipher cipher;
-  private final BooleanSupplier isClosing;
-
-  /**
-   * @param isClosing whether the member is shutting down, which ends any wait for a key
-   */
-  public SealedLog(RaftGroupId group, LogCipher cipher, BooleanSupplier isClosing) {
-    this.group = group;
-    this.cipher = cipher;
-    this.isClosing = isClosing;
-  }
 
   /**
    * Returns the transaction for Ratis to append, which seals its entry once Ratis has assigned the

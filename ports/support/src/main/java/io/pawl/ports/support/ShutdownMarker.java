@@ -18,12 +18,12 @@ import java.util.zip.CheckedInputStream;
  * Detects files that were modified while a store was closed, for storage engines that cannot detect
  * this themselves. A clean shutdown records the files' checksum in a marker file, and the next open
  * verifies and deletes it.
+ *
+ * @param glob selects the files in the directory that the checksum covers. A subdirectory that
+ *     matches is covered in full
  */
-public final class ShutdownMarker {
+public record ShutdownMarker(Path directory, String glob) {
   private static final String MARKER_FILE = "pawl.closed";
-
-  private final Path directory;
-  private final String glob;
 
   /** The result of verifying the files against the marker. */
   public enum Verdict {
@@ -31,15 +31,6 @@ public final class ShutdownMarker {
     CHANGED,
     /** There is no marker: the files are new, or were not closed cleanly. */
     NOT_CLOSED
-  }
-
-  /**
-   * @param glob selects the files in the directory that the checksum covers. A subdirectory that
-   *     matches is covered in full
-   */
-  public ShutdownMarker(Path directory, String glob) {
-    this.directory = directory;
-    this.glob = glob;
   }
 
   /** Verifies the files against the marker. This reads them in full. */

@@ -27,16 +27,7 @@ import java.util.concurrent.CompletableFuture;
  * Generates and decrypts the material of transit keys. Decrypted material is not cached, so it
  * leaves memory with the request that used it. Thread-safe.
  */
-public final class TransitCipher {
-  private final StorageCipher storage;
-  private final Entropy entropy;
-  private final Metrics metrics;
-
-  public TransitCipher(StorageCipher storage, Entropy entropy, Metrics metrics) {
-    this.storage = storage;
-    this.entropy = entropy;
-    this.metrics = metrics;
-  }
+public record TransitCipher(StorageCipher storage, Entropy entropy, Metrics metrics) {
 
   /** Generates the material for a new version of a key. */
   CompletableFuture<KeyMaterial> generate(TransitName name, Context context) {
