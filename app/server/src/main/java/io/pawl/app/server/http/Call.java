@@ -155,6 +155,11 @@ public final class Call {
     return number;
   }
 
+  /** Whether a query parameter is exactly {@code true}. */
+  public boolean isTrue(String name) {
+    return parameter(name).equals(Optional.of("true"));
+  }
+
   public Optional<String> header(String name) {
     return Optional.ofNullable(headers.get(name));
   }

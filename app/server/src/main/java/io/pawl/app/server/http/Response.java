@@ -11,6 +11,7 @@ import io.pawl.app.api.Api;
 import io.pawl.app.api.json.Json;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.Result;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +51,15 @@ public record Response(
 
   public static Response json(int status, Object document) {
     return of(status, "application/json", Bytes.utf8(Json.write(document) + "\n"));
+  }
+
+  public static Response revision(long revision) {
+    return json(new Api.WriteResponse(revision));
+  }
+
+  /** The response to a write that returns nothing but its revision. */
+  public static Response done(Result.Done write) {
+    return revision(write.revision());
   }
 
   /** A problem document (RFC 9457). */

@@ -66,7 +66,7 @@ public record AppRoleRoutes(RoleService roles, AppRoleService appRoles)
         "Pawl does not support bind_secret_id=false. Every login needs a secret ID.");
     AppRoleBinding base = current.orElseGet(() -> new AppRoleBinding(appRoles.generateId(), 0, 0));
     return new AppRoleBinding(
-        fields.string("role_id").filter(id -> !id.isEmpty()).orElse(base.roleId()),
+        fields.nonEmpty("role_id").orElse(base.roleId()),
         fields.millis("secret_id_ttl").orElse(base.secretIdTtl()),
         fields.number("secret_id_num_uses").orElse(base.secretIdUses()));
   }

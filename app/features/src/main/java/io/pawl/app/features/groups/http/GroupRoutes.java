@@ -74,7 +74,8 @@ public record GroupRoutes(GroupService groups, AliasService aliases) {
 
   private Operation<Response> putGroup(Fields fields) {
     GroupRef ref =
-        nonEmpty(fields, "id")
+        fields
+            .nonEmpty("id")
             .map(id -> new GroupRef(Selector.ID, id))
             .orElseGet(() -> new GroupRef(Selector.NAME, fields.required("name")));
     return groups.put(GroupRef.GROUPS, ref, edit(ref, fields)).map(GroupRoutes::groupStored);
@@ -93,8 +94,8 @@ public record GroupRoutes(GroupService groups, AliasService aliases) {
       fields.require("name", ref.value());
     }
     return new GroupService.Edit(
-        nonEmpty(fields, "type").isPresent(),
-        nonEmpty(fields, "name"),
+        fields.nonEmpty("type").isPresent(),
+        fields.nonEmpty("name"),
         fields.policies("policies"),
         fields.stringMap("metadata"));
   }
@@ -114,14 +115,10 @@ public record GroupRoutes(GroupService groups, AliasService aliases) {
             call,
             fields ->
                 new AliasService.Edit(
-                    nonEmpty(fields, "name"),
-                    nonEmpty(fields, "mount_accessor"),
-                    nonEmpty(fields, "canonical_id")));
+                    fields.nonEmpty("name"),
+                    fields.nonEmpty("mount_accessor"),
+                    fields.nonEmpty("canonical_id")));
     return aliases.update(ref(Selector.ALIAS_ID, call), edit).map(GroupRoutes::aliasStored);
-  }
-
-  private static Optional<String> nonEmpty(Fields fields, String name) {
-    return fields.string(name).filter(value -> !value.isEmpty());
   }
 
   private static Response groupStored(Optional<Group> created) {

@@ -47,8 +47,7 @@ public final class JwtFields {
   /** Reads a URL and its CA. A CA without a URL is left unread, so {@link Fields} refuses it. */
   private static Optional<Endpoint> endpoint(Fields fields, String prefix) {
     return fields
-        .string(prefix + "_url")
-        .filter(url -> !url.isEmpty())
+        .nonEmpty(prefix + "_url")
         .map(url -> new Endpoint(url, fields.string(prefix + "_ca_pem").orElse("")));
   }
 

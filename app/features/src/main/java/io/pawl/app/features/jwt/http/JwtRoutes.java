@@ -52,7 +52,7 @@ public record JwtRoutes(RoleService roles, JwtLogin jwt) implements RoleRoutes.F
 
   private static JwtConfig config(Fields fields) {
     checkArgument(
-        fields.string("oidc_client_id").orElse("").isEmpty(),
+        fields.nonEmpty("oidc_client_id").isEmpty(),
         "oidc_client_id needs a login method of type oidc. Enable one for people, and keep this one for JWTs.");
     return JwtFields.config(fields);
   }

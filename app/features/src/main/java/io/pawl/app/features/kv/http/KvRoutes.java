@@ -122,7 +122,7 @@ public record KvRoutes(ValueReads reads, ValueWrites writes) {
   }
 
   private Operation<Response> list(Call call) {
-    if (call.parameter("deleted").equals(Optional.of("true"))) {
+    if (call.isTrue("deleted")) {
       return reads
           .childrenWithDeletions(call.mount(), call.wildcard())
           .map(

@@ -2,14 +2,12 @@
 package io.pawl.app.features.kv.http;
 
 import static com.google.common.base.Preconditions.checkArgument;
-import static io.pawl.app.server.http.v1.AccessRoutes.changed;
 import static io.pawl.app.server.http.v1.AccessRoutes.principal;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Longs;
 import io.pawl.app.api.AccessApi;
-import io.pawl.app.api.Api;
 import io.pawl.app.api.ValueApi;
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.json.Json;
@@ -91,12 +89,14 @@ public record ValueRoutes(ValueReads reads, ValueWrites writes, ValueGrants gran
 
   private Operation<Response> allow(Call call) {
     AccessApi.Grant grant = call.json(AccessApi.Grant.class);
-    return changed(grants.allow(principal(call), grant.level(), call.mount(), grant.prefix()));
+    return grants
+        .allow(principal(call), grant.level(), call.mount(), grant.prefix())
+        .map(Response::done);
   }
 
   private Operation<Response> removeGrant(Call call) {
     String prefix = call.parameter("prefix").orElseThrow();
-    return changed(grants.remove(principal(call), call.mount(), prefix));
+    return grants.remove(principal(call), call.mount(), prefix).map(Response::done);
   }
 
   private Operation<Response> get(Call call) {
@@ -165,7 +165,7 @@ public record ValueRoutes(ValueReads reads, ValueWrites writes, ValueGrants gran
     List<ValueApi.Change> changes = call.json(ValueApi.Transaction.class).changes();
     return writes
         .transact(changes.stream().map(change -> edit(call.mount(), change)).toList())
-        .map(written -> Response.json(new Api.WriteResponse(written.revision())));
+        .map(written -> Response.revision(written.revision()));
   }
 
   private static Edit edit(Mount mount, ValueApi.Change change) {

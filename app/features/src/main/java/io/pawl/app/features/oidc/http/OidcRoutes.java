@@ -58,7 +58,7 @@ public record OidcRoutes(RoleService roles, OidcLogin oidc)
   private Operation<Response> configure(Call call, Fields fields) {
     checkArgument(
         Stream.of("oidc_discovery_url", "oidc_client_id", "oidc_client_secret")
-            .noneMatch(name -> fields.string(name).orElse("").isEmpty()),
+            .noneMatch(name -> fields.nonEmpty(name).isEmpty()),
         "Set oidc_discovery_url, oidc_client_id and oidc_client_secret. A write replaces the whole configuration.");
     OidcConfig config = new OidcConfig(JwtFields.config(fields), fields.required("oidc_client_id"));
     return VaultResponse.noContent(

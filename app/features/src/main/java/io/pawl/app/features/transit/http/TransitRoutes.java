@@ -46,28 +46,19 @@ public record TransitRoutes(TransitService transit) {
       boolean reportsFailures) {}
 
   public void addTo(Routes routes) {
-    routes.post("{transit}/encrypt/+", call -> serve(encrypt(), call));
-    routes.post("{transit}/decrypt/+", call -> serve(decrypt(), call));
-    routes.post("{transit}/rewrap/+", call -> serve(rewrap(), call));
+    Endpoint<Bytes, Ciphertext> encrypt =
+        new Endpoint<>(TransitRoutes::plaintext, transit::encrypt, TransitRoutes::encrypted, true);
+    Endpoint<Ciphertext, Bytes> decrypt =
+        new Endpoint<>(TransitRoutes::ciphertext, transit::decrypt, TransitRoutes::decrypted, true);
+    Endpoint<Ciphertext, Ciphertext> rewrap =
+        new Endpoint<>(TransitRoutes::ciphertext, transit::rewrap, TransitRoutes::encrypted, false);
+    routes.post("{transit}/encrypt/+", call -> serve(encrypt, call));
+    routes.post("{transit}/decrypt/+", call -> serve(decrypt, call));
+    routes.post("{transit}/rewrap/+", call -> serve(rewrap, call));
     routes.post("{transit}/datakey/plaintext/+", call -> dataKey(call, true));
     routes.post("{transit}/datakey/wrapped/+", call -> dataKey(call, false));
     routes.get("{transit}/*", TransitRoutes::unsupported);
     routes.post("{transit}/*", TransitRoutes::unsupported);
-  }
-
-  private Endpoint<Bytes, Ciphertext> encrypt() {
-    return new Endpoint<>(
-        TransitRoutes::plaintext, transit::encrypt, TransitRoutes::encrypted, true);
-  }
-
-  private Endpoint<Ciphertext, Bytes> decrypt() {
-    return new Endpoint<>(
-        TransitRoutes::ciphertext, transit::decrypt, TransitRoutes::decrypted, true);
-  }
-
-  private Endpoint<Ciphertext, Ciphertext> rewrap() {
-    return new Endpoint<>(
-        TransitRoutes::ciphertext, transit::rewrap, TransitRoutes::encrypted, false);
   }
 
   private static Operation<Response> unsupported(Call call) {

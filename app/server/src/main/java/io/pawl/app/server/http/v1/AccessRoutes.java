@@ -5,7 +5,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.Lists;
 import io.pawl.app.api.AccessApi;
-import io.pawl.app.api.Api;
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.server.http.Call;
@@ -21,7 +20,6 @@ import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.policy.Rule;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenSpec;
-import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.wire.Bytes;
 import java.time.Instant;
@@ -36,13 +34,7 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
   public void addTo(Routes routes) {
     routes.get("/v1/tokens", this::listTokens);
     routes.post("/v1/tokens", this::createToken);
-    routes.delete(
-        "/v1/tokens/*",
-        call ->
-            changed(
-                tokens
-                    .revoke(new TokenRef.ByAccessor(call.wildcard()))
-                    .map(AccessRoutes::revoked)));
+    routes.delete("/v1/tokens/*", this::revokeToken);
 
     routes.get(
         "/v1/access",
@@ -53,7 +45,8 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
             access
                 .explain(principal(call), call.parameter("path").orElseThrow())
                 .map(AccessRoutes::explanation));
-    routes.post("/v1/access/*?restore=true", call -> changed(access.restore(principal(call))));
+    routes.post(
+        "/v1/access/*?restore=true", call -> access.restore(principal(call)).map(Response::done));
     routes.delete("/v1/access/*", this::deny);
   }
 
@@ -76,8 +69,11 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
                     new AccessApi.CreateTokenResponse(issued.secret(), issued.token().accessor())));
   }
 
-  private static Done revoked(Optional<Done> revocation) {
-    return revocation.orElseThrow(() -> AccessError.TOKEN_NOT_FOUND.fault("No token has this id."));
+  private Operation<Response> revokeToken(Call call) {
+    return tokens
+        .revoke(new TokenRef.ByAccessor(call.wildcard()))
+        .map(it -> it.orElseThrow(() -> AccessError.TOKEN_NOT_FOUND.fault("No token has this id.")))
+        .map(Response::done);
   }
 
   private Operation<Response> deny(Call call) {
@@ -85,17 +81,12 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
     checkArgument(
         Set.of("force").containsAll(call.parameterNames()),
         "The only query parameters are ?prefix and ?force.");
-    boolean isForced = call.parameter("force").equals(Optional.of("true"));
-    return changed(access.deny(principal(call), isForced));
+    return access.deny(principal(call), call.isTrue("force")).map(Response::done);
   }
 
   public static String principal(Call call) {
     checkArgument(!call.wildcard().isEmpty(), "The path must end with the name of a principal.");
     return call.wildcard();
-  }
-
-  public static Operation<Response> changed(Operation<Done> change) {
-    return change.map(done -> Response.json(new Api.WriteResponse(done.revision())));
   }
 
   private static Response tokenList(TokenService.Listing page) {

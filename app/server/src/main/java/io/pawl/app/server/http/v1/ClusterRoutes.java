@@ -4,7 +4,6 @@ package io.pawl.app.server.http.v1;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.Lists;
-import io.pawl.app.api.Api;
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
@@ -38,7 +37,7 @@ public record ClusterRoutes(
         call -> status.export().map(text -> Response.of(200, PROMETHEUS, Bytes.utf8(text))));
     routes.get(
         "/v1/status", call -> status.status().map(ClusterApi.Member::of).map(Response::json));
-    routes.get("/v1/revision", call -> status.revision().map(ClusterRoutes::revision));
+    routes.get("/v1/revision", call -> status.revision().map(Response::revision));
     routes.get(
         "/v1/digest",
         call ->
@@ -49,7 +48,7 @@ public record ClusterRoutes(
     routes.get("/v1/members", call -> status.members().map(ClusterRoutes::members));
     routes.post("/v1/members", this::join);
     routes.delete(
-        "/v1/members/*", call -> membership.remove(memberId(call)).map(ClusterRoutes::revision));
+        "/v1/members/*", call -> membership.remove(memberId(call)).map(Response::revision));
 
     routes.post(
         "/v1/cluster/upgrade",
@@ -85,10 +84,6 @@ public record ClusterRoutes(
     return problems.isEmpty()
         ? Response.of(200, "text/plain", Bytes.utf8("ok\n"))
         : Response.of(503, "text/plain", Bytes.utf8(String.join("\n", problems) + "\n"));
-  }
-
-  private static Response revision(long revision) {
-    return Response.json(new Api.WriteResponse(revision));
   }
 
   static Response members(List<ClusterView.Report> reports) {

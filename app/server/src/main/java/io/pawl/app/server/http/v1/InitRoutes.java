@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.http.v1;
 
-import io.pawl.app.api.Api;
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
 import io.pawl.app.server.service.cluster.InitService;
 import io.pawl.domain.key.ClusterId;
-import java.util.Optional;
 
 /** {@code /v1/cluster}: starts a new cluster on this node. */
 public record InitRoutes(InitService init) {
@@ -16,19 +14,15 @@ public record InitRoutes(InitService init) {
     routes.post("/v1/cluster?from=new", call -> init.initialize().map(InitRoutes::started));
     routes.post(
         "/v1/cluster?from=backup",
-        call ->
-            init.restore(call.parameter("keep_tokens").equals(Optional.of("true")))
-                .map(InitRoutes::started));
+        call -> init.restore(call.isTrue("keep_tokens")).map(InitRoutes::started));
     routes.post(
         "/v1/cluster?from=data",
-        call ->
-            init.recover(call.parameter("force").equals(Optional.of("true")))
-                .map(InitRoutes::started));
+        call -> init.recover(call.isTrue("force")).map(InitRoutes::started));
     routes.put(
         "/v1/cluster/backup",
         call ->
             init.uploadBackup(call.number("from").orElse(0L), call.body())
-                .map(stored -> Response.json(new Api.WriteResponse(0))));
+                .map(stored -> Response.revision(0)));
   }
 
   private static Response started(ClusterId cluster) {

@@ -4,7 +4,6 @@ package io.pawl.app.server.http.v1;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.Lists;
-import io.pawl.app.api.Api;
 import io.pawl.app.api.KeyApi;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.server.http.Call;
@@ -59,8 +58,8 @@ public record KeyRoutes(KeyService keys, RetirementService retirement, WriterSer
         call ->
             keys.scheduleRotation(
                     Duration.ofSeconds(call.json(KeyApi.Schedule.class).periodSeconds()))
-                .map(KeyRoutes::revision));
-    routes.post("/v1/keys/retire", call -> retirement.retire(keyId(call)).map(KeyRoutes::revision));
+                .map(Response::done));
+    routes.post("/v1/keys/retire", call -> retirement.retire(keyId(call)).map(Response::done));
     routes.get(
         "/v1/keys/needed",
         call ->
@@ -70,10 +69,6 @@ public record KeyRoutes(KeyService keys, RetirementService retirement, WriterSer
 
     routes.get("/v1/writers", this::listWriters);
     routes.post("/v1/writers/*", this::register);
-  }
-
-  private static Response revision(Done done) {
-    return Response.json(new Api.WriteResponse(done.revision()));
   }
 
   private Operation<Response> listWriters(Call call) {

@@ -10,7 +10,6 @@ import io.pawl.app.server.service.cluster.InitService;
 import io.pawl.app.server.service.cluster.StandbyService;
 import io.pawl.domain.fault.Fault;
 import java.util.List;
-import java.util.Optional;
 
 /** Assembles the routes of Pawl's own API. Its errors are problem documents. */
 public final class NativeApi {
@@ -40,7 +39,7 @@ public final class NativeApi {
     routes.get(
         "/v1/status",
         call ->
-            call.parameter("suspended").equals(Optional.of("true"))
+            call.isTrue("suspended")
                 ? standby.status().map(ClusterApi.Member::of).map(Response::json)
                 : standby.refuse());
     routes.get("/v1/members", call -> standby.members().map(ClusterRoutes::members));

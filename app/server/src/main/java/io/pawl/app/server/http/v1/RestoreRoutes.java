@@ -3,7 +3,6 @@ package io.pawl.app.server.http.v1;
 
 import com.google.common.collect.Lists;
 import com.google.common.hash.HashCode;
-import io.pawl.app.api.Api;
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
@@ -20,14 +19,11 @@ public record RestoreRoutes(RestoreService restores) {
         call ->
             restores
                 .upload(call.number("from").orElse(0L), call.body())
-                .map(stored -> Response.json(new Api.WriteResponse(0))));
+                .map(stored -> Response.revision(0)));
     routes.post("/v1/cluster/restore", call -> prepare(call.json(ClusterApi.RestoreRequest.class)));
     routes.post(
         "/v1/cluster/restore/*",
-        call ->
-            restores
-                .commit(ClusterId.parse(call.wildcard()))
-                .map(done -> Response.json(new Api.WriteResponse(done.revision()))));
+        call -> restores.commit(ClusterId.parse(call.wildcard())).map(Response::done));
     routes.get(
         "/v1/cluster/predecessors", call -> restores.predecessors().map(RestoreRoutes::describe));
   }

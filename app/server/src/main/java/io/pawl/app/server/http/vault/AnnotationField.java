@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
 public record AnnotationField(String name, String defaultValue) {
   /** The change that a request asks for. A missing or empty field keeps its value. */
   public UnaryOperator<Annotations> read(Fields fields) {
-    Optional<String> sent = fields.string(name).filter(value -> !value.isEmpty());
+    Optional<String> sent = fields.nonEmpty(name);
     return current -> sent.map(value -> set(current, value)).orElse(current);
   }
 

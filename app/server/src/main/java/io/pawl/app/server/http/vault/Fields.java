@@ -105,10 +105,7 @@ public final class Fields {
   /** Refuses the request unless the field is unset or has one of these values. */
   public void require(String name, String... supported) {
     checkArgument(
-        string(name)
-            .filter(value -> !value.isEmpty())
-            .map(List.of(supported)::contains)
-            .orElse(true),
+        nonEmpty(name).map(List.of(supported)::contains).orElse(true),
         "Pawl supports only %s for %s.",
         String.join(" or ", supported),
         name);
@@ -123,10 +120,13 @@ public final class Fields {
     return raw(name).map(value -> scalar(name, value));
   }
 
+  /** A string, for a field in which an empty one means unset. */
+  public Optional<String> nonEmpty(String name) {
+    return string(name).filter(value -> !value.isEmpty());
+  }
+
   public String required(String name) {
-    return string(name)
-        .filter(value -> !value.isEmpty())
-        .orElseThrow(() -> new IllegalArgumentException("missing " + name + "."));
+    return nonEmpty(name).orElseThrow(() -> new IllegalArgumentException("missing " + name + "."));
   }
 
   public Optional<Boolean> flag(String name) {

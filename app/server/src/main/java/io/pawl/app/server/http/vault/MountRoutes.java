@@ -217,8 +217,7 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
   /** An empty string leaves a TTL unchanged, and {@code system} resets it. */
   private static Optional<Long> ttl(Fields fields, String name) {
     return fields
-        .string(name)
-        .filter(text -> !text.isEmpty())
+        .nonEmpty(name)
         .flatMap(text -> text.equals("system") ? Optional.of(0L) : fields.millis(name));
   }
 

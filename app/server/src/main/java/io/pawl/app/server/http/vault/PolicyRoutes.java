@@ -61,10 +61,7 @@ public record PolicyRoutes(PolicyService policies) {
             call,
             fields -> {
               fields.ignore("name");
-              return fields
-                  .string("rules")
-                  .filter(it -> !it.isEmpty())
-                  .orElseGet(() -> fields.required("policy"));
+              return fields.nonEmpty("rules").orElseGet(() -> fields.required("policy"));
             });
     return VaultResponse.noContent(policies.put(endpoint, PolicyParser.parse(name(call), source)));
   }

@@ -131,8 +131,7 @@ public record TokenRoutes(TokenService tokens) {
               fields.flag("renewable").orElse(true),
               fields.number("num_uses").orElse(0L),
               fields
-                  .string("display_name")
-                  .filter(name -> !name.isEmpty())
+                  .nonEmpty("display_name")
                   .map(
                       name ->
                           ("token-" + name).replaceAll("[^a-zA-Z0-9]", "-").replaceAll("-$", ""))
@@ -202,15 +201,12 @@ public record TokenRoutes(TokenService tokens) {
 
   /** The response to a login, or to the creation of a token. */
   public static Response issued(TokenService.Issued issued) {
-    return issued(issued, issued.token().spec().metadata());
+    return auth(issued.secret(), issued.lease(), issued.token().spec().metadata());
   }
 
   private static Response certificateLogin(TokenService.Issued issued) {
-    return issued(issued, Map.of("cert_name", issued.token().identity().name()));
-  }
-
-  private static Response issued(TokenService.Issued issued, Map<String, String> metadata) {
-    return auth(issued.secret(), issued.lease(), metadata);
+    return auth(
+        issued.secret(), issued.lease(), Map.of("cert_name", issued.token().identity().name()));
   }
 
   private static Response auth(
