@@ -170,13 +170,7 @@ public final class HttpPeers implements Peers {
     }
     Duration backstop = built.timeout().orElseThrow().plus(CONNECT_TIMEOUT);
     return http.sendAsync(built, BodyHandlers.ofByteArray())
-        .thenApply(
-            response -> {
-              if (response.statusCode() != 200) {
-                throw Problems.fromResponse(response);
-              }
-              return Json.readResponse(response.body(), type);
-            })
+        .thenApply(response -> Problems.bodyOrThrow(type, response))
         .orTimeout(backstop.toNanos(), TimeUnit.NANOSECONDS);
   }
 }

@@ -36,6 +36,14 @@ public final class Problems {
 
   private Problems() {}
 
+  /** Returns the body of a response with status 200, and throws the fault of any other. */
+  public static <T extends Record> T bodyOrThrow(Class<T> type, HttpResponse<byte[]> response) {
+    if (response.statusCode() != 200) {
+      throw fromResponse(response);
+    }
+    return Json.readResponse(response.body(), type);
+  }
+
   /** Returns the fault that an error response describes. */
   public static Fault fromResponse(HttpResponse<byte[]> response) {
     try {

@@ -4,7 +4,6 @@ package io.pawl.app.client;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.app.api.AccessApi;
-import io.pawl.app.api.Api;
 import io.pawl.app.api.Level;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -67,12 +66,12 @@ public final class AccessControl {
 
   /** Revokes a token, effective immediately. */
   public void revokeToken(String id) {
-    write(Call.of("DELETE", Call.path(TOKENS, id)));
+    transport.write(Call.of("DELETE", Call.path(TOKENS, id)));
   }
 
   /** Grants a principal a permission on all values under a prefix. */
   public void allow(String principal, Level level, String prefix) {
-    write(
+    transport.write(
         Call.of(
             "POST",
             addMount.apply(Call.path(RULES, principal)),
@@ -81,7 +80,7 @@ public final class AccessControl {
 
   /** Removes a principal's rules for exactly this prefix. */
   public void removeRules(String principal, String prefix) {
-    write(
+    transport.write(
         Call.of(
             "DELETE",
             addMount.apply(Call.path(RULES, principal) + "?prefix=" + Call.encodeQuery(prefix))));
@@ -89,7 +88,7 @@ public final class AccessControl {
 
   /** Lifts a {@link #deny denial}. */
   public void restore(String principal) {
-    write(Call.of("POST", Call.path(RULES, principal) + "?restore=true"));
+    transport.write(Call.of("POST", Call.path(RULES, principal) + "?restore=true"));
   }
 
   /**
@@ -98,13 +97,13 @@ public final class AccessControl {
    * @throws Fault {@code RULE_UNKNOWN} if the cluster has no record of the principal
    */
   public void deny(String principal) {
-    write(Call.of("DELETE", Call.path(RULES, principal)));
+    transport.write(Call.of("DELETE", Call.path(RULES, principal)));
   }
 
   /** Like {@link #deny}, but accepts any name, such as one that only a client certificate has. */
   public void forceDenial(String principal) {
     try {
-      write(Call.of("DELETE", Call.path(RULES, principal) + "?force=true"));
+      transport.write(Call.of("DELETE", Call.path(RULES, principal) + "?force=true"));
     } catch (Fault e) {
       if (e.sentinel() != CoreError.INPUT_MALFORMED) {
         throw e;
@@ -132,9 +131,5 @@ public final class AccessControl {
     return transport.read(
         AccessApi.Explanation.class,
         Call.get(Call.path(RULES, principal) + "?path=" + Call.encodeQuery(path)));
-  }
-
-  private void write(Call call) {
-    var unused = transport.read(Api.WriteResponse.class, call);
   }
 }

@@ -28,8 +28,7 @@ record BackupTransfer(HttpTransport transport) {
           chunk = in.readNBytes(CHUNK_SIZE)) {
         String target = path + "?from=" + offset;
         Call call = new Call("PUT", target, Bytes.wrap(chunk), Map.of());
-        var unused =
-            HttpTransport.parse(Api.WriteResponse.class, transport.sendWithoutFailover(call));
+        var unused = transport.readWithoutFailover(Api.WriteResponse.class, call);
         offset += chunk.length;
       }
     }
@@ -38,8 +37,7 @@ record BackupTransfer(HttpTransport transport) {
   /** Creates a backup and downloads it to a new file. A failed download leaves no file behind. */
   ClusterApi.Backup download(Path file) throws IOException {
     ClusterApi.Backup backup =
-        HttpTransport.parse(
-            ClusterApi.Backup.class, transport.sendWithoutFailover(Call.of("POST", "/v1/backup")));
+        transport.readWithoutFailover(ClusterApi.Backup.class, Call.of("POST", "/v1/backup"));
     try (OutputStream out = OwnerOnly.newOutputStream(file)) {
       download(backup, out);
     } catch (FileAlreadyExistsException e) {

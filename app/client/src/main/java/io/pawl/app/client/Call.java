@@ -9,7 +9,6 @@ import io.pawl.domain.wire.Bytes;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -29,7 +28,7 @@ record Call(String method, String target, Bytes body, Map<String, String> header
     return new Call(
         method,
         target,
-        Bytes.wrap(Json.write(document).getBytes(StandardCharsets.UTF_8)),
+        Bytes.utf8(Json.write(document)),
         Map.of("Content-Type", "application/json"));
   }
 

@@ -45,8 +45,7 @@ public final class ClusterAdmin {
 
   /** Takes a snapshot on the member that serves the request, and compacts its log. */
   public LogPosition takeSnapshot() {
-    return HttpTransport.parse(
-        LogPosition.class, transport.sendWithoutFailover(Call.of("POST", "/v1/snapshot")));
+    return transport.readWithoutFailover(LogPosition.class, Call.of("POST", "/v1/snapshot"));
   }
 
   /**
@@ -55,9 +54,8 @@ public final class ClusterAdmin {
    * @throws Fault {@code COMPACTION_INCOMPLETE}, which names the members that did not
    */
   public ClusterApi.Compacted compact() {
-    return HttpTransport.parse(
-        ClusterApi.Compacted.class,
-        transport.sendWithoutFailover(Call.of("POST", "/v1/compaction")));
+    return transport.readWithoutFailover(
+        ClusterApi.Compacted.class, Call.of("POST", "/v1/compaction"));
   }
 
   /**
@@ -83,8 +81,7 @@ public final class ClusterAdmin {
             .filter(member -> member.name().equals(name))
             .findFirst()
             .orElseThrow(() -> ClusterError.MEMBER_UNKNOWN.fault("No member is named %s.", name));
-    var unused =
-        transport.read(Api.WriteResponse.class, Call.of("DELETE", "/v1/members/" + removed.id()));
+    transport.write(Call.of("DELETE", "/v1/members/" + removed.id()));
   }
 
   /** Returns the writers that are registered under a key, sorted by slot. */
@@ -141,9 +138,8 @@ public final class ClusterAdmin {
             Files.size(backup),
             keepTokens);
     new BackupTransfer(transport).upload(backup, RESTORE);
-    return HttpTransport.parse(
-            ClusterApi.InitResponse.class,
-            transport.sendWithoutFailover(Call.of("POST", RESTORE, request)))
+    return transport
+        .readWithoutFailover(ClusterApi.InitResponse.class, Call.of("POST", RESTORE, request))
         .cluster();
   }
 
@@ -157,9 +153,8 @@ public final class ClusterAdmin {
     BooleanSupplier hasStarted = () -> !membersOf(cluster).isEmpty();
     try {
       var unused =
-          HttpTransport.parse(
-              Api.WriteResponse.class,
-              transport.sendWithoutFailover(Call.of("POST", Call.path(RESTORE, cluster))));
+          transport.readWithoutFailover(
+              Api.WriteResponse.class, Call.of("POST", Call.path(RESTORE, cluster)));
     } catch (Fault e) {
       if (e.sentinel() != CoreError.OUTCOME_UNKNOWN) {
         throw e;
@@ -228,9 +223,8 @@ public final class ClusterAdmin {
 
   private ClusterApi.InitResponse initialize(String source) {
     ClusterApi.InitResponse response =
-        HttpTransport.parse(
-            ClusterApi.InitResponse.class,
-            transport.sendWithoutFailover(Call.of("POST", "/v1/cluster?from=" + source)));
+        transport.readWithoutFailover(
+            ClusterApi.InitResponse.class, Call.of("POST", "/v1/cluster?from=" + source));
     transport.await(
         this::hasOwnKeys,
         "Cluster %s was created, but its leader has not generated its keys yet."

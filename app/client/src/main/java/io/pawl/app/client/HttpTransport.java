@@ -4,9 +4,9 @@ package io.pawl.app.client;
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.primitives.Longs;
+import io.pawl.app.api.Api;
 import io.pawl.app.api.Problems;
 import io.pawl.app.api.error.RequestError;
-import io.pawl.app.api.json.Json;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
@@ -343,7 +343,15 @@ final class HttpTransport implements AutoCloseable {
 
   /** Sends a request and parses its response. Throws the fault that an error response describes. */
   <T extends Record> T read(Class<T> type, Call call) {
-    return parse(type, send(call));
+    return Problems.bodyOrThrow(type, send(call));
+  }
+
+  <T extends Record> T readWithoutFailover(Class<T> type, Call call) {
+    return Problems.bodyOrThrow(type, sendWithoutFailover(call));
+  }
+
+  void write(Call call) {
+    var unused = read(Api.WriteResponse.class, call);
   }
 
   /**
@@ -359,12 +367,5 @@ final class HttpTransport implements AutoCloseable {
             Optional::isPresent,
             (Optional<P> last) -> last.flatMap(next).map(page))
         .map(Optional::orElseThrow);
-  }
-
-  static <T extends Record> T parse(Class<T> type, HttpResponse<byte[]> response) {
-    if (response.statusCode() != 200) {
-      throw Problems.fromResponse(response);
-    }
-    return Json.readResponse(response.body(), type);
   }
 }

@@ -291,10 +291,7 @@ public final class PawlClient implements AutoCloseable {
    * Makes the cluster rotate both active keys whenever they reach this age. Zero turns that off.
    */
   public void scheduleRotation(Duration period) {
-    var unused =
-        transport.read(
-            Api.WriteResponse.class,
-            Call.of("PUT", KEYS + "/schedule", new KeyApi.Schedule(period.toSeconds())));
+    transport.write(Call.of("PUT", KEYS + "/schedule", new KeyApi.Schedule(period.toSeconds())));
   }
 
   /**
@@ -305,8 +302,7 @@ public final class PawlClient implements AutoCloseable {
    *     needed
    */
   public void retireKey(DekId key) {
-    var unused =
-        transport.read(Api.WriteResponse.class, Call.of("POST", KEYS + "/retire?key=" + key));
+    transport.write(Call.of("POST", KEYS + "/retire?key=" + key));
   }
 
   /**

@@ -3,6 +3,7 @@ package io.pawl.app.client;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.app.api.Problems;
 import io.pawl.app.api.error.RequestError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
@@ -115,7 +116,7 @@ final class Session implements AutoCloseable {
   }
 
   private static Lease parse(HttpResponse<byte[]> response) {
-    return HttpTransport.parse(LeaseResponse.class, response).auth();
+    return Problems.bodyOrThrow(LeaseResponse.class, response).auth();
   }
 
   private void adopt(Lease lease) {

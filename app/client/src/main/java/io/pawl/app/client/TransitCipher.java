@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
+import io.pawl.app.api.Problems;
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.error.RequestError;
 import io.pawl.app.api.error.TransitError;
@@ -61,7 +62,7 @@ public final class TransitCipher {
     HttpResponse<byte[]> response =
         transport.sendQuery(Call.vaultPost(mount + endpoint + key, fields));
     try {
-      return HttpTransport.parse(OutputResponse.class, response).data();
+      return Problems.bodyOrThrow(OutputResponse.class, response).data();
     } catch (Fault e) {
       if (e.sentinel() == RequestError.REQUEST_MALFORMED) {
         throw AccessError.MOUNT_UNKNOWN.fault(
