@@ -64,6 +64,17 @@ public interface Command {
     return false;
   }
 
+  /** A command that withdraws access. */
+  interface Revocation extends Command {
+    @Override
+    default Priority priority() {
+      return Priority.REVOCATION;
+    }
+
+    @Override
+    boolean revokesSomethingIn(State state);
+  }
+
   /**
    * Raises the cluster version, unless it is that high already.
    *

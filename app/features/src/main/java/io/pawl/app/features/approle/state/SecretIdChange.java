@@ -16,7 +16,6 @@ import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
-import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.ByteReader;
@@ -109,7 +108,7 @@ public sealed interface SecretIdChange extends Command {
   }
 
   /** Removes a secret ID, if it exists. The tokens that it has obtained stay valid. */
-  record Destroy(long mountId, RoleName role, Bytes digest) implements SecretIdChange {
+  record Destroy(long mountId, RoleName role, Bytes digest) implements SecretIdChange, Revocation {
     public Destroy {
       Token.requireDigest(digest);
     }
@@ -124,11 +123,6 @@ public sealed interface SecretIdChange extends Command {
     @Override
     public void writeTo(ByteWriter out) {
       CommandHeader.write(out, OPCODE).u8(3).u64(mountId).string(role.value()).bytes(digest);
-    }
-
-    @Override
-    public Priority priority() {
-      return Priority.REVOCATION;
     }
 
     @Override

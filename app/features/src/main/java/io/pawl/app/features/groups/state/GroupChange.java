@@ -8,7 +8,6 @@ import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
-import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.ByteReader;
@@ -64,7 +63,7 @@ public sealed interface GroupChange extends Command {
   }
 
   /** Removes a group with its alias, if it exists. */
-  record Delete(String id) implements GroupChange {
+  record Delete(String id) implements GroupChange, Revocation {
     @Override
     public StoredResult decide(Transaction tx) {
       GroupTable.remove(tx, id);
@@ -78,18 +77,13 @@ public sealed interface GroupChange extends Command {
     }
 
     @Override
-    public Priority priority() {
-      return Priority.REVOCATION;
-    }
-
-    @Override
     public boolean revokesSomethingIn(State state) {
       return GroupTable.get(state, GroupTable.Selector.ID, id).isPresent();
     }
   }
 
   /** Removes an alias from its group, if it exists. */
-  record DeleteAlias(String aliasId) implements GroupChange {
+  record DeleteAlias(String aliasId) implements GroupChange, Revocation {
     @Override
     public StoredResult decide(Transaction tx) {
       ownerIn(tx)
@@ -105,11 +99,6 @@ public sealed interface GroupChange extends Command {
     @Override
     public void writeTo(ByteWriter out) {
       CommandHeader.write(out, OPCODE).u8(3).string(aliasId);
-    }
-
-    @Override
-    public Priority priority() {
-      return Priority.REVOCATION;
     }
 
     @Override

@@ -13,7 +13,6 @@ import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
-import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
@@ -68,7 +67,7 @@ public sealed interface LoginChange extends Command {
    * Removes a role and whatever its method stores for it. Its tokens stay valid, but cannot be
    * renewed.
    */
-  record DeleteRole(long mountId, RoleName name) implements LoginChange {
+  record DeleteRole(long mountId, RoleName name) implements LoginChange, Revocation {
 
     @Override
     public StoredResult decide(Transaction tx) {
@@ -79,11 +78,6 @@ public sealed interface LoginChange extends Command {
     @Override
     public void writeTo(ByteWriter out) {
       CommandHeader.write(out, OPCODE).u8(2).u64(mountId).string(name.value());
-    }
-
-    @Override
-    public Priority priority() {
-      return Priority.REVOCATION;
     }
 
     @Override

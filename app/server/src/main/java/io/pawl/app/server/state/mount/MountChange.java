@@ -93,7 +93,7 @@ public sealed interface MountChange extends Command {
   }
 
   /** Removes a mount, if it exists. Its data is unreachable at once, and is swept later. */
-  record Remove(String path) implements MountChange {
+  record Remove(String path) implements MountChange, Revocation {
     public static final int OPCODE = 0x0e;
 
     @Override
@@ -106,11 +106,6 @@ public sealed interface MountChange extends Command {
     @Override
     public void writeTo(ByteWriter out) {
       CommandHeader.write(out, OPCODE).string(path);
-    }
-
-    @Override
-    public Priority priority() {
-      return Priority.REVOCATION;
     }
 
     @Override

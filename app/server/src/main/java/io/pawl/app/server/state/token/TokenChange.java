@@ -10,7 +10,6 @@ import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
-import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.ByteReader;
@@ -121,7 +120,7 @@ public sealed interface TokenChange extends Command {
   }
 
   /** Revokes a token, and with it all its descendants. */
-  record Revoke(Bytes digest) implements TokenChange {
+  record Revoke(Bytes digest) implements TokenChange, Revocation {
     public Revoke {
       Token.requireDigest(digest);
     }
@@ -141,11 +140,6 @@ public sealed interface TokenChange extends Command {
     @Override
     public void writeTo(ByteWriter out) {
       CommandHeader.write(out, OPCODE).u8(4).bytes(digest);
-    }
-
-    @Override
-    public Priority priority() {
-      return Priority.REVOCATION;
     }
 
     @Override
