@@ -4,6 +4,7 @@ package io.pawl.app.infra;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -58,11 +59,7 @@ final class AuditFile implements AuditSink {
       isTorn = false;
     } catch (IOException e) {
       // Close the file, so that the next append checks for a torn line or a replaced file.
-      try {
-        close();
-      } catch (IOException alsoFailed) {
-        e.addSuppressed(alsoFailed);
-      }
+      ResourceStack.closeAfter(e, this);
       throw e;
     }
   }

@@ -46,10 +46,8 @@ public final class KeyRingCodec {
     } else {
       out.flag(false);
     }
-    out.u64(key.revision()).flag(key.origin().isPresent());
-    key.origin().ifPresent(cluster -> out.u64(cluster.high()).u64(cluster.low()));
-    Bytes wrapped = key.wrapped().bytes();
-    out.u32(wrapped.length()).bytes(wrapped);
+    out.u64(key.revision()).optional(key.origin(), cluster -> cluster.writeTo(out));
+    out.blob(key.wrapped().bytes());
   }
 
   public static Decoded<KeyRing> decode(Bytes value) {
@@ -86,8 +84,7 @@ public final class KeyRingCodec {
             ? new CreatedAt.Recorded(in.u64("created_at_ms"))
             : CreatedAt.UNRECORDED;
     long revision = in.u64("revision");
-    Optional<ClusterId> origin =
-        in.flag("has_origin") ? Optional.of(ClusterId.read(in)) : Optional.empty();
+    Optional<ClusterId> origin = in.optional("has_origin", ClusterId::read);
     WrappedDek wrapped = new WrappedDek(in.bytes(in.u32("wrapped_len"), "wrapped"));
     return new RingKey(id, purpose, wrapped, createdAt, revision, origin);
   }

@@ -148,6 +148,12 @@ public sealed class State implements OrderedBytes permits Transaction {
     return new Page<>(visitor.items, visitor.hasMore);
   }
 
+  /** Lists the names that follow {@code after}, in a table whose keys are a prefix and a name. */
+  public Page<String> names(Bytes prefix, String after) {
+    Bytes from = Rows.successor(prefix.concat(Bytes.utf8(after)));
+    return page(prefix, from, Page.MAX_ITEMS, (name, row) -> Rows.string(name));
+  }
+
   /** A view that reports each lookup, whether or not the row exists. Scans are not reported. */
   public State observedBy(BiConsumer<Bytes, Optional<Bytes>> observer) {
     return new State(

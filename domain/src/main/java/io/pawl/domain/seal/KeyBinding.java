@@ -30,12 +30,7 @@ public record KeyBinding(String label, ClusterId cluster, DekId id, Purpose purp
 
   /** The associated data for wrapping the key. */
   public Bytes associatedData() {
-    return new ByteWriter()
-        .bytes(Bytes.utf8(label))
-        .u64(cluster.high())
-        .u64(cluster.low())
-        .u32(id.value())
-        .u8(purpose.code())
-        .toBytes();
+    ByteWriter out = new ByteWriter().bytes(Bytes.utf8(label));
+    return cluster.writeTo(out).u32(id.value()).u8(purpose.code()).toBytes();
   }
 }

@@ -5,7 +5,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
 import io.pawl.domain.key.WrappedDek;
-import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -67,7 +66,7 @@ public final class KeyWrap {
     try {
       Bytes sealed =
           Bytes.copyOf(cipher(Cipher.ENCRYPT_MODE, kek, binding, nonce).doFinal(plaintext));
-      return new WrappedDek(new ByteWriter().bytes(nonce).bytes(sealed).toBytes());
+      return new WrappedDek(nonce.concat(sealed));
     } catch (GeneralSecurityException failure) {
       throw XaesGcm.bug(failure);
     } finally {

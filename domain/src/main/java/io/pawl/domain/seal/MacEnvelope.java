@@ -85,8 +85,7 @@ public record MacEnvelope(DekId dek, Bytes tag, Bytes content) {
     Bytes message =
         new ByteWriter()
             .bytes(dek.binding().associatedData())
-            .u32(context.length)
-            .bytes(Bytes.copyOf(context))
+            .blob(Bytes.copyOf(context))
             .bytes(content)
             .toBytes();
     byte[] secret = dek.secret().toArray(SecretAccess.granted());

@@ -51,13 +51,9 @@ public final class SecretBytes implements AutoCloseable {
   }
 
   /** Returns an independent copy, which the caller must close. */
-  SecretBytes copy() {
-    byte[] copy = toArray(SecretAccess.granted());
-    try {
-      return new SecretBytes(copy);
-    } finally {
-      Arrays.fill(copy, (byte) 0);
-    }
+  synchronized SecretBytes copy() {
+    checkState(!closed, "The secret is closed.");
+    return new SecretBytes(bytes);
   }
 
   synchronized boolean isClosed() {

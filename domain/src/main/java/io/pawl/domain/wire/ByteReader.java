@@ -2,7 +2,6 @@
 package io.pawl.domain.wire;
 
 import com.google.common.primitives.Ints;
-import com.google.common.primitives.Longs;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.pawl.domain.fault.Sentinel;
@@ -52,15 +51,7 @@ public final class ByteReader {
   /** Returns 64 bits. The caller decides whether they are signed. */
   public long u64(String field) {
     int at = advance(8, field);
-    return Longs.fromBytes(
-        bytes.at(at),
-        bytes.at(at + 1),
-        bytes.at(at + 2),
-        bytes.at(at + 3),
-        bytes.at(at + 4),
-        bytes.at(at + 5),
-        bytes.at(at + 6),
-        bytes.at(at + 7));
+    return bytes.longAt(at);
   }
 
   /** Reads a byte that is 0 or 1. */

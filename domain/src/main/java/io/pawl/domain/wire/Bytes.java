@@ -103,6 +103,10 @@ public final class Bytes implements Comparable<Bytes> {
     return array[index];
   }
 
+  long longAt(int index) {
+    return ByteBuffer.wrap(array).getLong(index);
+  }
+
   void writeTo(ByteBuffer buffer) {
     buffer.put(array);
   }

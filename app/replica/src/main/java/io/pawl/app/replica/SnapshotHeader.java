@@ -72,15 +72,8 @@ record SnapshotHeader(ClusterId cluster, DekId key, WrappedDek wrapped) {
   }
 
   Bytes encode() {
-    return new ByteWriter()
-        .bytes(MAGIC)
-        .u8(VERSION)
-        .u64(cluster.high())
-        .u64(cluster.low())
-        .u32(key.value())
-        .u32(wrapped.bytes().length())
-        .bytes(wrapped.bytes())
-        .toBytes();
+    ByteWriter out = new ByteWriter().bytes(MAGIC).u8(VERSION);
+    return cluster.writeTo(out).u32(key.value()).blob(wrapped.bytes()).toBytes();
   }
 
   /** Returns the cipher for the rest of the file. */

@@ -80,11 +80,7 @@ public final class GroupTable {
 
   /** Lists the values of a selector that follow {@code after}. */
   public static Page<String> list(State state, Selector selector, String after) {
-    return state.page(
-        selector.of(""),
-        Rows.successor(selector.of(after)),
-        Page.MAX_ITEMS,
-        (value, row) -> Rows.string(value));
+    return state.names(selector.of(""), after);
   }
 
   static long bytes(State state) {

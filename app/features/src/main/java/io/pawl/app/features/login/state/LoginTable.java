@@ -55,11 +55,7 @@ public final class LoginTable {
 
   /** Lists the names of the roles that follow {@code after}. */
   public static Page<String> roleNames(State state, long mountId, String after) {
-    return state.page(
-        key(ROLES, mountId, ""),
-        Rows.successor(key(ROLES, mountId, after)),
-        Page.MAX_ITEMS,
-        (name, row) -> Rows.string(name));
+    return state.names(key(ROLES, mountId, ""), after);
   }
 
   public static Optional<LoginConfig> config(State state, long mountId) {

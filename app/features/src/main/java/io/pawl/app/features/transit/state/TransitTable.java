@@ -63,12 +63,7 @@ public final class TransitTable {
 
   /** Lists the names of a mount's keys that follow {@code after}. */
   public static Page<String> names(State state, long mount, String after) {
-    Bytes prefix = KEYS.concat(Rows.u64(mount));
-    return state.page(
-        prefix,
-        Rows.successor(prefix.concat(Bytes.utf8(after))),
-        Page.MAX_ITEMS,
-        (name, row) -> Rows.string(name));
+    return state.names(KEYS.concat(Rows.u64(mount)), after);
   }
 
   /** Lists the keys of all mounts, by mount and then by name. */

@@ -50,8 +50,7 @@ public final class PolicyTable {
 
   /** Lists the names of the stored policies that follow {@code after}. */
   public static Page<String> names(State state, String after) {
-    return state.page(
-        POLICIES, Rows.successor(key(after)), Page.MAX_ITEMS, (name, row) -> Rows.string(name));
+    return state.names(POLICIES, after);
   }
 
   static long bytes(State state) {
