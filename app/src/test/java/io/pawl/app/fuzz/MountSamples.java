@@ -19,6 +19,7 @@ import io.pawl.app.features.login.state.LoginConfig;
 import io.pawl.app.features.login.state.Role;
 import io.pawl.app.features.login.state.RoleName;
 import io.pawl.app.features.login.state.TokenSettings;
+import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.mount.MountType;
@@ -59,7 +60,7 @@ final class MountSamples {
             new SigningKeys.Static(List.of("pem")),
             new SigningKeys.Jwks(PROVIDER),
             new SigningKeys.Discovery(PROVIDER))) {
-      log.add(configure(jwt, new JwtConfig(keys, "issuer", "app"), Optional.empty()));
+      log.add(configure(jwt, new JwtConfig(keys, "issuer", "app", List.of()), Optional.empty()));
     }
     ClaimRules.BoundClaim claim = new ClaimRules.BoundClaim("/a/b", List.of("c*"));
     log.add(
@@ -78,7 +79,8 @@ final class MountSamples {
   }
 
   private static void addAppRole(List<Command> log, Mount mount) {
-    Role role = new Role(ROLE, TokenSettings.DEFAULT, new AppRoleBinding("id", 60, 2));
+    Role role =
+        new Role(ROLE, TokenSettings.DEFAULT, new AppRoleBinding("id", 60, 2), Annotations.NONE);
     SecretId secretId =
         new SecretId(Token.digestOf("id"), 5, 60, 2, ImmutableSortedMap.of("a", "b"));
     TokenSpec spec = role.tokenSpec(mount, Optional.empty(), "approle", secretId.metadata());
@@ -103,6 +105,7 @@ final class MountSamples {
   }
 
   private static Command put(Mount mount, Binding binding) {
-    return new LoginChange.PutRole(mount.id(), new Role(ROLE, TokenSettings.DEFAULT, binding));
+    return new LoginChange.PutRole(
+        mount.id(), new Role(ROLE, TokenSettings.DEFAULT, binding, Annotations.NONE));
   }
 }

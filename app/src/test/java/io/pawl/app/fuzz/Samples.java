@@ -29,6 +29,7 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
@@ -100,7 +101,12 @@ public final class Samples {
 
   private static List<Command> commands() {
     return List.of(
-        new Bootstrap(TIME, key(STORAGE, 1), key(RAFT, 2), List.of(writer(STORAGE, 0))),
+        new Bootstrap(
+            TIME,
+            key(STORAGE, 1),
+            key(RAFT, 2),
+            List.of(writer(STORAGE, 0)),
+            ClusterVersion.INITIAL),
         new Register(writer(STORAGE, 1)),
         new Register(writer(STORAGE, 0)),
         write(put(NAME), put(OTHER)),

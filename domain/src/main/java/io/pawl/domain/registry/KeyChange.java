@@ -62,12 +62,6 @@ public sealed interface KeyChange extends Command {
           MAX_COHORT_SIZE);
     }
 
-    /** The bootstrap of Pawl 1.0, which names no cluster version. */
-    public Bootstrap(
-        CreatedAt createdAt, WrappedKey storage, WrappedKey raft, List<Registration> cohort) {
-      this(createdAt, storage, raft, cohort, ClusterVersion.INITIAL);
-    }
-
     @Override
     public StoredResult decide(Transaction tx) {
       Optional<KeyRing> existing = KeyTable.ring(tx);

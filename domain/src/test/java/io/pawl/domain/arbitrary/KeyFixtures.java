@@ -6,6 +6,7 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.registry.KeyChange.Bootstrap;
 import io.pawl.domain.registry.KeyChange.Rotate;
 import io.pawl.domain.wire.Bytes;
@@ -24,7 +25,7 @@ public final class KeyFixtures {
   private KeyFixtures() {}
 
   public static Bootstrap bootstrap(DekId storage, DekId raft) {
-    return new Bootstrap(TIME, key(storage), key(raft), List.of());
+    return new Bootstrap(TIME, key(storage), key(raft), List.of(), ClusterVersion.INITIAL);
   }
 
   public static WrappedKey key(DekId id) {

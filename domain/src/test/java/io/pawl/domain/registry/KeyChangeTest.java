@@ -65,14 +65,17 @@ class KeyChangeTest {
   void an_invalid_bootstrap_leaves_no_key_ring() {
     assertRefused(bootstrap(RAFT, RAFT), CoreRefusal.KEY_ID_IN_USE, 8);
     assertRefused(
-        new Bootstrap(TIME, key(STORAGE), EMPTY_RAFT, List.of()), CoreRefusal.KEY_EMPTY, 8);
+        new Bootstrap(TIME, key(STORAGE), EMPTY_RAFT, List.of(), ClusterVersion.INITIAL),
+        CoreRefusal.KEY_EMPTY,
+        8);
     assertRefused(
-        new Bootstrap(TIME, key(STORAGE), RAFT_AS_STORAGE, List.of()),
+        new Bootstrap(TIME, key(STORAGE), RAFT_AS_STORAGE, List.of(), ClusterVersion.INITIAL),
         CoreRefusal.KEY_BYTES_IN_USE,
         8,
         7);
     assertRefused(
-        new Bootstrap(TIME, key(STORAGE), key(RAFT), List.of(registration(NEXT, 1))),
+        new Bootstrap(
+            TIME, key(STORAGE), key(RAFT), List.of(registration(NEXT, 1)), ClusterVersion.INITIAL),
         CoreRefusal.WRITER_KEY_NOT_ADDED,
         0xabcd,
         9);
@@ -163,7 +166,12 @@ class KeyChangeTest {
         0,
         16_384,
         size ->
-            new Bootstrap(TIME, key(STORAGE), key(RAFT), nCopies(size, registration(STORAGE, 1))));
+            new Bootstrap(
+                TIME,
+                key(STORAGE),
+                key(RAFT),
+                nCopies(size, registration(STORAGE, 1)),
+                ClusterVersion.INITIAL));
   }
 
   @ParameterizedTest
@@ -187,7 +195,7 @@ class KeyChangeTest {
 
     assertThat(
             List.of(
-                new Bootstrap(TIME, key(STORAGE), key(RAFT), List.of()),
+                new Bootstrap(TIME, key(STORAGE), key(RAFT), List.of(), ClusterVersion.INITIAL),
                 rotation,
                 new KeyChange.AutoRotate(STORAGE, rotation)))
         .map(change -> change.addedRaftKey().orElseThrow().id())

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pawl.domain.arbitrary.DomainArbitraries;
 import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.registry.KeyChange.Bootstrap;
@@ -87,7 +88,8 @@ class RegistryCodecTest {
   void a_key_change_with_a_timestamp_but_no_incarnation_cannot_be_encoded() {
     Registration old =
         new Registration(STORAGE, new NodeId(1), new LocalEpoch(0), Incarnation.ABSENT);
-    Command change = new Bootstrap(TIME, key(STORAGE), key(RAFT), List.of(old));
+    Command change =
+        new Bootstrap(TIME, key(STORAGE), key(RAFT), List.of(old), ClusterVersion.INITIAL);
 
     assertThatIllegalArgumentException().isThrownBy(() -> change.encode());
   }

@@ -12,6 +12,7 @@ import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.registry.KeyChange.Bootstrap;
@@ -169,7 +170,8 @@ class VectorsTest {
             CreatedAt.UNRECORDED,
             vector.key("storage_dek_id", "wrapped_storage"),
             vector.key("raft_dek_id", "wrapped_raft"),
-            vector.list("/rows").stream().map(Vector::registrationV1).toList()));
+            vector.list("/rows").stream().map(Vector::registrationV1).toList(),
+            ClusterVersion.INITIAL));
   }
 
   private static void rotationV1(Vector vector) {
@@ -206,7 +208,8 @@ class VectorsTest {
             wrappedKey(Purpose.RAFT),
             vector.list("/rows").stream()
                 .map(row -> parseRegistrationV2(row.json().textValue()))
-                .toList()));
+                .toList(),
+            ClusterVersion.INITIAL));
   }
 
   /** The vector has no field for the proposer, so it is read from the end of the entry. */

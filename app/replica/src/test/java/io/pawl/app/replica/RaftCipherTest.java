@@ -56,7 +56,7 @@ final class RaftCipherTest {
   private final WrappedKey storage = newKey(kek, 1, Purpose.STORAGE);
   private final WrappedKey raft = newKey(kek, 2, Purpose.RAFT);
   private final KeyChange.Bootstrap bootstrap =
-      new KeyChange.Bootstrap(NOW, storage, raft, List.of());
+      new KeyChange.Bootstrap(NOW, storage, raft, List.of(), ClusterVersion.INITIAL);
   private final KeyRing ring =
       KeyRing.initial(
           new RingKey(storage, Purpose.STORAGE, NOW, 1), new RingKey(raft, Purpose.RAFT, NOW, 1));
@@ -104,7 +104,9 @@ final class RaftCipherTest {
     first.offer(bootstrap);
     byte[] mac = first.macConfiguration(CONTEXT);
     RaftCipher restarted = new RaftCipher(CATALOG, keys(kek), Optional::empty, id -> false);
-    restarted.offer(new KeyChange.Bootstrap(NOW, storage, newKey(kek, 3, Purpose.RAFT), List.of()));
+    restarted.offer(
+        new KeyChange.Bootstrap(
+            NOW, storage, newKey(kek, 3, Purpose.RAFT), List.of(), ClusterVersion.INITIAL));
     assertThat(restarted.canLead()).isFalse();
 
     restarted.open(mac, CONTEXT);
@@ -133,7 +135,9 @@ final class RaftCipherTest {
   @Test
   void the_offered_keys_are_not_used_once_there_is_a_ring() {
     RaftCipher rebuilt = cipher(keys(kek), ring);
-    rebuilt.offer(new KeyChange.Bootstrap(NOW, storage, newKey(kek, 3, Purpose.RAFT), List.of()));
+    rebuilt.offer(
+        new KeyChange.Bootstrap(
+            NOW, storage, newKey(kek, 3, Purpose.RAFT), List.of(), ClusterVersion.INITIAL));
 
     byte[] mac = rebuilt.macConfiguration(CONTEXT);
 
@@ -164,7 +168,9 @@ final class RaftCipherTest {
   @Test
   void a_configuration_from_another_bootstrap_is_not_authentic() {
     RaftCipher wiped = new RaftCipher(CATALOG, keys(kek), Optional::empty, id -> false);
-    wiped.offer(new KeyChange.Bootstrap(NOW, storage, newKey(kek, 3, Purpose.RAFT), List.of()));
+    wiped.offer(
+        new KeyChange.Bootstrap(
+            NOW, storage, newKey(kek, 3, Purpose.RAFT), List.of(), ClusterVersion.INITIAL));
     byte[] mac = wiped.macConfiguration(CONTEXT);
 
     assertFault(() -> cipher(keys(kek), ring).open(mac, CONTEXT), CoreError.INTEGRITY);

@@ -6,6 +6,7 @@ import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Catalog;
@@ -71,7 +72,8 @@ public final class TestStates {
             new CreatedAt.Recorded(1),
             newKey(kek, 1, Purpose.STORAGE),
             newKey(kek, 2, Purpose.RAFT),
-            List.of()));
+            List.of(),
+            ClusterVersion.INITIAL));
     return applier;
   }
 

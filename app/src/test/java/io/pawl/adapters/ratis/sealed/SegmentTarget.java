@@ -16,6 +16,7 @@ import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
@@ -63,7 +64,11 @@ public final class SegmentTarget implements FuzzTarget {
     this.scratch = scratch;
     Command command =
         new KeyChange.Bootstrap(
-            new CreatedAt.Recorded(1), key(1, Purpose.STORAGE), key(2, Purpose.RAFT), List.of());
+            new CreatedAt.Recorded(1),
+            key(1, Purpose.STORAGE),
+            key(2, Purpose.RAFT),
+            List.of(),
+            ClusterVersion.INITIAL);
     bootstrap = List.of(new Proposal(new RequestId(0, 0, 0), command));
   }
 

@@ -16,6 +16,7 @@ import io.pawl.app.features.kv.state.KvMounts;
 import io.pawl.app.features.login.state.LoginTable;
 import io.pawl.app.features.login.state.Role;
 import io.pawl.app.features.login.state.TokenSettings;
+import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.Sweepable;
 import io.pawl.app.server.state.TestState;
@@ -157,7 +158,8 @@ class AccessQueriesTest {
         new Role(
             WEB,
             new TokenSettings(ImmutableSortedSet.of(), false, ttl, maxTtl, 0, 0, 0),
-            new AppRoleBinding("id", 0, 0));
+            new AppRoleBinding("id", 0, 0),
+            Annotations.NONE);
 
     assertThat(role.tokenSpec(mount, Optional.empty(), "", ImmutableSortedMap.of()).lifetime())
         .isEqualTo(new Lifetime(grantedTtl, grantedMaxTtl, 0, 0, true));

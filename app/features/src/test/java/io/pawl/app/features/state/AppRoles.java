@@ -39,7 +39,8 @@ final class AppRoles {
             .map(spec -> Token.issue(Token.digestOf("token"), spec, Optional.empty(), 1));
     return Arbitraries.oneOf(
         Arbitraries.<LoginChange>of(
-            new LoginChange.PutRole(MOUNT_ID, new Role(WEB, tokens, new AppRoleBinding("ü", 6, 7))),
+            new LoginChange.PutRole(
+                MOUNT_ID, new Role(WEB, tokens, new AppRoleBinding("ü", 6, 7), Annotations.NONE)),
             new LoginChange.PutRole(
                 MOUNT_ID,
                 new Role(

@@ -11,6 +11,7 @@ import io.pawl.app.features.kv.state.KvMounts;
 import io.pawl.app.features.login.state.LoginChange;
 import io.pawl.app.features.login.state.Role;
 import io.pawl.app.features.login.state.TokenSettings;
+import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.TestState;
 import io.pawl.app.server.state.access.AccessGuard;
 import io.pawl.app.server.state.access.Premise;
@@ -76,7 +77,11 @@ class CodecsTest {
   @Test
   void a_jwt_role_with_empty_optional_fields_is_rejected() {
     Role role =
-        new Role(LoginFixtures.WEB, TokenSettings.DEFAULT, new JwtBinding(SignOnFixtures.RULES));
+        new Role(
+            LoginFixtures.WEB,
+            TokenSettings.DEFAULT,
+            new JwtBinding(SignOnFixtures.RULES),
+            Annotations.NONE);
     Bytes padded = new LoginChange.PutRole(1, role).encode().concat(Bytes.wrap(new byte[6]));
 
     assertThatThrownBy(() -> CATALOG.decodeCommand(padded).orElseThrow())

@@ -32,6 +32,7 @@ import io.pawl.app.features.oidc.state.OidcBinding;
 import io.pawl.app.features.transit.state.KeyMaterial;
 import io.pawl.app.features.transit.state.TransitChange;
 import io.pawl.app.features.transit.state.TransitName;
+import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.mount.ValueSettings;
 import io.pawl.app.server.state.policy.Memberships;
 import io.pawl.app.server.state.policy.PolicyName;
@@ -109,7 +110,7 @@ class LimitsTest {
             n ->
                 new LoginChange.Configure(
                     0,
-                    new JwtConfig(new SigningKeys.Static(List.of()), text(n), ""),
+                    new JwtConfig(new SigningKeys.Static(List.of()), text(n), "", List.of()),
                     Optional.empty())),
         new Limit(
             "binding",
@@ -121,7 +122,8 @@ class LimitsTest {
                     new Role(
                         LoginFixtures.WEB,
                         TokenSettings.DEFAULT,
-                        new KubernetesBinding(List.of("a"), List.of("a"), text(n))))));
+                        new KubernetesBinding(List.of("a"), List.of("a"), text(n)),
+                        Annotations.NONE))));
   }
 
   static Stream<Limit> signOn() {

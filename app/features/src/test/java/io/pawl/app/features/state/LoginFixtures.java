@@ -11,6 +11,7 @@ import io.pawl.app.features.login.state.LoginChange;
 import io.pawl.app.features.login.state.Role;
 import io.pawl.app.features.login.state.RoleName;
 import io.pawl.app.features.login.state.TokenSettings;
+import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.token.Token;
@@ -32,7 +33,11 @@ public final class LoginFixtures {
   }
 
   private static Role role(String name) {
-    return new Role(new RoleName(name), TokenSettings.DEFAULT, new AppRoleBinding("id", 0, 0));
+    return new Role(
+        new RoleName(name),
+        TokenSettings.DEFAULT,
+        new AppRoleBinding("id", 0, 0),
+        Annotations.NONE);
   }
 
   /** All these roles have the same role ID. */
@@ -45,7 +50,7 @@ public final class LoginFixtures {
   }
 
   public static Command configure() {
-    JwtConfig config = new JwtConfig(new SigningKeys.Static(List.of("key")), "", "");
+    JwtConfig config = new JwtConfig(new SigningKeys.Static(List.of("key")), "", "", List.of());
     return new LoginChange.Configure(MOUNT.id(), config, Optional.empty());
   }
 

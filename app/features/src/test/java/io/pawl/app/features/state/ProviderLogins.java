@@ -15,6 +15,7 @@ import io.pawl.app.features.login.state.LoginConfig;
 import io.pawl.app.features.login.state.Role;
 import io.pawl.app.features.login.state.RoleName;
 import io.pawl.app.features.login.state.TokenSettings;
+import io.pawl.app.server.state.Annotations;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
@@ -33,9 +34,9 @@ final class ProviderLogins {
   static Arbitrary<Command> changes(Arbitrary<Bytes> envelopes) {
     Arbitrary<LoginConfig> configs =
         Arbitraries.of(
-            new JwtConfig(new SigningKeys.Static(List.of("a", "b")), "issuer", ""),
-            new JwtConfig(new SigningKeys.Jwks(A), "", "role"),
-            new JwtConfig(new SigningKeys.Discovery(B), "", ""),
+            new JwtConfig(new SigningKeys.Static(List.of("a", "b")), "issuer", "", List.of()),
+            new JwtConfig(new SigningKeys.Jwks(A), "", "role", List.of()),
+            new JwtConfig(new SigningKeys.Discovery(B), "", "", List.of()),
             new KubernetesConfig(A, /* hasReviewer= */ true, /* ignoresLocalPod= */ false),
             new KubernetesConfig(B, /* hasReviewer= */ true, /* ignoresLocalPod= */ true),
             new KubernetesConfig(B, /* hasReviewer= */ false, /* ignoresLocalPod= */ true));
@@ -55,6 +56,8 @@ final class ProviderLogins {
         bindings.map(
             binding ->
                 new LoginChange.PutRole(
-                    MOUNT_ID, new Role(new RoleName("role"), TokenSettings.DEFAULT, binding))));
+                    MOUNT_ID,
+                    new Role(
+                        new RoleName("role"), TokenSettings.DEFAULT, binding, Annotations.NONE))));
   }
 }

@@ -22,6 +22,7 @@ import io.pawl.app.features.oidc.state.FlowChange;
 import io.pawl.app.features.oidc.state.FlowId;
 import io.pawl.app.features.oidc.state.OidcBinding;
 import io.pawl.app.features.oidc.state.OidcConfig;
+import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.policy.Identity;
@@ -62,7 +63,7 @@ public final class SignOnFixtures {
       ImmutableList.of(
           WITH_ALGORITHMS,
           new OidcConfig(WITH_ALGORITHMS, "pawl"),
-          new OidcConfig(new JwtConfig(KEYS, "", ""), "pawl"));
+          new OidcConfig(new JwtConfig(KEYS, "", "", List.of()), "pawl"));
 
   private SignOnFixtures() {}
 
@@ -76,7 +77,8 @@ public final class SignOnFixtures {
     for (Binding binding : BINDINGS) {
       RoleName name = new RoleName("role-" + commands.size());
       commands.add(
-          new LoginChange.PutRole(mountId, new Role(name, TokenSettings.DEFAULT, binding)));
+          new LoginChange.PutRole(
+              mountId, new Role(name, TokenSettings.DEFAULT, binding, Annotations.NONE)));
     }
     for (LoginConfig config : CONFIGS) {
       commands.add(

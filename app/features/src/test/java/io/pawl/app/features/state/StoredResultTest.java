@@ -50,6 +50,7 @@ import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
@@ -121,7 +122,12 @@ class StoredResultTest {
       case "WRITER_KEY_NOT_ADDED" ->
           empty(
               "0015 000000000000abcd 0000000000000009",
-              new Bootstrap(TIME, key(STORAGE), key(RAFT), List.of(registration(NEXT, 1))));
+              new Bootstrap(
+                  TIME,
+                  key(STORAGE),
+                  key(RAFT),
+                  List.of(registration(NEXT, 1)),
+                  ClusterVersion.INITIAL));
       case "SLOT_TAKEN" ->
           bootstrapped(
               "0016 000000000001abcd 0000000000000007 0000000000000004"
@@ -321,7 +327,7 @@ class StoredResultTest {
   }
 
   private static Command bootstrap(WrappedKey raft) {
-    return new Bootstrap(TIME, key(STORAGE), raft, List.of());
+    return new Bootstrap(TIME, key(STORAGE), raft, List.of(), ClusterVersion.INITIAL);
   }
 
   private static Command[] generations(int count) {

@@ -43,10 +43,6 @@ public record JwtConfig(
         "jwt_supported_algs must be among RS256, PS256 and ES256, and their variants with 384 and 512.");
   }
 
-  public JwtConfig(SigningKeys keys, String boundIssuer, String defaultRole) {
-    this(keys, boundIssuer, defaultRole, List.of());
-  }
-
   /**
    * Explains why the claims are from the wrong issuer or are not valid now, if so.
    *

@@ -12,10 +12,6 @@ import java.util.SortedMap;
 
 /** A role of a login method: who may log in, and which tokens they get. */
 public record Role(RoleName name, TokenSettings tokens, Binding binding, Annotations annotations) {
-  public Role(RoleName name, TokenSettings tokens, Binding binding) {
-    this(name, tokens, binding, Annotations.NONE);
-  }
-
   public Role storableIn(State state) {
     return new Role(name, tokens, binding, annotations.storableIn(state));
   }

@@ -21,7 +21,7 @@ class ClaimMatchingTest {
   private static final long NOW = 1_800_000_000;
   private static final Endpoint ISSUER = new Endpoint("https://issuer.example", "");
   private static final JwtConfig CONFIG =
-      new JwtConfig(new SigningKeys.Jwks(ISSUER), ISSUER.url(), "");
+      new JwtConfig(new SigningKeys.Jwks(ISSUER), ISSUER.url(), "", List.of());
   private static final JwtBinding ROLE =
       new JwtBinding(new ClaimRules("sub", List.of("pawl", "vault"), "billing", false, List.of()));
 
@@ -89,10 +89,14 @@ class ClaimMatchingTest {
     Claims foreign = with("iss", "https://other.example");
     SigningKeys discovery = new SigningKeys.Discovery(ISSUER);
 
-    assertThat(new JwtConfig(discovery, "", "").violation(foreign, NOW * 1000)).isPresent();
-    assertThat(new JwtConfig(discovery, "https://other.example", "").violation(foreign, NOW * 1000))
+    assertThat(new JwtConfig(discovery, "", "", List.of()).violation(foreign, NOW * 1000))
+        .isPresent();
+    assertThat(
+            new JwtConfig(discovery, "https://other.example", "", List.of())
+                .violation(foreign, NOW * 1000))
         .isEmpty();
-    assertThat(new JwtConfig(CONFIG.keys(), "", "").violation(foreign, NOW * 1000)).isEmpty();
+    assertThat(new JwtConfig(CONFIG.keys(), "", "", List.of()).violation(foreign, NOW * 1000))
+        .isEmpty();
   }
 
   @Test

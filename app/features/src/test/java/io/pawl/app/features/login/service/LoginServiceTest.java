@@ -23,6 +23,7 @@ import io.pawl.app.server.pipeline.Caller;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.pipeline.Outcome;
 import io.pawl.app.server.service.access.TokenService.Issued;
+import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.mount.MountTable;
@@ -69,7 +70,7 @@ final class LoginServiceTest {
   private void grant(String policy) {
     TokenSettings tokens =
         new TokenSettings(ImmutableSortedSet.of(new PolicyName(policy)), true, 0, 0, 0, 0, 0);
-    Role role = new Role(WEB, tokens, new AppRoleBinding("id", 0, 0));
+    Role role = new Role(WEB, tokens, new AppRoleBinding("id", 0, 0), Annotations.NONE);
     follower.commitElsewhere(new LoginChange.PutRole(mount.id(), role));
   }
 

@@ -15,6 +15,7 @@ import io.pawl.app.features.login.state.TokenSettings;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.ScriptedFollower;
 import io.pawl.app.server.pipeline.Outcome;
+import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.mount.MountTable;
@@ -49,7 +50,7 @@ final class RoleServiceTest {
   }
 
   private static Role role(String roleId) {
-    return new Role(WEB, TokenSettings.DEFAULT, new AppRoleBinding(roleId, 0, 0));
+    return new Role(WEB, TokenSettings.DEFAULT, new AppRoleBinding(roleId, 0, 0), Annotations.NONE);
   }
 
   private Outcome<Role> put(Role role, long seenRevision) {

@@ -11,6 +11,7 @@ import io.pawl.app.features.login.io.TestProvider;
 import io.pawl.app.features.login.state.Endpoint;
 import io.pawl.app.features.oidc.service.OidcProvider;
 import io.pawl.app.features.oidc.state.OidcConfig;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +51,7 @@ final class NimbusOidcProviderTest extends ProviderFixture {
   }
 
   private static OidcConfig config(Endpoint issuer) {
-    return new OidcConfig(new JwtConfig(new SigningKeys.Discovery(issuer), "", ""), "pawl");
+    return new OidcConfig(
+        new JwtConfig(new SigningKeys.Discovery(issuer), "", "", List.of()), "pawl");
   }
 }

@@ -119,7 +119,8 @@ final class KeyCommands {
 
   /** The first keys of a cluster, which may be initialized from a backup. */
   static Bootstrap validBootstrap(Model model) {
-    return new Bootstrap(NOW, newKey(model, 1), newKey(model, 2), List.of());
+    return new Bootstrap(
+        NOW, newKey(model, 1), newKey(model, 2), List.of(), ClusterVersion.INITIAL);
   }
 
   static Arbitrary<Template<Command>> rotations() {

@@ -22,6 +22,7 @@ import io.pawl.app.features.login.state.LoginConfig;
 import io.pawl.app.features.login.state.Role;
 import io.pawl.app.features.login.state.RoleName;
 import io.pawl.app.features.login.state.TokenSettings;
+import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.mount.MountType;
@@ -73,9 +74,9 @@ final class LoginCommands {
   static Arbitrary<Template<Command>> providerChanges() {
     Arbitrary<LoginConfig> jwt =
         Arbitraries.of(
-            new JwtConfig(new SigningKeys.Static(List.of("key")), "issuer", ""),
-            new JwtConfig(new SigningKeys.Jwks(A), "", "web"),
-            new JwtConfig(new SigningKeys.Discovery(B), "", ""));
+            new JwtConfig(new SigningKeys.Static(List.of("key")), "issuer", "", List.of()),
+            new JwtConfig(new SigningKeys.Jwks(A), "", "web", List.of()),
+            new JwtConfig(new SigningKeys.Discovery(B), "", "", List.of()));
     Arbitrary<LoginConfig> kubernetes =
         combine(Arbitraries.of(A, B), frequency(Tuple.of(3, true), Tuple.of(1, false)))
             .as((server, hasReviewer) -> new KubernetesConfig(server, hasReviewer, false));
@@ -106,7 +107,8 @@ final class LoginCommands {
   static Template<Command> bind(String role, Binding binding) {
     Action put =
         (mount, name, model) ->
-            new LoginChange.PutRole(mount.id(), new Role(name, TokenSettings.DEFAULT, binding));
+            new LoginChange.PutRole(
+                mount.id(), new Role(name, TokenSettings.DEFAULT, binding, Annotations.NONE));
     return inMount(mount(binding.method()), role, put);
   }
 
@@ -123,7 +125,8 @@ final class LoginCommands {
   }
 
   private static Role role(RoleName name, String roleId) {
-    return new Role(name, TokenSettings.DEFAULT, new AppRoleBinding(roleId, 0, 0));
+    return new Role(
+        name, TokenSettings.DEFAULT, new AppRoleBinding(roleId, 0, 0), Annotations.NONE);
   }
 
   private static Action putRole(String roleId) {

@@ -25,6 +25,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
@@ -72,7 +73,8 @@ class TransitTableTest {
   private DekId restore(long storageKey) {
     DekId id = new DekId(storageKey);
     KeyChange.Bootstrap keys =
-        new KeyChange.Bootstrap(TIME, key(id), key(new DekId(storageKey + 1)), List.of());
+        new KeyChange.Bootstrap(
+            TIME, key(id), key(new DekId(storageKey + 1)), List.of(), ClusterVersion.INITIAL);
     state.restore(keys, new ClusterId(1, storageKey), false);
     return id;
   }
