@@ -201,7 +201,6 @@ public final class EncryptedStore implements WriterRegistryStore {
 
     /**
      * @param fingerprints receives each row's fingerprint, if the scan starts at the first row
-     * @param fingerprints receives that of each row, if the scan starts at the first one
      */
     Scan(Bytes from, BiPredicate<Bytes, Bytes> visitor, ObjLongConsumer<Bytes> fingerprints) {
       this.fingerprints = fingerprints;
