@@ -9,6 +9,7 @@ import io.pawl.adapters.ratis.patched.reflect.LogHook;
 import io.pawl.adapters.ratis.patched.reflect.ReplyExecutor;
 import io.pawl.adapters.ratis.patched.reflect.Signal;
 import io.pawl.adapters.ratis.patched.reflect.SnapshotReload;
+import io.pawl.adapters.ratis.patched.reflect.SoloTerms;
 import io.pawl.adapters.ratis.stored.AuthenticatedHistory;
 import io.pawl.adapters.ratis.stored.LogScrub;
 import io.pawl.adapters.ratis.stored.RequiredKeys;
@@ -113,8 +114,7 @@ public final class RatisLog implements ReplicatedLog {
             .setParameters(
                 new PatchedRpc.Dependencies(
                         confirmation,
-                        () ->
-                            problem().or(settings.notReadyReason()).or(this::outdatedConfiguration),
+                        () -> problem().or(settings.notReadyReason()).or(this::possibleFork),
                         settings.tls(),
                         clock,
                         new RelayService(settings, applier.catalog(), this::localLeader)::addTo)
@@ -153,8 +153,14 @@ public final class RatisLog implements ReplicatedLog {
     return applier.applied().index() <= 1;
   }
 
-  private Optional<String> outdatedConfiguration() {
-    return history.notReadyReason(division.getRaftConf());
+  /** Returns why the log and the configuration may be from different histories (ADR 0087). */
+  private Optional<String> possibleFork() {
+    RaftConfiguration members = division.getRaftConf();
+    long lastTerm =
+        Math.max(status().last().term(), stateMachine.getLastAppliedTermIndex().getTerm());
+    return SoloTerms.isSolo(lastTerm) && history.termOf(members) > lastTerm
+        ? Optional.of("Its last entry is from a single member, and older than its configuration.")
+        : history.notReadyReason(members);
   }
 
   private LocalLeader localLeader() {

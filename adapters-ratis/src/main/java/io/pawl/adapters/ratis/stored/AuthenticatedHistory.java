@@ -88,6 +88,11 @@ public final class AuthenticatedHistory {
     }
   }
 
+  /** Returns the term in which a stored configuration was written, or 0 for any other. */
+  public long termOf(RaftConfiguration configuration) {
+    return terms.getOrDefault(configuration, 0L);
+  }
+
   /**
    * Returns why this member must not request votes under a configuration, if it must not. Every
    * term starts with a configuration entry, so an older one may have been combined with entries of

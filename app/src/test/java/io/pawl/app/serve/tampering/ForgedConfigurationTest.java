@@ -139,6 +139,61 @@ final class ForgedConfigurationTest {
     assertThatOthersKeepTheirState(FORGED_TERM);
   }
 
+  /** The third member has every write, and has missed only an election. */
+  @Test
+  void a_configuration_of_a_later_term_does_not_vouch_for_a_fork() throws IOException {
+    try (PawlClient pawl = cluster.client(0)) {
+      pawl.put("committed", SECRET);
+    }
+    assertThat(cluster.member(2).get("/v1/values/committed").body()).isEqualTo(SECRET);
+    cluster.stopAll();
+    TestNode first = cluster.node(0);
+    setTerm(first, 2 * FORGED_TERM);
+    cluster.start(0);
+    cluster.start(1);
+    first.awaitReady();
+    cluster.stopAll();
+    LogEntryProto later = latestConfiguration(first);
+    forkHistory(FORGED_TERM);
+    Files.write(logOf(first).resolve("raft-meta.conf"), later.toByteArray());
+    setTerm(first, later.getTerm());
+
+    cluster.start(0);
+    cluster.start(2);
+    Deadline.await(
+        () -> "the third member hears from the first",
+        () -> cluster.member(2).status().toStatus().log().term() >= later.getTerm());
+    cluster.start(1);
+    cluster.node(1).awaitReady();
+    cluster.node(2).awaitReady();
+
+    assertThat(Stream.of(1, 2).map(it -> cluster.member(it).get("/v1/values/committed").body()))
+        .containsOnly(SECRET);
+  }
+
+  @Test
+  void a_cluster_shrinks_to_one_member_restarts_and_grows_again() throws IOException {
+    cluster.stop(2);
+    try (PawlClient pawl = cluster.client(0)) {
+      pawl.put("committed", SECRET);
+      pawl.cluster().removeMember("n3");
+      pawl.cluster().removeMember("n2");
+    }
+    assertThat(cluster.node(1).awaitHalt().sentinel()).isEqualTo(LogError.MEMBER_REMOVED);
+    cluster.stop(0);
+    cluster.start(0);
+    cluster.node(0).awaitReady();
+    int added = cluster.add("mvstore");
+
+    cluster.start(added);
+
+    cluster.node(added).awaitAccepted();
+    cluster.node(added).awaitReady();
+    assertThat(cluster.member(added).get("/v1/values/committed").body()).isEqualTo(SECRET);
+    assertThat(cluster.member(added).status().toStatus().log().term())
+        .matches(term -> term % 100 != 1);
+  }
+
   /** Starts the third member last, so that the first has the best chance of being elected. */
   private void assertThatOthersKeepTheirState(long forkTerm) throws IOException {
     cluster.start(0);

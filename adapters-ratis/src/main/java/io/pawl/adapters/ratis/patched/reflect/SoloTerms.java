@@ -74,7 +74,7 @@ public final class SoloTerms {
     }
   }
 
-  private static boolean isSolo(long term) {
+  public static boolean isSolo(long term) {
     return term % INTERVAL == 1;
   }
 
