@@ -1,31 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.kv.service;
 
-import com.github.benmanes.caffeine.cache.Cache;
+import static java.util.Objects.requireNonNull;
+
 import io.pawl.app.api.error.KvError;
 import io.pawl.app.features.kv.state.ChangeTable;
 import io.pawl.app.features.kv.state.ChangeTable.ChangeSet;
-import io.pawl.app.replica.Caches;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.row.Page;
-import io.pawl.domain.row.Rows;
-import io.pawl.domain.wire.Bytes;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
  * Decoded segments of the change history, shared by all feeds. A segment is found by the revision
  * that precedes it, so feeds that follow one another read the same chain of segments. Thread-safe.
+ *
+ * <p>Eviction is first in, first out. A cache that evicts by frequency would keep the segments that
+ * every feed has read, and drop those that a lagging feed needs next.
  */
 final class ChangeCache {
   private static final long MAX_BYTES = 16 << 20;
-  private static final int SEGMENT_OVERHEAD = 100;
+  private static final int SEGMENT_OVERHEAD = 256;
 
   private final State state;
-  private final Cache<Bytes, Segment> segments =
-      Caches.limitedTo(MAX_BYTES, Segment::heapBytes).build();
+  private final Map<Long, Segment> segments = new ConcurrentHashMap<>();
+  private final Queue<Long> loadOrder = new ArrayDeque<>();
+  private long bytes;
 
   /** Every change after some revision, up to and including another. */
   record Segment(List<FeedEvent> events, long through) {
@@ -40,7 +46,7 @@ final class ChangeCache {
   }
 
   Optional<Segment> getIfPresent(long after) {
-    return Optional.ofNullable(segments.getIfPresent(Rows.u64(after)));
+    return Optional.ofNullable(segments.get(after));
   }
 
   /**
@@ -54,10 +60,15 @@ final class ChangeCache {
   }
 
   private synchronized Segment load(long after, LongSupplier limit) {
-    Segment segment = segments.getIfPresent(Rows.u64(after));
+    Segment segment = segments.get(after);
     if (segment == null) {
       segment = scan(after, limit.getAsLong());
-      segments.put(Rows.u64(after), segment);
+      segments.put(after, segment);
+      loadOrder.add(after);
+      bytes += segment.heapBytes();
+      while (bytes > MAX_BYTES) {
+        bytes -= requireNonNull(segments.remove(loadOrder.remove())).heapBytes();
+      }
     }
     return segment;
   }
