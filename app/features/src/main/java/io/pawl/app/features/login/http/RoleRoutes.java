@@ -70,8 +70,7 @@ public record RoleRoutes<B extends Binding>(
             call.mount(), name, current -> Fields.read(call, fields -> read(name, fields, current)))
         .map(
             role ->
-                format
-                    .warning(bindingType.cast(role.binding()))
+                role.flatMap(it -> format.warning(bindingType.cast(it.binding())))
                     .map(VaultResponse::warning)
                     .orElseGet(() -> Response.of(204)));
   }

@@ -54,8 +54,10 @@ public final class RoleService {
    * Creates or updates a role.
    *
    * @param edit derives the role from the current one, if any. It may run more than once
+   * @return the role as written; for a retry, the current one, unless it has been deleted
    */
-  public Operation<Role> put(Mount mount, RoleName name, Function<Optional<Role>, Role> edit) {
+  public Operation<Optional<Role>> put(
+      Mount mount, RoleName name, Function<Optional<Role>, Role> edit) {
     String path = path(mount, name);
     return Operation.readModifyWrite(
             "role.put",
@@ -76,7 +78,7 @@ public final class RoleService {
               return decided
                   .command()
                   .map(LoginChange.PutRole::role)
-                  .orElseGet(() -> edit.apply(LoginTable.role(context.state(), mount.id(), name)));
+                  .or(() -> LoginTable.role(context.state(), mount.id(), name));
             })
         .withResources(path);
   }

@@ -28,6 +28,7 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Exact interleavings of writes by a client that may create roles, but not update them. */
@@ -53,12 +54,16 @@ final class RoleServiceTest {
     return new Role(WEB, TokenSettings.DEFAULT, new AppRoleBinding(roleId, 0, 0), Annotations.NONE);
   }
 
-  private Outcome<Role> put(Role role, long seenRevision) {
+  private Outcome<Optional<Role>> put(Role role, long seenRevision) {
+    return put(current -> role, seenRevision);
+  }
+
+  private Outcome<Optional<Role>> put(Function<Optional<Role>, Role> edit, long seenRevision) {
     return follower.run(
         InMemoryMember.certificate("bob"),
         Optional.of(seenRevision + "-abcdefgh"),
         0,
-        () -> new RoleService().put(mount, WEB, current -> role));
+        () -> new RoleService().put(mount, WEB, edit));
   }
 
   @Test
@@ -69,7 +74,22 @@ final class RoleServiceTest {
           return new Result.Unknown();
         });
 
-    assertThat(resultOf(put(role("new"), follower.leader.revision()))).isEqualTo(role("new"));
+    assertThat(resultOf(put(role("new"), follower.leader.revision()))).contains(role("new"));
+  }
+
+  @Test
+  void a_retry_succeeds_even_if_its_edit_is_no_longer_valid() {
+    long seenRevision = follower.leader.revision();
+    Outcome<?> first = put(role("new"), seenRevision);
+
+    Outcome<?> retry =
+        put(
+            current -> {
+              throw new IllegalArgumentException("The role is incomplete.");
+            },
+            seenRevision);
+
+    assertThat(retry).isInstanceOf(Outcome.Success.class).isEqualTo(first);
   }
 
   @Test
