@@ -14,7 +14,9 @@ import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaMember;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import java.io.IOException;
@@ -25,7 +27,8 @@ import java.util.stream.Stream;
 
 /**
  * Permits the classes of some of Pawl's packages, and otherwise only what {@code allowlist.txt}
- * lists.
+ * lists. It catches mistakes, but is no sandbox: it does not see a constant with mutable contents,
+ * or the identity hash in a default {@code toString}.
  */
 final class Allowlist extends ArchCondition<JavaClass> {
   /** From a class, or a class and a member, to the name prefixes of the classes that may use it. */
@@ -57,10 +60,18 @@ final class Allowlist extends ArchCondition<JavaClass> {
   private boolean mayAccess(JavaClass user, AccessTarget member) {
     JavaClass owner = ownerOf(member);
     if (owner.isArray() || isOwn.test(owner)) {
-      return !member.getName().equals("hashCode");
+      return !member.getName().equals("hashCode")
+          && member.resolveMember().filter(Allowlist::isStaticVariable).isEmpty();
     }
     return Stream.of("*", member.getName(), signature(member))
         .anyMatch(name -> isListed(user, owner.getName() + " " + name));
+  }
+
+  /** Its value depends on what else the process has done. */
+  private static boolean isStaticVariable(JavaMember member) {
+    return member instanceof JavaField
+        && member.getModifiers().contains(JavaModifier.STATIC)
+        && !member.getModifiers().contains(JavaModifier.FINAL);
   }
 
   /** A member that one of Pawl's classes inherits belongs to the class that declares it. */

@@ -20,6 +20,8 @@ import javax.crypto.KeyGenerator;
 public final class DeterminismViolations {
   static final String LOCALIZED_DIGITS = "%d".formatted(1);
 
+  private static long calls;
+
   private DeterminismViolations() {}
 
   static Object date() {
@@ -84,6 +86,18 @@ public final class DeterminismViolations {
 
   static Object defaultCharset(String text) {
     return text.getBytes();
+  }
+
+  static long staticVariable() {
+    return calls++;
+  }
+
+  static boolean stackSize(Supplier<Boolean> recursive) {
+    try {
+      return recursive.get();
+    } catch (StackOverflowError e) {
+      return false;
+    }
   }
 
   static Object reservedForAnotherPackage() {
