@@ -54,6 +54,7 @@
             <configuration>
               <includes>
                 <include>**/arbitrary/**</include>
+                <include>**/RecordedSchema*</include>
               </includes>
             </configuration>
           </execution>
