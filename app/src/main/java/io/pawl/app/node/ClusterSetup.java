@@ -66,7 +66,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, FirstMembers firs
       MemberIdentity previous =
           node.directory()
               .identity()
-              .orElseThrow(() -> new Fault(ClusterError.NOT_INITIALIZED, "This node has no data."))
+              .orElseThrow(() -> ClusterError.NOT_INITIALIZED.fault("This node has no data."))
               .original();
       Survey survey = surveyLostCluster();
       Optional<Origin> origin = Optional.empty();
@@ -93,7 +93,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, FirstMembers firs
     Optional<RunningMember> replica = supervisor.replica();
     if (replica.isPresent() && replica.get().log().readBarrier().join()) {
       // Only a barrier proves that the leader is alive: members briefly remember a dead one.
-      throw new Fault(ClusterError.RECOVERY_REFUSED, "A quorum has just confirmed the leader.");
+      throw ClusterError.RECOVERY_REFUSED.fault("A quorum has just confirmed the leader.");
     }
     Survey survey =
         supervisor
@@ -135,18 +135,16 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, FirstMembers firs
     List<MemberStatus> others = node.peers().statuses(node.settings().otherNodes()).join();
     if (!others.isEmpty()) {
       MemberStatus other = others.get(0);
-      throw new Fault(
-          ClusterError.ALREADY_INITIALIZED,
-          "%s belongs to cluster %s.".formatted(other.member().clientAddress(), other.cluster()));
+      throw ClusterError.ALREADY_INITIALIZED.fault(
+          "%s belongs to cluster %s.", other.member().clientAddress(), other.cluster());
     }
   }
 
   private void requireEmpty() {
     Optional<MemberIdentity> existing = node.directory().identity();
     if (existing.isPresent()) {
-      throw new Fault(
-          ClusterError.ALREADY_INITIALIZED,
-          "This node belongs to cluster %s.".formatted(existing.get().cluster()));
+      throw ClusterError.ALREADY_INITIALIZED.fault(
+          "This node belongs to cluster %s.", existing.get().cluster());
     }
   }
 
@@ -194,8 +192,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, FirstMembers firs
       State state = Features.CATALOG.state(replayed);
       authorization.accept(state);
       if (SuccessionSlice.successor(state).isPresent()) {
-        throw new Fault(
-            ClusterError.ALREADY_RECOVERED,
+        throw ClusterError.ALREADY_RECOVERED.fault(
             "A restore has replaced this cluster, and its successor may be running. If that is lost, use `pawl init --from` with the backup or the saved state.");
       }
       var unused = replay.writeSnapshot(directory.source());

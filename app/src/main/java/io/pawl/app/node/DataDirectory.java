@@ -120,9 +120,8 @@ final class DataDirectory implements AutoCloseable {
     }
     MemberIdentity stored = found.get();
     if (!settings.self(stored.id()).name().equals(settings.name())) {
-      throw new Fault(
-          LogError.STATE_MISMATCH,
-          "%s belongs to %s, not to %s.".formatted(root, stored.id(), settings.name().value()));
+      throw LogError.STATE_MISMATCH.fault(
+          "%s belongs to %s, not to %s.", root, stored.id(), settings.name().value());
     }
     requireNoLinks(stored);
     identity = Optional.of(stored);
@@ -149,9 +148,7 @@ final class DataDirectory implements AutoCloseable {
       return lost;
     }
     if (malformed.isPresent()) {
-      throw new Fault(
-          RequestError.FILE_UNREADABLE,
-          "%s is corrupt. %s".formatted(file, malformed.get().detail()));
+      throw RequestError.FILE_UNREADABLE.fault("%s is corrupt. %s", file, malformed.get().detail());
     }
     return stored;
   }

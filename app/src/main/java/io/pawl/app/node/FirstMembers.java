@@ -10,7 +10,6 @@ import io.pawl.app.api.DiskSpace;
 import io.pawl.app.infra.DiskFaults;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.replica.UnwrappedKeys;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
@@ -59,10 +58,9 @@ record FirstMembers(NodeResources node) {
       DiskSpace space = node.diskSpace();
       if (space.isBelowReserve()) {
         backup.truncate(0);
-        throw new Fault(
-            StoreError.DISK_SPACE_LOW,
-            "The backup does not fit: this node has %s bytes of free disk space and reserves %s."
-                .formatted(space.free(), space.reserve()));
+        throw StoreError.DISK_SPACE_LOW.fault(
+            "The backup does not fit: this node has %s bytes of free disk space and reserves %s.",
+            space.free(), space.reserve());
       }
       Channels.newOutputStream(backup.position(offset)).write(chunk.toArray());
     } catch (IOException e) {

@@ -166,18 +166,16 @@ record JoinClient(NodeResources node) {
     members.addAll(replica.log().members());
     members.addAll(formerPeers(suspended));
     Set<String> addresses = node.addressesOf(members);
-    Fault last =
-        new Fault(LogError.NO_LEADER, "No leader is reachable through %s.".formatted(addresses));
+    Fault last = LogError.NO_LEADER.fault("No leader is reachable through %s.", addresses);
     for (String address : addresses) {
       try {
         return node.peers().join(address, request).join().acknowledged();
       } catch (CompletionException e) {
         if (Throwables.getRootCause(e) instanceof Fault refusal) {
           if (refusal.sentinel() == LogError.MEMBER_REMOVED && hasMajority(replica, request)) {
-            throw new Fault(
-                LogError.NO_LEADER,
-                "%s reports that this member was removed, but a majority does not confirm it."
-                    .formatted(address));
+            throw LogError.NO_LEADER.fault(
+                "%s reports that this member was removed, but a majority does not confirm it.",
+                address);
           }
           if (!isSpecificToNode(refusal.sentinel())) {
             throw refusal;
@@ -185,9 +183,7 @@ record JoinClient(NodeResources node) {
           if (last.sentinel() != LogError.STATE_MISMATCH) {
             last =
                 ABOUT_OTHER_NODE.contains(refusal.sentinel())
-                    ? new Fault(
-                        LogError.NO_LEADER,
-                        "%s failed with %s.".formatted(address, refusal.sentinel()))
+                    ? LogError.NO_LEADER.fault("%s failed with %s.", address, refusal.sentinel())
                     : refusal;
           }
         }

@@ -64,10 +64,8 @@ record MemberStore(NodeResources node, MemberIdentity member) {
       requireKekUnlessEmpty();
       log.markSynced(applied == 0 ? -1 : applied); // An empty store reports index 0.
       if (!log.summarize().isIntact()) {
-        throw new Fault(
-            LogError.LOG_DAMAGED,
-            "The store has entry %s, but the log in %s is damaged."
-                .formatted(applied, log.directory()));
+        throw LogError.LOG_DAMAGED.fault(
+            "The store has entry %s, but the log in %s is damaged.", applied, log.directory());
       }
     } catch (Fault fault) {
       // Damage is fatal only for a sole member. A member with peers recovers by rejoining.
@@ -100,10 +98,8 @@ record MemberStore(NodeResources node, MemberIdentity member) {
   void requireNotAheadOf(long recovered) {
     long applied = unencryptedPosition().map(LogPosition::index).orElse(0L);
     if (applied > recovered) {
-      throw new Fault(
-          ClusterError.STORE_NOT_CONVERTIBLE,
-          "The store has entry %s, but the other files end at entry %s."
-              .formatted(applied, recovered));
+      throw ClusterError.STORE_NOT_CONVERTIBLE.fault(
+          "The store has entry %s, but the other files end at entry %s.", applied, recovered);
     }
   }
 

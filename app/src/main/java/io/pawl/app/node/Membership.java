@@ -166,7 +166,7 @@ final class Membership implements AutoCloseable {
     nameAttempts = 0;
     if (replica.log().status().last().index() < acknowledged) {
       String detail = "The log ends before acknowledged entry %s.".formatted(acknowledged);
-      replica.failure().complete(new Fault(ClusterError.MEMBER_LOST_DATA, detail));
+      replica.failure().complete(ClusterError.MEMBER_LOST_DATA.fault(detail));
       return false;
     }
     supervisor.onAccepted(replica);
@@ -206,9 +206,8 @@ final class Membership implements AutoCloseable {
             .findFirst();
     if (replaced.isPresent()) {
       if (self.accepted() && !replaced.get().nodes().contains(replica.self().node())) {
-        throw new Fault(
-            LogError.MEMBER_REMOVED,
-            "%s was removed before the cluster was restored.".formatted(self.id()));
+        throw LogError.MEMBER_REMOVED.fault(
+            "%s was removed before the cluster was restored.", self.id());
       }
       supervisor.retire(replica);
     } else if (!self.accepted()

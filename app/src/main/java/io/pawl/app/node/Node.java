@@ -84,14 +84,11 @@ public final class Node implements AutoCloseable {
     if (memberCredentials == null
         && !settings.isLoopbackOnly()
         && !settings.security().insecure()) {
-      throw new Fault(
-          RequestError.TLS_REQUIRED,
-          "%s would listen on a non-loopback address without TLS."
-              .formatted(settings.name().value()));
+      throw RequestError.TLS_REQUIRED.fault(
+          "%s would listen on a non-loopback address without TLS.", settings.name().value());
     }
     if (settings.kek() instanceof KekSource.Unconfigured) {
-      throw new Fault(
-          KekError.KEK_REQUIRED,
+      throw KekError.KEK_REQUIRED.fault(
           "No KEK is configured. For a new cluster, generate one with `pawl kek generate FILE`.");
     }
     PrometheusMetrics metrics = new PrometheusMetrics();
@@ -179,14 +176,12 @@ public final class Node implements AutoCloseable {
   private Credentials credentials(TlsFiles files, Path membersCa) {
     Credentials credentials = Credentials.of(files.withAuthorities(membersCa));
     if (!credentials.name().equals(settings.name())) {
-      throw new Fault(
-          RequestError.CERTIFICATE_UNUSABLE,
-          "The certificate was issued to %s, but this node is %s."
-              .formatted(credentials.name().value(), settings.name().value()));
+      throw RequestError.CERTIFICATE_UNUSABLE.fault(
+          "The certificate was issued to %s, but this node is %s.",
+          credentials.name().value(), settings.name().value());
     }
     if (credentials.sharesCaWith(Credentials.of(files))) {
-      throw new Fault(
-          RequestError.CERTIFICATE_UNUSABLE,
+      throw RequestError.CERTIFICATE_UNUSABLE.fault(
           "--members-ca and --tls-ca share a CA, so any client could join the cluster and read"
               + " everything. Use a separate CA for members.");
     }

@@ -132,8 +132,7 @@ final class RestoreStage implements RestoreService.Stage {
   }
 
   private static Fault interrupted() {
-    return new Fault(
-        ClusterError.RESTORE_INTERRUPTED,
+    return ClusterError.RESTORE_INTERRUPTED.fault(
         "This member has restarted, or has received another backup since.");
   }
 

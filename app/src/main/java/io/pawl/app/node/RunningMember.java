@@ -315,8 +315,7 @@ final class RunningMember implements AutoCloseable {
     @Override
     public void verify(Path file) {
       if (!SnapshotFile.verify(file, node.kek()::unwrap).cluster().equals(identity.clusterId())) {
-        throw new Fault(
-            LogError.SNAPSHOT_FOREIGN, "%s is not of the current cluster.".formatted(file));
+        throw LogError.SNAPSHOT_FOREIGN.fault("%s is not of the current cluster.", file);
       }
     }
   }

@@ -125,11 +125,10 @@ final class Supervisor implements AutoCloseable {
     SuspendedMember member = suspended;
     if (member == null) {
       return directory.identity().filter(it -> it.accepted() || it.bootstrapper()).isPresent()
-          ? new Fault(ClusterError.MEMBER_SUSPENDED, "This member is restarting.")
-          : new Fault(ClusterError.NOT_INITIALIZED, joinProgress);
+          ? ClusterError.MEMBER_SUSPENDED.fault("This member is restarting.")
+          : ClusterError.NOT_INITIALIZED.fault(joinProgress);
     }
-    return new Fault(
-        ClusterError.MEMBER_SUSPENDED,
+    return ClusterError.MEMBER_SUSPENDED.fault(
         hasGivenUp()
             ? "This member's data keeps being damaged. Replace its disk, and restart the node."
             : (member.reason() + " " + joinProgress).strip());
@@ -285,7 +284,7 @@ final class Supervisor implements AutoCloseable {
     RunningMember started;
     try {
       if (log.isErased()) {
-        throw new Fault(LogError.LOG_DAMAGED, "%s is missing or empty.".formatted(log.directory()));
+        throw LogError.LOG_DAMAGED.fault("%s is missing or empty.", log.directory());
       }
       started = RunningMember.open(self, node, init, restores, () -> joinProgress);
     } catch (Fault fault) {

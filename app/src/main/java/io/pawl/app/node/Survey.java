@@ -81,7 +81,7 @@ record Survey(MemberStatus self, List<Member> members, List<MemberStatus> others
   void requireNotRecovered() {
     Optional<String> recovery = earlierRecovery(self, others);
     if (recovery.isPresent()) {
-      throw new Fault(ClusterError.ALREADY_RECOVERED, recovery.get());
+      throw ClusterError.ALREADY_RECOVERED.fault(recovery.get());
     }
   }
 
@@ -148,7 +148,7 @@ record Survey(MemberStatus self, List<Member> members, List<MemberStatus> others
 
   @FormatMethod
   private static Fault unsafe(String format, Object... arguments) {
-    return new Fault(ClusterError.RECOVERY_UNSAFE, String.format(format, arguments));
+    return ClusterError.RECOVERY_UNSAFE.fault(String.format(format, arguments));
   }
 
   /**
@@ -163,9 +163,7 @@ record Survey(MemberStatus self, List<Member> members, List<MemberStatus> others
     boolean hasCandidate = running.stream().anyMatch(Survey::mayBeElected);
     if (2 * running.size() > members.size() && hasCandidate) {
       String names = running.stream().map(it -> it.member().node()).collect(joining(", "));
-      throw new Fault(
-          ClusterError.RECOVERY_REFUSED,
-          "A majority of the members is running: %s.".formatted(names));
+      throw ClusterError.RECOVERY_REFUSED.fault("A majority of the members is running: %s.", names);
     }
   }
 

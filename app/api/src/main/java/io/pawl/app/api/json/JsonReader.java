@@ -156,6 +156,6 @@ final class JsonReader {
   }
 
   static Fault malformed(String detail) {
-    return new Fault(CoreError.INPUT_MALFORMED, "JSON: " + detail);
+    return CoreError.INPUT_MALFORMED.fault("JSON: " + detail);
   }
 }

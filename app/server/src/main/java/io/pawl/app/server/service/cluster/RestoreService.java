@@ -13,7 +13,6 @@ import io.pawl.app.server.state.succession.Succession;
 import io.pawl.app.server.state.succession.SuccessionSlice;
 import io.pawl.app.server.state.succession.Successor;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
@@ -74,17 +73,15 @@ public record RestoreService(Stage stage, ClusterView cluster) {
 
   private void requireAbleToFollow(MemberStatus member, long backupLength) {
     if (!member.kekIds().containsAll(cluster.self().get().kekIds())) {
-      throw new Fault(
-          KekError.KEK_MISMATCH,
-          "%s lacks a KEK that this member has, and that the backup may need."
-              .formatted(member.member().node()));
+      throw KekError.KEK_MISMATCH.fault(
+          "%s lacks a KEK that this member has, and that the backup may need.",
+          member.member().node());
     }
     long needed = member.disk().reserve() + DISK_SPACE_FACTOR * backupLength;
     if (member.disk().free() < needed) {
-      throw new Fault(
-          StoreError.DISK_SPACE_LOW,
-          "%s needs %s free bytes for the restore, but has %s. If its backups share that disk, move some."
-              .formatted(member.member().node(), needed, member.disk().free()));
+      throw StoreError.DISK_SPACE_LOW.fault(
+          "%s needs %s free bytes for the restore, but has %s. If its backups share that disk, move some.",
+          member.member().node(), needed, member.disk().free());
     }
   }
 
@@ -118,8 +115,7 @@ public record RestoreService(Stage stage, ClusterView cluster) {
             Permission.OPERATOR,
             context -> {
               if (ClusterVersion.V2.isAfter(context.state().clusterVersion())) {
-                throw new Fault(
-                    CoreError.UPGRADE_REQUIRED,
+                throw CoreError.UPGRADE_REQUIRED.fault(
                     "Restoring a running cluster needs cluster version 2.");
               }
               return body.run(context);
