@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Tests that encrypt the log of a Ratis example application with keys from a Pawl cluster. */
+/** Checks that the guides quote their example programs verbatim. */
 @NullMarked
 package io.pawl.app.sealed;
 

@@ -26,7 +26,7 @@ import java.util.Optional;
 public record Register(Registration registration) implements Command {
   static final int OPCODE = 0x03;
 
-  /** Only keys that this cluster generated accept writers. Restored keys are decrypt-only. */
+  /** A key with an origin is from a backup, which may lack used epochs, so it only decrypts. */
   @Override
   public StoredResult decide(Transaction tx) {
     DekId dek = registration.dek();

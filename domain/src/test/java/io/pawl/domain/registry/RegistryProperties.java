@@ -87,7 +87,7 @@ class RegistryProperties {
     return Arbitraries.of(STORAGE, RAFT, new DekId(1), new DekId(9));
   }
 
-  /** There are few values, so that writers often meet. The first two nodes share a slot. */
+  /** There are few values, so registrations often conflict. The first two nodes share a slot. */
   private static Arbitrary<Registration> registrations() {
     return Combinators.combine(
             keys(),

@@ -71,8 +71,8 @@ public final class StoreApplier implements Applier {
    * Creates the applier of a running member.
    *
    * @param reservedBytes the disk space that snapshots must leave free for the log, in bytes
-   * @param beforeUpgrade receives each higher cluster version before the store does, and that of
-   *     the store itself
+   * @param beforeUpgrade called with each higher cluster version before it is stored, and at
+   *     startup if the store is past the initial version
    * @throws Fault {@code RELEASE_TOO_OLD}
    */
   public StoreApplier(
@@ -226,7 +226,6 @@ public final class StoreApplier implements Applier {
    * Makes commands part of a {@linkplain #restore restored} state, before its cluster has a log.
    */
   public void amendRestored(List<Command> commands) {
-
     commands.forEach(command -> store.commit(StateMachine.dryRun(stored, command).writes()));
     store.sync();
   }

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  * What the body of every operation may use, and its only access to the replicated state. Each kind
  * of {@link Operation} receives a subclass with what only that kind may do.
  *
- * <p>The futures complete on a thread that serves requests, never on one of the log. Not
+ * <p>The futures complete on a thread that serves requests, never on a Raft thread. Not
  * thread-safe: the steps of an operation run one after another.
  */
 public abstract class Context implements Threads {
@@ -180,7 +180,7 @@ public abstract class Context implements Threads {
       return Account.anonymous(execution.request().caller().address());
     }
 
-    /** Whether a refusal would be final. Otherwise, the pipeline passes a barrier and retries. */
+    /** Whether the state is known to be current. If not, a refusal is retried after a barrier. */
     public boolean isCurrent() {
       return execution.attempts().isConfirmed();
     }
@@ -229,7 +229,7 @@ public abstract class Context implements Threads {
       execution.requireClient();
     }
 
-    /** Tells the pipeline that a stream has ended, long after its operation returned. */
+    /** Call when the stream ends. If a denial ended it, this records that in the audit log. */
     public void streamEnded() {
       execution
           .authorization()

@@ -18,14 +18,14 @@ import java.util.concurrent.CompletableFuture;
  * that took effect. It looks for that result twice:
  *
  * <ol>
- *   <li>Before the state is read. A request that can no longer take effect could otherwise probe
- *       the state through its refusals, for example for the length of a value.
+ *   <li>Before the state is read. A client could otherwise reuse an idempotency key with other
+ *       bodies, and learn from the refusals, such as the length of a value, without writing.
  *   <li>After a refusal. An earlier attempt can commit at any moment, so its own write may have
  *       caused the refusal.
  * </ol>
  *
- * A command that was derived from such a write is harmless, because the state machine deduplicates
- * it.
+ * If the body sees that write and still returns a command, the state machine deduplicates it. A
+ * conflict starts a new <em>round</em>, which has its own request id.
  */
 record ReadModifyWrite<C extends Command>(
     Execution execution, Set<Sentinel> conflicts, Operation.Body<Context.Read, C> modify) {
