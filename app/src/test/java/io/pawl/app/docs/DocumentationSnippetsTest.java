@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.sealed;
+package io.pawl.app.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
