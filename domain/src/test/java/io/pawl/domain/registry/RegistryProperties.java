@@ -167,6 +167,10 @@ class RegistryProperties {
     }
 
     void assertSameWriters() {
+      for (DekId key : model.ring.keySet()) {
+        assertThat(WriterTable.summary(machine.view(), key).writers())
+            .isEqualTo(model.granted.keySet().stream().filter(it -> it.dek().equals(key)).count());
+      }
       for (WriterKey slot : model.granted.keySet()) {
         List<Registration> history = model.granted.get(slot);
         Registration first = history.get(0);
