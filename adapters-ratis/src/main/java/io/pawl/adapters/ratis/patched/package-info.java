@@ -167,6 +167,10 @@
  *     <td>Replaces the term and vote with an empty file if it cannot write them.
  *     <td>{@code a_failed_write_replaces_the_file_with_an_empty_one}
  *   <tr>
+ *     <td>{@code SoloTerms}
+ *     <td>Elects the first member without a vote while the second is being added.
+ *     <td>{@code ForgedConfigurationTest}, with the patch removed
+ *   <tr>
  *     <td>{@link SyncMarkWriter}
  *     <td>Does not record how far the log is synced, and has no callback after a sync.
  *     <td>{@code TornLogTest}, with the patch removed

@@ -129,7 +129,7 @@ public final class LogHook {
    */
   private RaftStorageMetadata writeVote() throws IOException {
     synchronized (division) {
-      new SoloTerms(division).checkElection();
+      new SoloTerms(division).cancelElectionInWrongTerm();
       RaftStorageMetadata vote = new RaftState(division).vote();
       try {
         storedLog(division).voteFile().write(vote);
@@ -169,7 +169,7 @@ public final class LogHook {
     @Override
     public RaftStorageMetadata loadMetadata() throws IOException {
       // Ratis calls this once, after it has read the log and before its first election.
-      new SoloTerms(division).checkStoredConfiguration();
+      new SoloTerms(division).requireVoteOfSecondMember();
       return readVote(log);
     }
 

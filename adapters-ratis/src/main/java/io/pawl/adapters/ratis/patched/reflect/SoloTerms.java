@@ -16,6 +16,7 @@ import org.apache.ratis.server.raftlog.LogProtoUtils;
  * and Raft could not tell their entries apart.
  */
 public final class SoloTerms {
+  /** Large enough that an election among several members rarely has to skip a term. */
   private static final long INTERVAL = 100;
 
   private final RaftServer.Division division;
@@ -30,7 +31,7 @@ public final class SoloTerms {
    * Cancels an election that has just started in the wrong kind of term. Ratis disregards an
    * election whose term has passed, and starts another one in the term that follows.
    */
-  void checkElection() throws IOException {
+  void cancelElectionInWrongTerm() throws IOException {
     DivisionInfo info = division.getInfo();
     long term = info.getCurrentTerm();
     if (info.isCandidate() && isSolo(term) != isAlone()) {
@@ -42,7 +43,7 @@ public final class SoloTerms {
    * Drops the old half of a stored configuration that adds the second member, because Ratis would
    * elect the first without a vote. The quorum is both members either way.
    */
-  void checkStoredConfiguration() throws IOException {
+  void requireVoteOfSecondMember() throws IOException {
     RaftConfiguration members = division.getRaftConf();
     if (members.getPreviousPeers().size() == 1 && !isAlone()) {
       LogEntryProto.Builder entry =
