@@ -18,6 +18,7 @@ import io.pawl.app.node.NodeSettings.Limits;
 import io.pawl.app.node.NodeSettings.Security;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -25,6 +26,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +49,12 @@ public final class LocalCluster implements AutoCloseable {
 
   private final Path home;
   private final Consumer<Fault> halt;
-  private final Map<String, NodeSettings> nodes = new LinkedHashMap<>();
+  private final Map<String, String> engines;
+  private final HostAndPort first;
+  private final Map<String, Addresses> nodes = new LinkedHashMap<>();
   private final Map<String, Node> running = new ConcurrentHashMap<>();
+
+  private record Addresses(HostAndPort listen, HostAndPort http) {}
 
   /**
    * Configures the nodes without starting them.
@@ -60,43 +67,25 @@ public final class LocalCluster implements AutoCloseable {
       throws IOException {
     this.home = Files.createTempDirectory("pawl-");
     this.halt = halt;
+    this.engines = new HashMap<>(engines);
     new KekSource.InFile(kek()).generate();
-    List<HostAndPort> addresses =
-        freePorts(2 * engines.size()).stream()
-            .map(free -> HostAndPort.fromParts(HOST, free))
-            .collect(Collectors.toCollection(ArrayList::new));
-    HostAndPort first = port == 0 ? addresses.remove(0) : HostAndPort.fromParts(HOST, port);
-    engines.forEach(
-        (name, engine) ->
-            nodes.put(
-                name,
-                new NodeSettings(
-                    new NodeName(name),
-                    home.resolve(name),
-                    engine,
-                    Address.of(addresses.remove(0)),
-                    Address.of(nodes.isEmpty() ? first : addresses.remove(0)),
-                    List.of(first),
-                    new KekSource.InFile(kek()),
-                    Security.LOCAL,
-                    Limits.DEFAULT,
-                    null,
-                    /* backups= */ null)));
+    Iterator<HostAndPort> free = freeAddresses(2 * engines.size()).iterator();
+    this.first = port == 0 ? free.next() : HostAndPort.fromParts(HOST, port);
+    for (String name : engines.keySet()) {
+      nodes.put(name, new Addresses(free.next(), nodes.isEmpty() ? first : free.next()));
+    }
   }
 
   /** Keeps every socket open until the end, so that the ports are distinct. */
-  private static List<Integer> freePorts(int count) throws IOException {
-    List<ServerSocket> sockets = new ArrayList<>();
-    try {
+  private static List<HostAndPort> freeAddresses(int count) throws IOException {
+    List<HostAndPort> addresses = new ArrayList<>();
+    try (ResourceStack sockets = new ResourceStack()) {
       for (int n = 0; n < count; n++) {
-        sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-      }
-      return new ArrayList<>(sockets.stream().map(ServerSocket::getLocalPort).toList());
-    } finally {
-      for (ServerSocket socket : sockets) {
-        socket.close();
+        ServerSocket socket = sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
+        addresses.add(HostAndPort.fromParts(HOST, socket.getLocalPort()));
       }
     }
+    return addresses;
   }
 
   /** Starts all nodes. The first one initializes a cluster, and the others join it. */
@@ -138,26 +127,24 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Starts a node on another storage engine, which rebuilds its store from the log. */
   void start(String name, String engine) {
-    NodeSettings old = settings(name);
-    nodes.put(
-        name,
-        new NodeSettings(
-            old.name(),
-            old.data(),
-            engine,
-            old.listen(),
-            old.http(),
-            old.join(),
-            old.kek(),
-            old.security(),
-            old.limits(),
-            old.auditLog(),
-            /* backups= */ null));
+    engines.put(name, engine);
     start(name);
   }
 
   private NodeSettings settings(String name) {
-    return Objects.requireNonNull(nodes.get(name));
+    Addresses node = Objects.requireNonNull(nodes.get(name));
+    return new NodeSettings(
+        new NodeName(name),
+        home.resolve(name),
+        Objects.requireNonNull(engines.get(name)),
+        Address.of(node.listen()),
+        Address.of(node.http()),
+        List.of(first),
+        new KekSource.InFile(kek()),
+        Security.LOCAL,
+        Limits.DEFAULT,
+        /* auditLog= */ null,
+        /* backups= */ null);
   }
 
   public void stop(String name) {
@@ -172,7 +159,7 @@ public final class LocalCluster implements AutoCloseable {
   /** The URLs of all nodes, for {@code PAWL_ADDR}. */
   public String addresses() {
     return nodes.values().stream()
-        .map(node -> "http://" + node.http().advertised())
+        .map(node -> "http://" + node.http())
         .collect(Collectors.joining(","));
   }
 
