@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.Lists;
 import com.google.common.io.MoreFiles;
 import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.OwnerOnly;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
 import java.io.InputStream;
@@ -134,8 +135,7 @@ public final class AuditArchive {
     Path temp = directory.resolve("." + log.getFileName() + ".pawl-tmp");
     Files.deleteIfExists(temp);
     try {
-      try (OutputStream out =
-              Files.newOutputStream(Files.createFile(temp, AuditFile.OWNER_ONLY), NOFOLLOW_LINKS);
+      try (OutputStream out = OwnerOnly.newOutputStream(temp);
           OutputStream gzip = new GZIPOutputStream(out, BUFFER_BYTES);
           InputStream in = Files.newInputStream(file, NOFOLLOW_LINKS)) {
         in.transferTo(gzip);

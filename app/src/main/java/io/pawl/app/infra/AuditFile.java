@@ -2,8 +2,11 @@
 package io.pawl.app.infra;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
 import static java.util.Objects.requireNonNull;
 
+import io.pawl.ports.support.OwnerOnly;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,10 +15,7 @@ import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class AuditFile implements AuditSink {
   private static final long ROTATION_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-  static final FileAttribute<?> OWNER_ONLY =
-      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
   private final Path file;
   private @Nullable FileChannel channel;
@@ -83,9 +81,7 @@ final class AuditFile implements AuditSink {
       // Read the file key before opening, so that a rotation in between is not missed.
       fileKey = currentFileKey();
       checkedNanos = now;
-      channel =
-          FileChannel.open(
-              file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND), OWNER_ONLY);
+      channel = FileChannel.open(file, Set.of(CREATE, APPEND), OwnerOnly.fileAttributes(file));
       isTorn = endsInTornLine();
     }
     return requireNonNull(channel);

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,15 +50,10 @@ final class RotatingAuditFile implements AuditSink {
   }
 
   static RotatingAuditFile open(Path file, long maxBytes, Runnable onDeletion) throws IOException {
+    ThreadFactory threads =
+        new ThreadFactoryBuilder().setNameFormat("pawl-audit-archive").setDaemon(true).build();
     return new RotatingAuditFile(
-        file,
-        maxBytes,
-        onDeletion,
-        Executors.newSingleThreadExecutor(
-            new ThreadFactoryBuilder()
-                .setNameFormat("pawl-audit-archive")
-                .setDaemon(true)
-                .build()));
+        file, maxBytes, onDeletion, Executors.newSingleThreadExecutor(threads));
   }
 
   /** Sets an oversized log aside, so that the size limit cannot delete years of records at once. */
