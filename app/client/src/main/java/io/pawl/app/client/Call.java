@@ -25,11 +25,8 @@ record Call(String method, String target, Bytes body, Map<String, String> header
   }
 
   static Call of(String method, String target, Record document) {
-    return new Call(
-        method,
-        target,
-        Bytes.utf8(Json.write(document)),
-        Map.of("Content-Type", "application/json"));
+    Bytes body = Bytes.utf8(Json.write(document));
+    return new Call(method, target, body, Map.of("Content-Type", "application/json"));
   }
 
   /** A request to Vault's API. The {@code Accept} header makes Pawl report an error's sentinel. */

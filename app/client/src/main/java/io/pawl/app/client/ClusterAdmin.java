@@ -197,10 +197,8 @@ public final class ClusterAdmin {
           .toList();
     } catch (Fault e) {
       if (e.sentinel().kind().retry() == Kind.Retry.NEVER) {
-        throw new Fault(
-            CoreError.OUTCOME_UNKNOWN,
-            "The progress of the restore is not visible. " + e.detail(),
-            e);
+        throw CoreError.OUTCOME_UNKNOWN.fault(
+            e, "The progress of the restore is not visible. %s", e.detail());
       }
       return List.of();
     }

@@ -90,12 +90,11 @@ public final class PawlClient implements AutoCloseable {
      */
     public Map<String, String> fields() {
       Map<String, String> fields = new LinkedHashMap<>();
-      jsonObject()
-          .forEach(
-              (name, field) ->
-                  fields.put(
-                      String.valueOf(name),
-                      field instanceof String string ? string : Json.write(field)));
+      for (Map.Entry<?, ?> field : jsonObject().entrySet()) {
+        String text =
+            field.getValue() instanceof String string ? string : Json.write(field.getValue());
+        fields.put(String.valueOf(field.getKey()), text);
+      }
       return Collections.unmodifiableMap(fields);
     }
 
@@ -175,13 +174,8 @@ public final class PawlClient implements AutoCloseable {
    * @param mediaType the media type that reads will report
    */
   public WriteResult put(String name, byte[] bytes, String mediaType, Condition condition) {
-    return writeValue(
-        new Call(
-            "PUT",
-            mounted(Call.path(VALUES, name)),
-            Bytes.copyOf(bytes),
-            Map.of("Content-Type", mediaType)),
-        condition);
+    Call call = new Call("PUT", mounted(Call.path(VALUES, name)), Bytes.copyOf(bytes), Map.of());
+    return writeValue(call.with("Content-Type", mediaType), condition);
   }
 
   /** Soft-deletes a value. Use {@link #undo} to restore it. */

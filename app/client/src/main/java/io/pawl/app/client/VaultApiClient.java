@@ -121,9 +121,7 @@ public final class VaultApiClient {
         parameters.entrySet().stream()
             .map(it -> Call.encodeQuery(it.getKey()) + "=" + Call.encodeQuery(it.getValue()))
             .collect(joining("&", "?", ""));
-    HttpResponse<byte[]> response =
-        transport.sendOnce(Call.vault("GET", target(path) + query, Bytes.EMPTY));
-    return authOf(response);
+    return authOf(transport.sendOnce(Call.vault("GET", target(path) + query, Bytes.EMPTY)));
   }
 
   private static String target(String path) {

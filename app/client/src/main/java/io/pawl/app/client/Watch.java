@@ -56,7 +56,7 @@ final class Watch implements AutoCloseable {
       while (!closed) {
         LineReader current = lines;
         if (current == null) {
-          current = new LineReader(transport, target, revision - 1);
+          current = new LineReader(revision - 1);
           lines = current;
         } else {
           String line = current.next();
@@ -117,7 +117,7 @@ final class Watch implements AutoCloseable {
   }
 
   /** The lines of one response. Applies backpressure by requesting one line at a time. */
-  private static final class LineReader
+  private final class LineReader
       implements BodyHandler<Void>, Flow.Subscriber<String>, AutoCloseable {
     /** Marks the end of the response. */
     static final String END = "";
@@ -133,13 +133,11 @@ final class Watch implements AutoCloseable {
 
     private final long openedAt = System.nanoTime();
     private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
-    private final HttpTransport transport;
     private final CompletableFuture<?> response;
     private volatile int status;
     private volatile Flow.@Nullable Subscription subscription;
 
-    LineReader(HttpTransport transport, String target, long after) {
-      this.transport = transport;
+    LineReader(long after) {
       response = transport.openStream(target + "&after=" + after, this);
       // Signal the end only on failure. After a success, there may still be lines to request.
       var unused =
