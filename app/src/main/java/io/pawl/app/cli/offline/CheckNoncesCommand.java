@@ -15,7 +15,6 @@ import picocli.CommandLine.Parameters;
 
 /** Scans files for distinct ciphertexts that share a nonce. */
 @Command(
-    name = "check-nonces",
     description = {
       "Scan stored ciphertexts for nonce reuse. Exits with code 14 if any is found.",
       "Reads the data directories of stopped nodes, snapshots and backups."

@@ -11,7 +11,6 @@ import io.pawl.domain.fault.Fault;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,7 +18,6 @@ import picocli.CommandLine.Parameters;
 
 /** Prints the decoded contents of a snapshot or log segment. */
 @Command(
-    name = "inspect",
     description = {
       "Decode a snapshot, backup or log segment, without revealing secrets.",
       "Never prints plaintext or key material. Members with the same state have identical"
@@ -47,19 +45,14 @@ public final class InspectCommand extends PawlCommand {
   @Override
   protected Stream<Inspected> run(Console console) {
     KekSource kek = parseArgument(options::source);
-    // Stream the parts, because a snapshot may not fit in memory.
-    return Stream.of(file)
-        .<StoredFile.Part>mapMulti((path, parts) -> read(path, kek, parts))
-        .map(Inspected::of);
-  }
-
-  private static void read(Path file, KekSource kek, Consumer<StoredFile.Part> parts) {
     try (OfflineKeys keys = new OfflineKeys(kek)) {
-      if (!StoredFile.read(file, keys, parts)) {
+      // Print each part at once, because a snapshot may not fit in memory.
+      if (!StoredFile.read(file, keys, part -> print(console, Inspected.of(part)))) {
         throw StoredFile.unrecognized(file);
       }
     } catch (IOException | UncheckedIOException e) {
       throw new Fault(RequestError.FILE_UNREADABLE, e + ".", e);
     }
+    return Stream.empty();
   }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
+import com.google.common.base.Joiner;
+import com.google.common.collect.Iterables;
 import com.google.common.hash.Hashing;
 import io.pawl.app.api.error.RequestError;
 import io.pawl.app.cli.command.CliError;
@@ -19,8 +21,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.IExitCodeGenerator;
 
 /**
@@ -145,9 +145,6 @@ public record NonceReport(
   public String toString() {
     String table =
         TextTable.format("KEY, CIPHERTEXTS", keys, key -> List.of(key.id(), key.envelopes()));
-    return Stream.of(Stream.of(table), repetitions.stream(), problems.stream())
-        .flatMap(lines -> lines)
-        .map(Object::toString)
-        .collect(Collectors.joining("\n"));
+    return Joiner.on("\n").join(Iterables.concat(List.of(table), repetitions, problems));
   }
 }

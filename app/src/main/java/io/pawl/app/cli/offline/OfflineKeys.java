@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
+import com.google.common.base.Suppliers;
 import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.adapters.ratis.stored.LogVisitor;
 import io.pawl.adapters.ratis.stored.StoredEntry;
@@ -30,7 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
 /** The keys of an offline command. It opens the KEK only when a file needs it. */
 final class OfflineKeys implements AutoCloseable {
@@ -41,20 +42,18 @@ final class OfflineKeys implements AutoCloseable {
   private final KekSource source;
   private final ResourceStack closeables = new ResourceStack();
   private final Map<Path, Log> logs = new HashMap<>();
-  private @Nullable Kek kek;
+  private final Supplier<Kek> kek;
 
   OfflineKeys(KekSource source) {
     this.source = source;
+    this.kek = Suppliers.memoize(() -> closeables.add(source.open()));
   }
 
   Kek kekFor(Path file) {
     if (source instanceof KekSource.Unconfigured) {
       throw KekError.KEK_REQUIRED.fault("%s is encrypted.", file);
     }
-    if (kek == null) {
-      kek = closeables.add(source.open());
-    }
-    return kek;
+    return kek.get();
   }
 
   /**
