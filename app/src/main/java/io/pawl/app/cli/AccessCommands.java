@@ -158,7 +158,6 @@ final class AccessCommands {
   }
 
   @Command(
-      name = "access",
       description = "List the rules that `pawl allow` and `pawl deny` have given to principals.",
       footer = "pawl access billing",
       subcommands = Explain.class)
@@ -178,17 +177,13 @@ final class AccessCommands {
 
     @Override
     protected Stream<Access> run(PawlClient pawl, Console console) {
-      List<Access> all =
-          pawl.access().rules().stream()
-              .map(entry -> new Access(entry.name(), entry.denied(), entry.rules()))
-              .toList();
-      return principal == null
-          ? all.stream()
-          : Stream.of(
-              all.stream()
-                  .filter(entry -> entry.name().equals(principal))
-                  .findFirst()
-                  .orElse(new Access(principal, false, List.of())));
+      Stream<Access> all =
+          pawl.access().rules().stream().map(it -> new Access(it.name(), it.denied(), it.rules()));
+      if (principal == null) {
+        return all;
+      }
+      Optional<Access> own = all.filter(entry -> entry.name().equals(principal)).findFirst();
+      return Stream.of(own.orElse(new Access(principal, false, List.of())));
     }
   }
 
@@ -280,7 +275,6 @@ final class AccessCommands {
   }
 
   @Command(
-      name = "token",
       description = {
         "Create, list and revoke bearer tokens, an alternative to client certificates.",
         "pawl reads its token from $PAWL_TOKEN. HTTP clients send it in the Authorization header."
@@ -332,8 +326,7 @@ final class AccessCommands {
     @Override
     protected Stream<CreatedToken> run(PawlClient pawl, Console console) {
       Optional<Duration> lifetime =
-          Optional.ofNullable(ttl)
-              .map(text -> parseArgument(() -> TimeArguments.parseDuration(text)));
+          parseArgument(() -> Optional.ofNullable(ttl).map(TimeArguments::parseDuration));
       AccessApi.CreateTokenResponse created =
           policies.isEmpty()
               ? pawl.access().createToken(principal, operator, lifetime)
@@ -366,13 +359,13 @@ final class AccessCommands {
                     token.id(),
                     token.name(),
                     String.join(",", token.policies()),
-                    token.created().truncatedTo(ChronoUnit.SECONDS),
-                    token
-                        .expires()
-                        .map(expiry -> expiry.truncatedTo(ChronoUnit.SECONDS))
-                        .map(Instant::toString)
-                        .orElse("never"),
+                    format(token.created()),
+                    token.expires().map(TokenList::format).orElse("never"),
                     token.displayName().orElse("")));
+      }
+
+      private static String format(Instant time) {
+        return time.truncatedTo(ChronoUnit.SECONDS).toString();
       }
     }
 

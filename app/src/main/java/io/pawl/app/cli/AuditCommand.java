@@ -80,13 +80,7 @@ final class AuditCommand extends PawlCommand {
 
   @Override
   protected Stream<AuditRecord> run(Console console) throws IOException {
-    Instant from =
-        Optional.ofNullable(since)
-            .map(
-                text ->
-                    parseArgument(
-                        () -> TimeArguments.parseTime(text, Instant.now(), ZoneId.systemDefault())))
-            .orElse(Instant.MIN);
+    Instant from = parseArgument(this::earliestTime);
     List<AuditRecord> entries = new ArrayList<>();
     for (Path file : files.stream().map(AuditArchive::locate).distinct().toList()) {
       try (InputStream in = open(file);
@@ -106,6 +100,12 @@ final class AuditCommand extends PawlCommand {
       }
     }
     return entries.stream().sorted(Comparator.comparing(AuditRecord::time));
+  }
+
+  private Instant earliestTime() {
+    return since == null
+        ? Instant.MIN
+        : TimeArguments.parseTime(since, Instant.now(), ZoneId.systemDefault());
   }
 
   private InputStream open(Path file) throws IOException {

@@ -29,7 +29,6 @@ import picocli.CommandLine.Parameters;
 
 /** Writes backups, and reads them offline. */
 @Command(
-    name = "backup",
     description = {
       "Back up a running cluster to a file. Restore it with `pawl restore`.",
       "The backup contains all retained versions of every value. The whole file is encrypted, so"

@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
+import static io.pawl.domain.fault.CoreError.INPUT_MALFORMED;
+
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.Sets;
-import com.google.errorprone.annotations.FormatMethod;
 import io.pawl.app.api.ValueApi;
 import io.pawl.app.api.error.KvError;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.client.PawlClient;
-import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.util.HashMap;
@@ -115,7 +114,8 @@ final class ExecCommand extends KvCommand {
     valuesByVariablePrefix.forEach((start, prefix) -> addAll(result, start, prefix, pawl));
     Set<String> overridden = Sets.intersection(result.keySet(), inherited);
     if (!overridden.isEmpty()) {
-      throw malformed("--env-prefix would override the inherited variables %s.", overridden);
+      throw INPUT_MALFORMED.fault(
+          "--env-prefix would override the inherited variables %s.", overridden);
     }
     valuesByVariable.forEach((variable, source) -> add(result, variable, read(source, pawl)));
     return result;
@@ -124,16 +124,17 @@ final class ExecCommand extends KvCommand {
   private void checkNames() {
     for (String variable : valuesByVariable.keySet()) {
       if (!VARIABLE.matcher(variable).matches()) {
-        throw malformed("'%s' is not a valid variable name.", variable);
+        throw INPUT_MALFORMED.fault("'%s' is not a valid variable name.", variable);
       }
     }
     for (String start : valuesByVariablePrefix.keySet()) {
       Matcher words = VARIABLE_PREFIX.matcher(start);
       if (!words.matches()) {
-        throw malformed("The variable prefix '%s' must be in upper case and end with _.", start);
+        throw INPUT_MALFORMED.fault(
+            "The variable prefix '%s' must be in upper case and end with _.", start);
       }
       if (RESERVED_WORD.matcher(words.group(1)).matches()) {
-        throw malformed(
+        throw INPUT_MALFORMED.fault(
             "Variables that start with %s can control programs. Name each one with --env.", start);
       }
     }
@@ -158,11 +159,8 @@ final class ExecCommand extends KvCommand {
       Optional<PawlClient.Value> current = pawl.get(value.name());
       if (current.isPresent()) {
         add(variables, variable, text(value.name(), current.get().bytes()));
-        current
-            .get()
-            .fields()
-            .forEach(
-                (field, content) -> add(variables, variable + "_" + normalize(field), content));
+        Map<String, String> fields = current.get().fields();
+        fields.forEach((field, text) -> add(variables, variable + "_" + normalize(field), text));
       }
     }
   }
@@ -174,19 +172,16 @@ final class ExecCommand extends KvCommand {
   private static void add(Map<String, String> variables, String variable, String text) {
     // ProcessBuilder would reject this too, but with the secret in its message.
     if (text.indexOf('\0') >= 0) {
-      throw malformed("The variable %s would contain a NUL character.", variable);
+      throw INPUT_MALFORMED.fault("The variable %s would contain a NUL character.", variable);
     }
     if (variables.put(variable, text) != null) {
-      throw malformed("More than one value maps to the variable %s.", variable);
+      throw INPUT_MALFORMED.fault("More than one value maps to the variable %s.", variable);
     }
   }
 
   private static String text(String name, Bytes content) {
-    return content.decodeUtf8().orElseThrow(() -> malformed("%s contains binary data.", name));
-  }
-
-  @FormatMethod
-  private static Fault malformed(String format, Object... arguments) {
-    return CoreError.INPUT_MALFORMED.fault(format.formatted(arguments));
+    return content
+        .decodeUtf8()
+        .orElseThrow(() -> INPUT_MALFORMED.fault("%s contains binary data.", name));
   }
 }

@@ -5,7 +5,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Ascii;
-import com.google.common.base.CharMatcher;
 import com.google.common.base.Strings;
 import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.Multiset;
@@ -14,6 +13,7 @@ import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.ExitCode;
+import io.pawl.app.cli.command.MountPaths;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.migrate.Finding;
 import io.pawl.app.cli.migrate.Finding.Status;
@@ -129,7 +129,7 @@ final class ImportCommand extends PawlCommand {
       console.warn(mode == Mode.COMPARE ? "Comparing Pawl with Vault." : "Copying from Vault.");
       Pass pass = new Pass(vault.vaultApi(), pawl.vaultApi(), mode, report);
       try {
-        new MountImport(pass, CharMatcher.is('/').trimFrom(mount) + "/").run();
+        new MountImport(pass, MountPaths.mount(mount) + "/").run();
         if (!noPolicies) {
           new PolicyImport(pass).run();
         }

@@ -19,7 +19,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(
-    name = "kek",
     description = "Manage the key encryption key (KEK), which wraps the data encryption keys.",
     footer = "pawl kek generate /etc/pawl/kek",
     subcommands = {

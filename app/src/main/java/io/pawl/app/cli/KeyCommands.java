@@ -272,12 +272,9 @@ final class KeyCommands {
           keyId == null
               ? pawl.keys().keys().stream().map(key -> new DekId(key.id())).toList()
               : List.of(parseArgument(() -> new DekId(keyId)));
-      return Stream.of(
-          new WriterList(
-              keys.stream()
-                  .flatMap(key -> pawl.cluster().writers(key).stream())
-                  .map(Writer::of)
-                  .toList()));
+      Stream<KeyApi.Writer> writers =
+          keys.stream().flatMap(key -> pawl.cluster().writers(key).stream());
+      return Stream.of(new WriterList(writers.map(Writer::of).toList()));
     }
   }
 }

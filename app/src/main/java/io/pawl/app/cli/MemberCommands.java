@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -22,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -158,26 +157,19 @@ final class MemberCommands {
                         member.version(),
                         member.describeClusterVersion(),
                         member.kekId()));
-        Map<String, List<String>> namesByDetail = new LinkedHashMap<>();
+        Map<String, String> namesByDetail = new LinkedHashMap<>();
         for (Member member : members) {
           if (member.detail() != null) {
-            namesByDetail
-                .computeIfAbsent(member.detail(), any -> new ArrayList<>())
-                .add(member.name());
+            namesByDetail.merge(
+                member.detail(), member.name(), (names, name) -> names + ", " + name);
           }
         }
-        return namesByDetail.entrySet().stream()
-            .map(
-                detail ->
-                    "\n%s: %s".formatted(String.join(", ", detail.getValue()), detail.getKey()))
-            .collect(
-                Collectors.joining(
-                    "",
-                    table,
-                    quorum
-                        ? ""
-                        : "\nThe cluster has no quorum. Newest log: %s."
-                            .formatted(String.join(", ", newest))));
+        StringJoiner lines = new StringJoiner("\n").add(table);
+        namesByDetail.forEach((detail, names) -> lines.add(names + ": " + detail));
+        if (!quorum) {
+          lines.add("The cluster has no quorum. Newest log: " + String.join(", ", newest) + ".");
+        }
+        return lines.toString();
       }
     }
 

@@ -11,13 +11,11 @@ import io.pawl.app.cli.command.ValueInput;
 import io.pawl.app.cli.command.ValueOutput;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.WriteResult;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -87,22 +85,16 @@ final class ValueCommands {
       if (expected == 0) {
         return Condition.ABSENT;
       }
-      Optional<ValueApi.Version> current =
-          Streams.findLast(pawl.history(name).stream()).filter(newest -> !newest.deleted());
-      return current
-          .filter(newest -> newest.version() == expected)
-          .map(newest -> new Condition(Long.parseLong(newest.etag())))
-          .orElseThrow(() -> versionMismatch(current, expected));
-    }
-
-    private Fault versionMismatch(Optional<ValueApi.Version> current, long expected) {
-      String detail =
-          current
-              .map(
-                  newest ->
-                      "%s is at version %s, not %s.".formatted(name, newest.version(), expected))
-              .orElse("%s does not exist, but version %s was expected.".formatted(name, expected));
-      return KvError.VERSION_MISMATCH.fault(detail);
+      ValueApi.Version current = Streams.findLast(pawl.history(name).stream()).orElse(null);
+      if (current == null || current.deleted()) {
+        throw KvError.VERSION_MISMATCH.fault(
+            "%s does not exist, but version %s was expected.", name, expected);
+      }
+      if (current.version() != expected) {
+        throw KvError.VERSION_MISMATCH.fault(
+            "%s is at version %s, not %s.", name, current.version(), expected);
+      }
+      return new Condition(Long.parseLong(current.etag()));
     }
   }
 
@@ -253,8 +245,6 @@ final class ValueCommands {
       },
       footer = "pawl apply changes.json")
   static final class Apply extends KvCommand {
-    private static final int MAX_INPUT_LENGTH = 2 << 20;
-
     @Parameters(
         arity = "0..1",
         paramLabel = "FILE",
@@ -270,7 +260,7 @@ final class ValueCommands {
 
     @Override
     protected Stream<Applied> run(PawlClient pawl, Console console) {
-      byte[] json = ValueInput.read(file, console, MAX_INPUT_LENGTH);
+      byte[] json = ValueInput.read(file, console, ValueInput.MAX_TEXT_LENGTH);
       List<ValueApi.Change> changes = Json.read(json, ValueApi.Transaction.class).changes();
       return Stream.of(new Applied(pawl.apply(changes).orThrow().revision(), changes.size()));
     }

@@ -13,6 +13,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -72,11 +73,12 @@ record CertificateDirectory(Path directory) {
 
   private Certificate issue(String ca, String name, String key, String options) throws IOException {
     Path file = directory.resolve(name + ".pem");
+    Path keyFile = directory.resolve(key);
     boolean isNew = !Files.exists(file);
-    if (isNew && Files.exists(directory.resolve(key))) {
+    if (isNew && Files.exists(keyFile)) {
       throw RequestError.CERTIFICATE_UNUSABLE.fault(
           "%s exists, but %s does not. Restore the certificate, or move the key elsewhere.",
-          directory.resolve(key), file);
+          keyFile, file);
     }
     try {
       if (isNew) {
@@ -84,12 +86,9 @@ record CertificateDirectory(Path directory) {
       }
       X509Certificate issued = read(file);
       issued.verify(read(directory.resolve(ca + ".pem")).getPublicKey());
+      Instant expiry = issued.getNotAfter().toInstant();
       return new Certificate(
-          name,
-          file.toString(),
-          directory.resolve(key).toString(),
-          isNew,
-          issued.getNotAfter().toInstant().toEpochMilli());
+          name, file.toString(), keyFile.toString(), isNew, expiry.toEpochMilli());
     } catch (GeneralSecurityException e) {
       throw RequestError.CERTIFICATE_UNUSABLE.fault(
           e,
@@ -148,9 +147,6 @@ record CertificateDirectory(Path directory) {
 
   private static Bytes pem(String kind, byte[] content) {
     String base64 = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
-    return Bytes.wrap(
-        "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n"
-            .formatted(kind, base64)
-            .getBytes(StandardCharsets.US_ASCII));
+    return Bytes.utf8("-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n".formatted(kind, base64));
   }
 }

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,7 +25,6 @@ import picocli.CommandLine.Parameters;
 
 /** Generates CAs and certificates, and prints the commands that start a cluster with them. */
 @Command(
-    name = "certs",
     sortOptions = false,
     description = {
       "Generate certificates for trying out TLS, and print the commands that use them.",
@@ -139,17 +137,13 @@ public final class CertsCommand extends PawlCommand {
   }
 
   private List<Node> nodes() {
-    return IntStream.range(0, members.size())
-        .mapToObj(
-            n -> {
-              List<String> parts = Splitter.on('=').limit(2).splitToList(members.get(n));
-              return new Node(
-                  parts.get(0),
-                  parts.size() == 2
-                      ? address(parts.get(1))
-                      : HostAndPort.fromParts("127.0.0.1", FIRST_PORT + n));
-            })
-        .toList();
+    List<Node> nodes = new ArrayList<>();
+    for (String member : members) {
+      List<String> parts = Splitter.on('=').limit(2).splitToList(member);
+      String listen = parts.size() == 2 ? parts.get(1) : "127.0.0.1:" + (FIRST_PORT + nodes.size());
+      nodes.add(new Node(parts.get(0), address(listen)));
+    }
+    return nodes;
   }
 
   /** Validates all names up front, so that an invalid one leaves no files behind. */
@@ -191,15 +185,11 @@ public final class CertsCommand extends PawlCommand {
                   operators.isEmpty() ? "" : " --operators " + String.join(",", operators)));
     }
     String user = pathPrefix + (clients.isEmpty() ? nodes.get(0).name() : clients.get(0));
+    String urls =
+        nodes.stream().map(node -> "https://" + node.http()).collect(Collectors.joining(","));
     lines.add(
         "export PAWL_TLS_CA=%smembers-ca.pem PAWL_TLS_CERT=%s.pem PAWL_TLS_KEY=%s.key PAWL_ADDR=%s"
-            .formatted(
-                pathPrefix,
-                user,
-                user,
-                nodes.stream()
-                    .map(node -> "https://" + node.http())
-                    .collect(Collectors.joining(","))));
+            .formatted(pathPrefix, user, user, urls));
     lines.add(pawl + " init --timeout 1m");
     if (!operators.isEmpty()) {
       writers.forEach(name -> lines.add("%s allow %s write %s/".formatted(pawl, name, name)));

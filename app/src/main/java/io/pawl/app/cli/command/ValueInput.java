@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 /** The {@code --in} option: reads a file, or standard input by default. */
 public final class ValueInput {
   /** The size of the largest request. */
-  private static final int MAX_TEXT_LENGTH = 2 << 20;
+  public static final int MAX_TEXT_LENGTH = 2 << 20;
 
   @Option(names = "--in", paramLabel = "FILE", description = "Input file. Default: standard input.")
   private @Nullable Path file;
