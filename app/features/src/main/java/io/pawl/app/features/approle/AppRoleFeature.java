@@ -5,7 +5,6 @@ import io.pawl.app.features.approle.http.AppRoleRoutes;
 import io.pawl.app.features.approle.service.AppRoleService;
 import io.pawl.app.features.approle.state.AppRoleSlice;
 import io.pawl.app.features.login.service.LoginService;
-import io.pawl.app.features.login.service.RoleService;
 import io.pawl.app.server.spi.Feature;
 import io.pawl.app.server.spi.Host;
 import io.pawl.domain.machine.Slice;
@@ -22,6 +21,6 @@ public final class AppRoleFeature implements Feature {
   public void install(Host host) {
     AppRoleService appRoles =
         new AppRoleService(host.require(LoginService.class), host.environment().entropy());
-    new AppRoleRoutes(new RoleService(), appRoles).addTo(host.vaultRoutes());
+    new AppRoleRoutes(appRoles).addTo(host.vaultRoutes());
   }
 }

@@ -6,11 +6,12 @@ import io.pawl.app.features.kubernetes.io.HttpTokenReviewer;
 import io.pawl.app.features.kubernetes.io.LocalPod;
 import io.pawl.app.features.kubernetes.service.KubernetesLogin;
 import io.pawl.app.features.kubernetes.service.TokenReviewer;
-import io.pawl.app.features.kubernetes.state.KubernetesSlice;
+import io.pawl.app.features.kubernetes.state.KubernetesBinding;
+import io.pawl.app.features.kubernetes.state.KubernetesConfig;
 import io.pawl.app.features.login.io.ProviderClient;
 import io.pawl.app.features.login.service.ConfigSecrets;
 import io.pawl.app.features.login.service.LoginService;
-import io.pawl.app.features.login.service.RoleService;
+import io.pawl.app.features.login.state.LoginMethod;
 import io.pawl.app.server.spi.Feature;
 import io.pawl.app.server.spi.Host;
 import io.pawl.domain.machine.Slice;
@@ -20,13 +21,13 @@ public final class KubernetesFeature implements Feature {
 
   @Override
   public Slice slice() {
-    return new KubernetesSlice();
+    return new LoginMethod(
+        KubernetesBinding.METHOD, KubernetesBinding::read, KubernetesConfig::read);
   }
 
   @Override
   public void install(Host host) {
     ProviderClient providers = host.require(ProviderClient.class);
-    RoleService roles = new RoleService();
     TokenReviewer reviewer =
         host.find(TokenReviewer.class)
             .orElseGet(
@@ -35,7 +36,7 @@ public final class KubernetesFeature implements Feature {
                         providers, providers.executor(), LocalPod.of(System.getenv())));
     KubernetesLogin login =
         new KubernetesLogin(
-            host.require(LoginService.class), roles, host.require(ConfigSecrets.class), reviewer);
-    new KubernetesRoutes(roles, login).addTo(host.vaultRoutes());
+            host.require(LoginService.class), host.require(ConfigSecrets.class), reviewer);
+    new KubernetesRoutes(login).addTo(host.vaultRoutes());
   }
 }

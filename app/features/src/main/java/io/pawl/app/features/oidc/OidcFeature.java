@@ -5,7 +5,6 @@ import com.google.common.base.Ticker;
 import io.pawl.app.features.jwt.service.JwtLogin;
 import io.pawl.app.features.login.io.ProviderClient;
 import io.pawl.app.features.login.service.ConfigSecrets;
-import io.pawl.app.features.login.service.RoleService;
 import io.pawl.app.features.oidc.http.OidcRoutes;
 import io.pawl.app.features.oidc.io.NimbusOidcProvider;
 import io.pawl.app.features.oidc.service.OidcLogin;
@@ -38,6 +37,6 @@ public final class OidcFeature implements Feature {
             provider,
             new RedemptionLimiter(),
             host.environment().entropy());
-    new OidcRoutes(new RoleService(), login).addTo(host.vaultRoutes());
+    new OidcRoutes(login).addTo(host.vaultRoutes());
   }
 }

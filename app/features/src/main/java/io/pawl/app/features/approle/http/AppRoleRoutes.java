@@ -11,7 +11,6 @@ import io.pawl.app.features.approle.service.AppRoleService.SecretIdRequest;
 import io.pawl.app.features.approle.state.AppRoleBinding;
 import io.pawl.app.features.approle.state.SecretId;
 import io.pawl.app.features.login.http.RoleRoutes;
-import io.pawl.app.features.login.service.RoleService;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
@@ -26,8 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The routes below an AppRole mount. */
-public record AppRoleRoutes(RoleService roles, AppRoleService appRoles)
-    implements RoleRoutes.Format<AppRoleBinding> {
+public record AppRoleRoutes(AppRoleService appRoles) implements RoleRoutes.Format<AppRoleBinding> {
   private static final String ROLE = "{approle}/role/+/";
 
   /** How Vault writes a time that is not set. */
@@ -45,7 +43,7 @@ public record AppRoleRoutes(RoleService roles, AppRoleService appRoles)
 
   public void addTo(Routes routes) {
     routes.post("{approle}/login", this::login);
-    new RoleRoutes<>(roles, AppRoleBinding.METHOD, AppRoleBinding.class, this).addTo(routes);
+    new RoleRoutes<>(AppRoleBinding.METHOD, AppRoleBinding.class, this).addTo(routes);
     routes.get(ROLE + "role-id", this::roleId);
     routes.post(ROLE + "role-id", this::setRoleId);
     routes.post(ROLE + "secret-id", this::createSecretId);

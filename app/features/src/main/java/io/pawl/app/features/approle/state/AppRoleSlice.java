@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.approle.state;
 
-import io.pawl.app.features.login.state.Binding;
 import io.pawl.app.features.login.state.LoginConfig;
 import io.pawl.app.features.login.state.LoginMethod;
 import io.pawl.app.features.login.state.RoleName;
 import io.pawl.app.server.state.Sweepable;
-import io.pawl.app.server.state.mount.MountType;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.State;
@@ -15,19 +13,12 @@ import io.pawl.domain.wire.ByteReader;
 import java.util.Optional;
 
 /** The stored form of the AppRole login method, and its secret IDs. */
-public final class AppRoleSlice implements LoginMethod, Sweepable {
-  @Override
-  public MountType type() {
-    return AppRoleBinding.METHOD;
+public final class AppRoleSlice extends LoginMethod implements Sweepable {
+  public AppRoleSlice() {
+    super(AppRoleBinding.METHOD, AppRoleBinding::read, AppRoleSlice::rejectConfig);
   }
 
-  @Override
-  public Binding readBinding(ByteReader in) {
-    return AppRoleBinding.read(in);
-  }
-
-  @Override
-  public LoginConfig readConfig(ByteReader in) {
+  private static LoginConfig rejectConfig(ByteReader in) {
     throw new IllegalArgumentException("AppRole has no configuration.");
   }
 

@@ -20,14 +20,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The routes below every mount of the JWT login method. */
-public record JwtRoutes(RoleService roles, JwtLogin jwt) implements RoleRoutes.Format<JwtBinding> {
+public record JwtRoutes(JwtLogin jwt) implements RoleRoutes.Format<JwtBinding> {
   public void addTo(Routes routes) {
     routes.post("{jwt}/login", this::login);
     routes.get(
         "{jwt}/config",
         call ->
-            roles
-                .config(call.mount())
+            RoleService.config(call.mount())
                 .map(config -> JwtFields.describe((JwtConfig) config))
                 .map(VaultResponse::data));
     routes.post(
@@ -35,7 +34,7 @@ public record JwtRoutes(RoleService roles, JwtLogin jwt) implements RoleRoutes.F
         call ->
             VaultResponse.noContent(
                 jwt.configure(call.mount(), Fields.read(call, JwtRoutes::config))));
-    new RoleRoutes<>(roles, JwtBinding.METHOD, JwtBinding.class, this).addTo(routes);
+    new RoleRoutes<>(JwtBinding.METHOD, JwtBinding.class, this).addTo(routes);
   }
 
   private Operation<Response> login(Call call) {

@@ -23,10 +23,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** The JWT login method. */
-public record JwtLogin(LoginService logins, RoleService roles, JwtVerifier verifier) {
+public record JwtLogin(LoginService logins, JwtVerifier verifier) {
   /** Replaces the configuration, provided that its keys can be obtained. */
   public Operation<Void> configure(Mount mount, JwtConfig config) {
-    return roles.configure(
+    return RoleService.configure(
         mount,
         context ->
             context

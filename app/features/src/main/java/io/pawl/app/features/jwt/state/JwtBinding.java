@@ -39,7 +39,7 @@ public record JwtBinding(ClaimRules rules, ClaimMapping mapping, List<String> re
         : ClaimBinding.super.violation(claims);
   }
 
-  static JwtBinding read(ByteReader in) {
+  public static JwtBinding read(ByteReader in) {
     ClaimRules rules = ClaimRules.read(in);
     if (in.remaining() == 0) {
       return new JwtBinding(rules);

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The routes below every mount of the Kubernetes login method. */
-public record KubernetesRoutes(RoleService roles, KubernetesLogin kubernetes)
+public record KubernetesRoutes(KubernetesLogin kubernetes)
     implements RoleRoutes.Format<KubernetesBinding> {
   private static final String NAMES = "bound_service_account_names";
   private static final String NAMESPACES = "bound_service_account_namespaces";
@@ -31,11 +31,12 @@ public record KubernetesRoutes(RoleService roles, KubernetesLogin kubernetes)
     routes.post("{kubernetes}/login", this::login);
     routes.get(
         "{kubernetes}/config",
-        call -> roles.config(call.mount()).map(config -> describe((KubernetesConfig) config)));
+        call ->
+            RoleService.config(call.mount()).map(config -> describe((KubernetesConfig) config)));
     routes.post(
         "{kubernetes}/config",
         call -> Fields.read(call, fields -> configure(call.mount(), fields)));
-    new RoleRoutes<>(roles, KubernetesBinding.METHOD, KubernetesBinding.class, this).addTo(routes);
+    new RoleRoutes<>(KubernetesBinding.METHOD, KubernetesBinding.class, this).addTo(routes);
   }
 
   private Operation<Response> login(Call call) {

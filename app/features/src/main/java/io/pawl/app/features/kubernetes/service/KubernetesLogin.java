@@ -25,8 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
 /** The Kubernetes login method. Only the cluster's response identifies a service account. */
-public record KubernetesLogin(
-    LoginService logins, RoleService roles, ConfigSecrets secrets, TokenReviewer reviewer) {
+public record KubernetesLogin(LoginService logins, ConfigSecrets secrets, TokenReviewer reviewer) {
   private static final Pattern BEARER_TOKEN = Pattern.compile("[!-~]{0,16384}");
 
   /**
@@ -40,7 +39,7 @@ public record KubernetesLogin(
         BEARER_TOKEN.matcher(reviewerJwt).matches(),
         "token_reviewer_jwt must be a bearer token of at most 16 KiB.");
     KubernetesConfig config = new KubernetesConfig(server, !reviewerJwt.isEmpty(), ignoresLocalPod);
-    return roles.configure(
+    return RoleService.configure(
         mount,
         context ->
             context

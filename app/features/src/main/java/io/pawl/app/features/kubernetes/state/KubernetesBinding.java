@@ -43,7 +43,7 @@ public record KubernetesBinding(List<String> names, List<String> namespaces, Str
         : Optional.of("namespace not authorized");
   }
 
-  static KubernetesBinding read(ByteReader in) {
+  public static KubernetesBinding read(ByteReader in) {
     return new KubernetesBinding(
         in.stringList("names"), in.stringList("namespaces"), in.string("audience"));
   }

@@ -34,7 +34,7 @@ public record KubernetesConfig(Endpoint server, boolean hasReviewer, boolean ign
         : Optional.empty();
   }
 
-  static KubernetesConfig read(ByteReader in) {
+  public static KubernetesConfig read(ByteReader in) {
     return new KubernetesConfig(
         Endpoint.read(in), in.flag("has_reviewer"), in.flag("ignores_local_pod"));
   }

@@ -25,7 +25,7 @@ import java.util.function.Function;
 
 /** {@code role/} below every mount of one login method. */
 public record RoleRoutes<B extends Binding>(
-    RoleService roles, MountType method, Class<B> bindingType, Format<B> format) {
+    MountType method, Class<B> bindingType, Format<B> format) {
   private static final AnnotationField TOKEN_TYPE = new AnnotationField("token_type", "default");
 
   /** A role that was written with one of these names returns the setting under both. */
@@ -52,11 +52,13 @@ public record RoleRoutes<B extends Binding>(
 
   public void addTo(Routes routes) {
     String directory = "{%s}/role".formatted(method);
-    routes.add("LIST", directory, call -> roles.list(call.mount()).map(VaultResponse::keys));
-    routes.get(directory + "/+", call -> roles.get(call.mount(), name(call)).map(this::describe));
+    routes.add("LIST", directory, call -> RoleService.list(call.mount()).map(VaultResponse::keys));
+    routes.get(
+        directory + "/+", call -> RoleService.get(call.mount(), name(call)).map(this::describe));
     routes.post(directory + "/+", this::put);
     routes.delete(
-        directory + "/+", call -> VaultResponse.noContent(roles.delete(call.mount(), name(call))));
+        directory + "/+",
+        call -> VaultResponse.noContent(RoleService.delete(call.mount(), name(call))));
   }
 
   public static RoleName name(Call call) {
@@ -65,8 +67,7 @@ public record RoleRoutes<B extends Binding>(
 
   private Operation<Response> put(Call call) {
     RoleName name = name(call);
-    return roles
-        .put(
+    return RoleService.put(
             call.mount(), name, current -> Fields.read(call, fields -> read(name, fields, current)))
         .map(
             role ->

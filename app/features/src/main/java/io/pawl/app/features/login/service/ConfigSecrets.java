@@ -21,14 +21,13 @@ public record ConfigSecrets(ValueReads values) {
   public CompletableFuture<LoginChange.Configure> encrypt(
       Mount mount, LoginConfig config, Bytes secret, Context context) {
     Optional<ValueName> name = config.secretName(mount.id());
-    CompletableFuture<Optional<Bytes>> envelope =
-        name.isEmpty()
-            ? completedFuture(Optional.empty())
-            : values
-                .cipher()
-                .encrypt(secret, name.get().toBytes(), context)
-                .thenApply(Optional::of);
-    return envelope.thenApply(it -> new LoginChange.Configure(mount.id(), config, it));
+    if (name.isEmpty()) {
+      return completedFuture(new LoginChange.Configure(mount.id(), config, Optional.empty()));
+    }
+    return values
+        .cipher()
+        .encrypt(secret, name.get().toBytes(), context)
+        .thenApply(it -> new LoginChange.Configure(mount.id(), config, Optional.of(it)));
   }
 
   /** The secret of a stored configuration, or empty if it has none. */

@@ -31,7 +31,9 @@ public final class RoleService {
   private static final String ROLES = "role/";
   private static final String CONFIG = "config";
 
-  public Operation<Role> get(Mount mount, RoleName name) {
+  private RoleService() {}
+
+  public static Operation<Role> get(Mount mount, RoleName name) {
     return Operation.read(
             "role.get",
             Permission.on(path(mount, name), Capability.READ),
@@ -40,7 +42,7 @@ public final class RoleService {
   }
 
   /** Lists the names of a mount's roles. */
-  public Operation<List<String>> list(Mount mount) {
+  public static Operation<List<String>> list(Mount mount) {
     return Operation.read(
             "role.list",
             Permission.on(mount.path() + ROLES, Capability.LIST),
@@ -56,7 +58,7 @@ public final class RoleService {
    * @param edit derives the role from the current one, if any. It may run more than once
    * @return the role as written; for a retry, the current one, unless it has been deleted
    */
-  public Operation<Optional<Role>> put(
+  public static Operation<Optional<Role>> put(
       Mount mount, RoleName name, Function<Optional<Role>, Role> edit) {
     String path = path(mount, name);
     return Operation.readModifyWrite(
@@ -84,7 +86,7 @@ public final class RoleService {
   }
 
   /** Deletes a role, if it exists. */
-  public Operation<Optional<Done>> delete(Mount mount, RoleName name) {
+  public static Operation<Optional<Done>> delete(Mount mount, RoleName name) {
     return Operation.removal(
             "role.delete",
             Permission.on(path(mount, name), Capability.DELETE),
@@ -96,7 +98,7 @@ public final class RoleService {
         .evenIfAuditFails();
   }
 
-  public Operation<LoginConfig> config(Mount mount) {
+  public static Operation<LoginConfig> config(Mount mount) {
     return Operation.read(
             "login.config.get",
             Permission.on(mount.path() + CONFIG, Capability.READ),
@@ -116,7 +118,7 @@ public final class RoleService {
    * @param prepare validates the configuration and encrypts its secrets, once the caller has been
    *     authorized
    */
-  public Operation<Void> configure(
+  public static Operation<Void> configure(
       Mount mount, Operation.Body<Context, LoginChange.Configure> prepare) {
     return Operation.readThenWrite(
             "login.config.put",

@@ -62,7 +62,7 @@ public final class LoginCodec {
       annotations = Annotations.read(in);
       code = in.u8("method");
     }
-    return new Role(name, tokens, method(code, slices).readBinding(in), annotations);
+    return new Role(name, tokens, method(code, slices).bindingReader.apply(in), annotations);
   }
 
   public static RoleName readName(ByteReader in) {
@@ -74,12 +74,12 @@ public final class LoginCodec {
   }
 
   static LoginConfig readConfig(ByteReader in, Slices slices) {
-    return method(in.u8("method"), slices).readConfig(in);
+    return method(in.u8("method"), slices).configReader.apply(in);
   }
 
   private static LoginMethod method(int code, Slices slices) {
     return slices.implementing(LoginMethod.class).stream()
-        .filter(method -> method.type().code() == code)
+        .filter(method -> method.type.code() == code)
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException("Unknown login method " + code + "."));
   }

@@ -8,26 +8,34 @@ import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.ByteReader;
 import java.util.List;
+import java.util.function.Function;
 
 /**
- * The slice of a login method. {@link LoginSlice} stores its roles and its configuration, so most
- * methods have no commands or tables of their own.
+ * The slice of a login method. {@link LoginSlice} stores its roles and its configuration, so only a
+ * method with commands or tables of its own needs a subclass.
  */
-public interface LoginMethod extends Slice, Mountable {
-  MountType type();
+public class LoginMethod implements Slice, Mountable {
+  final MountType type;
+  final Function<ByteReader, Binding> bindingReader;
+  final Function<ByteReader, LoginConfig> configReader;
 
-  Binding readBinding(ByteReader in);
-
-  LoginConfig readConfig(ByteReader in);
+  public LoginMethod(
+      MountType type,
+      Function<ByteReader, Binding> bindingReader,
+      Function<ByteReader, LoginConfig> configReader) {
+    this.type = type;
+    this.bindingReader = bindingReader;
+    this.configReader = configReader;
+  }
 
   /** Called for each role that is removed, whatever its method. */
-  default void roleRemoved(Transaction tx, long mountId, RoleName role) {}
+  public void roleRemoved(Transaction tx, long mountId, RoleName role) {}
 
   @Override
-  default List<MountType> mountTypes() {
-    return List.of(type());
+  public List<MountType> mountTypes() {
+    return List.of(type);
   }
 
   @Override
-  default void declare(Schema schema) {}
+  public void declare(Schema schema) {}
 }

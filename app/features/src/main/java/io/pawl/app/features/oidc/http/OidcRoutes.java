@@ -22,17 +22,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The routes below every mount of the OIDC login method. */
-public record OidcRoutes(RoleService roles, OidcLogin oidc)
-    implements RoleRoutes.Format<OidcBinding> {
+public record OidcRoutes(OidcLogin oidc) implements RoleRoutes.Format<OidcBinding> {
 
   public void addTo(Routes routes) {
     routes.post("{oidc}/oidc/auth_url", call -> Fields.read(call, fields -> start(call, fields)));
     routes.get("{oidc}/oidc/callback", this::finish);
     routes.get(
         "{oidc}/config",
-        call -> roles.config(call.mount()).map(config -> describeConfig((OidcConfig) config)));
+        call ->
+            RoleService.config(call.mount()).map(config -> describeConfig((OidcConfig) config)));
     routes.post("{oidc}/config", call -> Fields.read(call, fields -> configure(call, fields)));
-    new RoleRoutes<>(roles, OidcBinding.METHOD, OidcBinding.class, this).addTo(routes);
+    new RoleRoutes<>(OidcBinding.METHOD, OidcBinding.class, this).addTo(routes);
   }
 
   private Operation<Response> start(Call call, Fields fields) {

@@ -11,6 +11,7 @@ import io.pawl.app.features.jwt.state.Claims;
 import io.pawl.app.features.login.service.ConfigSecrets;
 import io.pawl.app.features.login.service.LoginService.Attempt;
 import io.pawl.app.features.login.service.LoginService.Verified;
+import io.pawl.app.features.login.service.RoleService;
 import io.pawl.app.features.login.state.Role;
 import io.pawl.app.features.oidc.service.OidcProvider.Tokens;
 import io.pawl.app.features.oidc.state.FlowChange;
@@ -64,15 +65,14 @@ public record OidcLogin(
         "oidc_client_secret must not exceed %s characters.",
         MAX_CLIENT_SECRET_LENGTH);
     Bytes secret = RelyingParty.withNewFlowKey(clientSecret, entropy);
-    return jwt.roles()
-        .configure(
-            mount,
-            context ->
-                context
-                    .resume(
-                        CompletableFuture.allOf(
-                            provider.check(config), jwt.verifier().check(config.jwt().keys())))
-                    .thenCompose(usable -> secrets.encrypt(mount, config, secret, context)));
+    return RoleService.configure(
+        mount,
+        context ->
+            context
+                .resume(
+                    CompletableFuture.allOf(
+                        provider.check(config), jwt.verifier().check(config.jwt().keys())))
+                .thenCompose(usable -> secrets.encrypt(mount, config, secret, context)));
   }
 
   /** Starts a flow, and returns the provider's URL. Anyone may call this, so it stores nothing. */

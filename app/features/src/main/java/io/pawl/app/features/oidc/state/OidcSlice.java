@@ -1,32 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.oidc.state;
 
-import io.pawl.app.features.login.state.Binding;
-import io.pawl.app.features.login.state.LoginConfig;
 import io.pawl.app.features.login.state.LoginMethod;
 import io.pawl.app.server.state.Sweepable;
-import io.pawl.app.server.state.mount.MountType;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.wire.ByteReader;
 import java.util.Optional;
 
 /** The stored form of the OIDC login method. */
-public final class OidcSlice implements LoginMethod, Sweepable {
-  @Override
-  public MountType type() {
-    return OidcBinding.METHOD;
-  }
-
-  @Override
-  public Binding readBinding(ByteReader in) {
-    return OidcBinding.read(in);
-  }
-
-  @Override
-  public LoginConfig readConfig(ByteReader in) {
-    return OidcConfig.read(in);
+public final class OidcSlice extends LoginMethod implements Sweepable {
+  public OidcSlice() {
+    super(OidcBinding.METHOD, OidcBinding::read, OidcConfig::read);
   }
 
   @Override

@@ -63,7 +63,7 @@ final class RoleServiceTest {
         InMemoryMember.certificate("bob"),
         Optional.of(seenRevision + "-abcdefgh"),
         0,
-        () -> new RoleService().put(mount, WEB, edit));
+        () -> RoleService.put(mount, WEB, edit));
   }
 
   @Test
@@ -94,7 +94,7 @@ final class RoleServiceTest {
 
   @Test
   void an_idempotency_key_that_becomes_valid_before_apply_does_not_permit_an_update() {
-    var unused = follower.succeed(new RoleService().put(mount, WEB, current -> role("original")));
+    var unused = follower.succeed(RoleService.put(mount, WEB, current -> role("original")));
     follower.script.add(
         proposal -> {
           follower.commitElsewhere(new Command.Noop());
