@@ -56,13 +56,11 @@ public abstract class Context implements Threads {
   }
 
   /**
-   * The request's mount, with its current settings. If it has been removed meanwhile, the request
-   * is routed again before it has any effect.
+   * Looks up the request's mount with its current settings. If it has been removed meanwhile, the
+   * request is routed again before it has any effect.
    */
-  public Mount withSettings(Mount routed) {
-    return MountTable.get(state(), routed.path())
-        .filter(it -> it.id() == routed.id())
-        .orElse(routed);
+  public Mount lookUpMount(Mount routed) {
+    return MountTable.get(state(), routed.path(), routed.id()).orElse(routed);
   }
 
   /**
@@ -97,7 +95,7 @@ public abstract class Context implements Threads {
     return execution.resume(future);
   }
 
-  /** The context of an operation whose caller has been authorized. It cannot propose. */
+  /** What every authorized operation may do. A read gets only this, and subclasses add to it. */
   public static class Read extends Context {
     Read(Execution execution) {
       super(execution);

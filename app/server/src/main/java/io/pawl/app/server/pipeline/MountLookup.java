@@ -28,7 +28,7 @@ public final class MountLookup {
 
   /**
    * The mount that serves a path, such as {@code secret/data/db}, without its settings. Only the
-   * operations that {@linkplain Context#withSettings ask for those} are affected when they change.
+   * operations that {@linkplain Context#lookUpMount ask for those} are affected when they change.
    */
   public Optional<Mount> covering(String path) {
     if (results.isEmpty()) {

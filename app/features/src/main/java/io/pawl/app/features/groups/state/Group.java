@@ -49,7 +49,7 @@ public record Group(
 
     /** The login method, unless it has been disabled. */
     public Optional<Mount> mount(State state) {
-      return MountTable.get(state, mountPath).filter(mount -> mount.id() == mountId);
+      return MountTable.get(state, mountPath, mountId);
     }
 
     private static Alias read(ByteReader in) {

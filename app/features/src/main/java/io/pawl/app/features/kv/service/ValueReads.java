@@ -150,7 +150,7 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
     return Operation.read(
             "mount.config",
             Permission.on(mount.path() + "config", Capability.READ),
-            context -> completedFuture(context.withSettings(mount).settings().values()))
+            context -> completedFuture(context.lookUpMount(mount).settings().values()))
         .withResources(mount.path());
   }
 
@@ -198,19 +198,14 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
             ? ValueTable.list(context.state(), mount, prefix.text(), cursor, limit, takesSlot)
             : ValueTable.listTree(context.state(), mount, prefix.text(), cursor, limit, takesSlot);
     long now = context.now();
-    return new Listing(
-        scanned.items().stream()
-            .filter(value -> matches.test(value.name()))
-            .flatMap(
-                value ->
-                    value
-                        .history()
-                        .asOf(now)
-                        .current()
-                        .map(it -> new Entry(value.name(), it))
-                        .stream())
-            .toList(),
-        scanned.next(value -> value.name().value()));
+    List<Entry> entries = new ArrayList<>();
+    for (ValueTable.Listed value : scanned.items()) {
+      if (matches.test(value.name())) {
+        Optional<ValueVersion> current = value.history().asOf(now).current();
+        current.ifPresent(version -> entries.add(new Entry(value.name(), version)));
+      }
+    }
+    return new Listing(entries, scanned.next(value -> value.name().value()));
   }
 
   /**

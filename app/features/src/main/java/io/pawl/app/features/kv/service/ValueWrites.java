@@ -151,7 +151,7 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
             "mount.configure",
             Permission.on(mount.path() + "config", UPDATE),
             context -> {
-              Mount.Settings old = context.withSettings(mount).settings();
+              Mount.Settings old = context.lookUpMount(mount).settings();
               Mount.Settings changed = old.with(update.applyTo(old.values()));
               return context
                   .propose(new MountChange.Tune(mount.with(changed)))
@@ -306,7 +306,7 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
   }
 
   private static ValueSettings defaults(ValuePath path, Context context) {
-    return KvMounts.defaultsOf(context.withSettings(path.mount()));
+    return KvMounts.defaultsOf(context.lookUpMount(path.mount()));
   }
 
   /** Removes the current ETag from a conflict, unless the caller may read all the values. */

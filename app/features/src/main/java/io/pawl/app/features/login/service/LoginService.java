@@ -158,7 +158,7 @@ public final class LoginService {
         verified
             .role()
             .tokenSpec(
-                context.withSettings(mount),
+                context.lookUpMount(mount),
                 memberships,
                 verified.displayName(),
                 verified.metadata());

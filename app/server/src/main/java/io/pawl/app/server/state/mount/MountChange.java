@@ -68,8 +68,7 @@ public sealed interface MountChange extends Command {
 
     @Override
     public StoredResult decide(Transaction tx) {
-      Optional<Mount> current =
-          MountTable.get(tx, mount.path()).filter(it -> it.id() == mount.id());
+      Optional<Mount> current = MountTable.get(tx, mount.path(), mount.id());
       if (current.isEmpty()) {
         return Refusal.named(AccessRefusal.MOUNT_UNKNOWN, mount.path());
       }

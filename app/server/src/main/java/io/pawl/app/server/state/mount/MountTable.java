@@ -48,6 +48,11 @@ public final class MountTable {
         : initial(state).filter(builtIn -> builtIn.path().equals(path));
   }
 
+  /** The mount with this path and id. Empty once it is removed, even if the path is reused. */
+  public static Optional<Mount> get(State state, String path, long id) {
+    return get(state, path).filter(mount -> mount.id() == id);
+  }
+
   private static Optional<Mount> initial(State state) {
     for (Mountable slice : state.slices().implementing(Mountable.class)) {
       if (slice.initialMount().isPresent()) {

@@ -63,9 +63,7 @@ public final class TokenTable {
   }
 
   private static boolean isEnabled(State state, TokenSpec.Login login) {
-    return MountTable.get(state, login.mountPath())
-        .filter(mount -> mount.id() == login.mountId())
-        .isPresent();
+    return MountTable.get(state, login.mountPath(), login.mountId()).isPresent();
   }
 
   /** The token with this digest, valid or not. */
@@ -127,13 +125,11 @@ public final class TokenTable {
 
   static void add(Transaction tx, Token token) {
     write(tx, token);
-    token
-        .parent()
-        .ifPresent(
-            parent -> {
-              tx.put(CHILDREN.concat(parent).concat(token.digest()), Bytes.EMPTY);
-              tx.add(CHILD_COUNTS.concat(parent), 1);
-            });
+    if (token.parent().isPresent()) {
+      Bytes parent = token.parent().get();
+      tx.put(CHILDREN.concat(parent).concat(token.digest()), Bytes.EMPTY);
+      tx.add(CHILD_COUNTS.concat(parent), 1);
+    }
   }
 
   static void replace(Transaction tx, Token before, Token after) {
@@ -144,13 +140,11 @@ public final class TokenTable {
   static void remove(Transaction tx, Token token) {
     tx.removeCounted(TOKENS.concat(token.digest()), sizeKey(token.identity().name()));
     expiryKey(token).ifPresent(tx::remove);
-    token
-        .parent()
-        .ifPresent(
-            parent -> {
-              tx.remove(CHILDREN.concat(parent).concat(token.digest()));
-              tx.add(CHILD_COUNTS.concat(parent), -1);
-            });
+    if (token.parent().isPresent()) {
+      Bytes parent = token.parent().get();
+      tx.remove(CHILDREN.concat(parent).concat(token.digest()));
+      tx.add(CHILD_COUNTS.concat(parent), -1);
+    }
   }
 
   /** Removes every token, except those that are only in the pending writes. */
