@@ -90,6 +90,11 @@ public final class Operation<T> {
     return of(name, permissions, EnumSet.of(Trait.WRITES), in(Context.Write::new, body));
   }
 
+  /** A write that only proposes a command, and fails if that is refused. */
+  public static Operation<Done> proposing(String name, Permission permission, Command command) {
+    return write(name, permission, context -> context.propose(command).thenApply(Result::orThrow));
+  }
+
   /**
    * A write that starts with a read barrier, because it acts outside the log or reads state that it
    * does not change.

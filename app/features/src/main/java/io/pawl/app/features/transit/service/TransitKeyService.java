@@ -96,11 +96,11 @@ public record TransitKeyService(TransitCipher cipher) {
     return change("transit-key.trim", path, "keys/%s/trim", context -> completedFuture(change));
   }
 
-  public Operation<Void> delete(TransitKeyPath path) {
-    return Operation.write(
+  public Operation<Result.Done> delete(TransitKeyPath path) {
+    return Operation.proposing(
             "transit-key.delete",
             path.permission("keys/%s", Capability.DELETE),
-            context -> propose(new TransitChange.Delete(path.name()), context))
+            new TransitChange.Delete(path.name()))
         .withResources(path.toString());
   }
 
@@ -115,14 +115,11 @@ public record TransitKeyService(TransitCipher cipher) {
             context ->
                 change
                     .run(context)
-                    .thenCompose(prepared -> propose(prepared, context))
+                    .thenCompose(context::propose)
+                    .thenApply(Result::orThrow)
                     .thenCompose(done -> context.barrier())
                     .thenCompose(applied -> describeIfPresent(path, context)))
         .withResources(path.toString());
-  }
-
-  private static CompletableFuture<Void> propose(TransitChange change, Context.Write context) {
-    return context.propose(change).thenAccept(Result::orThrow);
   }
 
   private static CompletableFuture<Optional<Description>> describeIfPresent(

@@ -16,7 +16,6 @@ import io.pawl.app.server.state.policy.Policy;
 import io.pawl.app.server.state.policy.PolicyChange;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.policy.PolicyTable;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
@@ -81,10 +80,8 @@ public final class PolicyService {
   }
 
   public Operation<Done> put(Endpoint endpoint, Policy policy) {
-    return Operation.write(
-            "policy.put",
-            permissionToChange(endpoint, policy.name(), Capability.UPDATE),
-            context -> context.propose(new PolicyChange.Put(policy)).thenApply(Result::orThrow))
+    Permission permission = permissionToChange(endpoint, policy.name(), Capability.UPDATE);
+    return Operation.proposing("policy.put", permission, new PolicyChange.Put(policy))
         .withResources(policy.name().value());
   }
 

@@ -17,7 +17,6 @@ import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyState;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
@@ -108,10 +107,7 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
   /** Sets the age at which the leader rotates the active keys. Zero turns that off. */
   public Operation<Done> scheduleRotation(Duration period) {
     Command command = new KeyChange.ScheduleRotation(TimeUnit.MILLISECONDS.convert(period));
-    return Operation.write(
-            "key.schedule",
-            Permission.OPERATOR,
-            context -> context.propose(command).thenApply(Result::orThrow))
+    return Operation.proposing("key.schedule", Permission.OPERATOR, command)
         .withResources(period.toString());
   }
 

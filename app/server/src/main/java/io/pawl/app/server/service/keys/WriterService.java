@@ -4,7 +4,6 @@ package io.pawl.app.server.service.keys;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.registry.Register;
@@ -34,10 +33,7 @@ public final class WriterService {
     Command command = new Register(new Registration(key, NodeId.of(writer), epoch, incarnation));
     // The registration scopes the idempotency key. Otherwise a reused key could replay the
     // acceptance of a different registration, and grant nonces that are already in use.
-    return Operation.write(
-            "writer.register",
-            Permission.OPERATOR,
-            context -> context.propose(command).thenApply(Result::orThrow))
+    return Operation.proposing("writer.register", Permission.OPERATOR, command)
         .withResources(writer.value(), "%s/%s/%s".formatted(key, epoch, incarnation));
   }
 }
