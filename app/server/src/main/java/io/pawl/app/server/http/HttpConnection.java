@@ -50,7 +50,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   record Transport(
       String address, Supplier<Optional<Certificate>> certificate, LongSupplier footprint) {}
 
-  private HttpConnection(
+  HttpConnection(
       Channel channel,
       Tracked tracked,
       Transport transport,
@@ -64,15 +64,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   }
 
   /** Adds the handlers that serve HTTP to the end of the channel's pipeline. */
-  static void serve(
-      Channel channel,
-      Tracked tracked,
-      Transport transport,
-      Executor largeRequests,
-      Supplier<Router> router) {
-    HttpConnection connection =
-        new HttpConnection(channel, tracked, transport, largeRequests, router);
-    channel.pipeline().addLast(connection.decoder, new HttpResponseEncoder(), connection);
+  void serve() {
+    channel.pipeline().addLast(decoder, new HttpResponseEncoder(), this);
   }
 
   @Override

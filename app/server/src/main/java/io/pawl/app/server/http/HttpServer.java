@@ -84,7 +84,7 @@ public final class HttpServer implements AutoCloseable {
         socketOptions()
             .group(threads)
             .channel(epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class);
-    largeRequests = pool("pawl-large-request", LOOPS, threads);
+    largeRequests = pool("pawl-large-request", threads);
     threads.scheduleWithFixedDelay(
         () -> connections.closeTimedOut(System.nanoTime()), 1, 1, TimeUnit.SECONDS);
   }
@@ -121,7 +121,7 @@ public final class HttpServer implements AutoCloseable {
    * limits on connections and memory.
    */
   public void listen(InetSocketAddress address, @Nullable Tls tls, Supplier<Router> router) {
-    TlsHandler.Factory tlsHandlers = tls == null ? null : tlsHandlers(tls, LOOPS, threads);
+    TlsHandler.Factory tlsHandlers = tls == null ? null : tlsHandlers(tls);
     ServerBootstrap listener = bootstrap.clone().childHandler(pipeline(tlsHandlers, router));
     try {
       listeners.add(listener.bind(address).syncUninterruptibly().channel());
@@ -152,16 +152,15 @@ public final class HttpServer implements AutoCloseable {
                 .maxMessagesPerRead(READS_PER_TURN));
   }
 
-  private static TlsHandler.Factory tlsHandlers(Tls tls, int poolSize, EventLoopGroup loops) {
+  private TlsHandler.Factory tlsHandlers(Tls tls) {
     TlsEngines engines = new TlsEngines(tls.server(), Ticker.systemTicker());
-    loops.terminationFuture().addListener(terminated -> engines.close());
-    return new TlsHandler.Factory(
-        engines, tls.members(), pool("pawl-handshake", poolSize, loops), poolSize);
+    threads.terminationFuture().addListener(terminated -> engines.close());
+    return new TlsHandler.Factory(engines, tls.members(), pool("pawl-handshake", threads), LOOPS);
   }
 
   /** Returns a pool for work that would stall the event loops. It stops when they do. */
-  private static Executor pool(String name, int size, EventLoopGroup loops) {
-    ExecutorService pool = Executors.newFixedThreadPool(size, task -> new Thread(task, name));
+  private static Executor pool(String name, EventLoopGroup loops) {
+    ExecutorService pool = Executors.newFixedThreadPool(LOOPS, task -> new Thread(task, name));
     loops.terminationFuture().addListener(terminated -> pool.shutdownNow());
     return pool;
   }
@@ -197,7 +196,7 @@ public final class HttpServer implements AutoCloseable {
           transport =
               new Transport(address, Suppliers.memoize(handler::certificate), handler::footprint);
         }
-        HttpConnection.serve(channel, tracked, transport, largeRequests, router);
+        new HttpConnection(channel, tracked, transport, largeRequests, router).serve();
       }
     };
   }

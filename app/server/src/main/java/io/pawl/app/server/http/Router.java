@@ -103,7 +103,7 @@ public record Router(
         response.with("retry-after", 1);
       }
     } else {
-      response = ((Outcome.Success<Response>) outcome).value();
+      response = outcome.orThrow();
     }
     commonHeaders.accept(response);
     return response;

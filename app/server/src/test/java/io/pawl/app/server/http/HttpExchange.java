@@ -104,12 +104,13 @@ final class HttpExchange {
       byte[] sent) {
     ConnectionLimiter.Tracked tracked = connections.track(server, ADDRESS);
     server.pipeline().addLast(tracked);
-    HttpConnection.serve(
-        server,
-        tracked,
-        new HttpConnection.Transport(ADDRESS, () -> certificate, () -> 0),
-        Runnable::run,
-        () -> router);
+    new HttpConnection(
+            server,
+            tracked,
+            new HttpConnection.Transport(ADDRESS, () -> certificate, () -> 0),
+            Runnable::run,
+            () -> router)
+        .serve();
     server.writeInbound(Unpooled.wrappedBuffer(sent));
 
     CompletableFuture<Void> timeout = time.after(TIMEOUT);

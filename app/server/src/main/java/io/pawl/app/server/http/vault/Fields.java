@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * implement, because it may be a restriction that the caller relies on.
  */
 public final class Fields {
+  private static final Splitter COMMAS = Splitter.on(',').trimResults().omitEmptyStrings();
   private static final Pattern DURATION_PART =
       Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?)(ns|us|µs|ms|s|m|h|d)");
 
@@ -177,15 +178,7 @@ public final class Fields {
   }
 
   public Optional<List<String>> strings(String name) {
-    return raw(name)
-        .map(
-            value ->
-                value instanceof List<?> list
-                    ? list.stream().map(item -> scalar(name, item)).toList()
-                    : Splitter.on(',')
-                        .trimResults()
-                        .omitEmptyStrings()
-                        .splitToList(scalar(name, value)));
+    return raw(name).map(value -> scalars(name, value, COMMAS::splitToList));
   }
 
   public Optional<Set<PolicyName>> policies(String name) {
@@ -207,12 +200,14 @@ public final class Fields {
 
   /** An object whose values are lists or scalars. A scalar is not split at commas. */
   public Optional<SortedMap<String, List<String>>> stringLists(String name) {
-    return map(
-        name,
-        item ->
-            item instanceof List<?> list
-                ? list.stream().map(each -> scalar(name, each)).toList()
-                : List.of(scalar(name, item)));
+    return map(name, item -> scalars(name, item, List::of));
+  }
+
+  private static List<String> scalars(
+      String name, @Nullable Object value, Function<String, List<String>> ifScalar) {
+    return value instanceof List<?> list
+        ? list.stream().map(item -> scalar(name, item)).toList()
+        : ifScalar.apply(scalar(name, value));
   }
 
   private <T> Optional<SortedMap<String, T>> map(

@@ -190,13 +190,7 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
 
   private static UnaryOperator<Settings> description(Fields fields) {
     Optional<String> text = fields.string("description");
-    return old ->
-        new Settings(
-            text.orElse(old.description()),
-            old.defaultTtl(),
-            old.maxTtl(),
-            old.values(),
-            old.annotations());
+    return old -> text.map(old::withDescription).orElse(old);
   }
 
   private static UnaryOperator<Settings> config(Fields fields) {
@@ -224,13 +218,10 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
   private static Response listing(Endpoint endpoint, List<Mount> all) {
     Map<String, Description> byPath = new TreeMap<>();
     if (endpoint == Endpoint.AUTH) {
-      List.of("token", "cert")
-          .forEach(
-              type ->
-                  byPath.put(
-                      type + "/",
-                      Description.of(
-                          type, "auth_" + type + "_00000000", Settings.UNSET, true, null)));
+      for (String type : List.of("token", "cert")) {
+        String accessor = "auth_" + type + "_00000000";
+        byPath.put(type + "/", Description.of(type, accessor, Settings.UNSET, true, null));
+      }
     }
     all.forEach(mount -> byPath.put(listedPath(mount), Description.of(mount)));
     return VaultResponse.dataAlsoAtTopLevel(byPath);

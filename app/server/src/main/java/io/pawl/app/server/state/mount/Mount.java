@@ -55,6 +55,10 @@ public record Mount(String path, long id, MountType type, Settings settings) {
       this(description, defaultTtl, maxTtl, values, Annotations.NONE);
     }
 
+    public Settings withDescription(String changed) {
+      return new Settings(changed, defaultTtl, maxTtl, values, annotations);
+    }
+
     public Settings with(ValueSettings changed) {
       return new Settings(description, defaultTtl, maxTtl, changed, annotations);
     }
