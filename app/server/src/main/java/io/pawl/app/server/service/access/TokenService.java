@@ -238,19 +238,14 @@ public record TokenService(Entropy entropy) {
     return Operation.read(
         "token.lookup-self",
         Permission.on(PATH + endpoint, capability),
-        context -> {
-          Token token =
-              context
-                  .token()
-                  .orElseGet(
-                      () ->
-                          Token.issue(
-                              Token.digestOf(""),
-                              TokenSpec.of(self(context), 0),
-                              Optional.empty(),
-                              0));
-          return completedFuture(Lease.of(token, context.now(), context));
-        });
+        context -> completedFuture(Lease.of(ownToken(context), context.now(), context)));
+  }
+
+  private static Token ownToken(Context.Read context) {
+    if (context.token().isPresent()) {
+      return context.token().get();
+    }
+    return Token.issue(Token.digestOf(""), TokenSpec.of(self(context), 0), Optional.empty(), 0);
   }
 
   public Operation<Lease> lookup(TokenRef ref) {
@@ -314,8 +309,7 @@ public record TokenService(Entropy entropy) {
   public Operation<Optional<Done>> revoke(TokenRef ref) {
     String name = "token.revoke" + ref.suffix();
     if (ref instanceof TokenRef.Self) {
-      // Skips the barrier, so that a token which has revoked itself is not checked again. The
-      // tokens
+      // Skip the barrier, so that a token which has revoked itself is not checked again. All tokens
       // of a principal share one scope, so the client's key could replay another revocation.
       return Operation.write(name, permission("revoke", ref), TokenService::revokeSelf)
           .ignoringIdempotencyKey();

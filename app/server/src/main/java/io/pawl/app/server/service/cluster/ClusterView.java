@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.base.Throwables;
+import com.google.common.collect.ImmutableList;
 import io.pawl.app.api.MemberStatus;
 import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.server.ports.Peers;
@@ -13,7 +14,6 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.Member;
 import io.pawl.ports.MemberRole;
 import io.pawl.ports.ReplicatedLog;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -155,16 +155,10 @@ public record ClusterView(
   /** Queries the members in parallel, and returns the responses in the same order. */
   private static <M, T> CompletableFuture<List<T>> all(
       List<M> members, Function<M, CompletableFuture<T>> query) {
-    CompletableFuture<List<T>> all = completedFuture(new ArrayList<>());
+    CompletableFuture<ImmutableList.Builder<T>> all = completedFuture(ImmutableList.builder());
     for (M member : members) {
-      all =
-          all.thenCombine(
-              query.apply(member),
-              (responses, response) -> {
-                responses.add(response);
-                return responses;
-              });
+      all = all.thenCombine(query.apply(member), (responses, response) -> responses.add(response));
     }
-    return all;
+    return all.thenApply(ImmutableList.Builder::build);
   }
 }

@@ -49,11 +49,7 @@ public final class StandbyService {
 
   /** This node's time, which is all that a health check can learn from it. */
   public Operation<Instant> time() {
-    return Operation.localRead(
-            "health",
-            Permission.PUBLIC,
-            context -> completedFuture(Instant.ofEpochMilli(context.now())))
-        .auditOnlyIfDenied();
+    return StatusService.probe(context -> completedFuture(Instant.ofEpochMilli(context.now())));
   }
 
   public Operation<MemberStatus> status() {

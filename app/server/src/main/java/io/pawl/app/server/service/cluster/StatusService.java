@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Reports on this member and the cluster. Everything but {@link #revision} needs no quorum. */
 public record StatusService(
@@ -58,8 +57,7 @@ public record StatusService(
   }
 
   public Operation<Health> health() {
-    return Operation.localRead("health", Permission.PUBLIC, context -> completedFuture(check()))
-        .auditOnlyIfDenied();
+    return probe(context -> completedFuture(check()));
   }
 
   /**
@@ -67,8 +65,7 @@ public record StatusService(
    * barrier confirms that the member can reach a quorum and keeps up with it.
    */
   public Operation<List<String>> readiness() {
-    return Operation.localRead("health", Permission.PUBLIC, context -> context.resume(problems()))
-        .auditOnlyIfDenied();
+    return probe(context -> context.resume(problems()));
   }
 
   /** The result of {@link #readiness}, for this node's own use. */
@@ -132,6 +129,11 @@ public record StatusService(
         .auditOnlyIfDenied();
   }
 
+  /** A health check, which needs no credential and no quorum. */
+  static <T> Operation<T> probe(Operation.Body<Context.Read, T> body) {
+    return Operation.localRead("health", Permission.PUBLIC, body).auditOnlyIfDenied();
+  }
+
   static <T> Operation<T> monitor(String name, Operation.Body<Context.Read, T> body) {
     return Operation.localRead(name, Permission.AUTHENTICATED, body).auditOnlyIfDenied();
   }
@@ -168,42 +170,39 @@ public record StatusService(
   }
 
   private List<Sample> samples(boolean isReady) {
-    return Stream.concat(gauges(isReady).stream(), keyMetrics.get().stream()).toList();
-  }
-
-  private List<Metrics.Sample> gauges(boolean isReady) {
     Health health = check();
-    ReplicatedLog.Status log = health.status().log();
-    List<Metrics.Sample> samples = new ArrayList<>();
+    MemberStatus status = health.status();
+    ReplicatedLog.Status log = status.log();
+    List<Sample> samples = new ArrayList<>();
     samples.add(gauge("ready", "1 if this member is ready.", isReady ? 1 : 0));
-    samples.add(gauge("revision", "The last applied revision.", health.status().revision()));
+    samples.add(gauge("revision", "The last applied revision.", status.revision()));
     samples.add(gauge("raft_leader", "1 if this member leads.", health.isLeader() ? 1 : 0));
     samples.add(gauge("raft_members", "The number of members.", cluster.log().members().size()));
     samples.add(gauge("raft_term", "The current term.", log.term()));
     samples.add(gauge("raft_last_index", "The last entry in the log.", log.last().index()));
     samples.add(gauge("raft_commit_index", "The last committed entry.", log.committed()));
     samples.add(gauge("raft_applied_index", "The last applied entry.", log.applied()));
-    MemberStatus.Versions versions = health.status().versions();
+    MemberStatus.Versions versions = status.versions();
     samples.add(gauge("cluster_version", "The cluster version.", versions.cluster().value()));
     samples.add(
         gauge(
             "supported_version",
             "The highest cluster version of this release.",
             versions.supported().value()));
-    DiskSpace disk = health.status().disk();
+    DiskSpace disk = status.disk();
     samples.add(gauge("disk_free_bytes", "Free space for data.", disk.free()));
     samples.add(gauge("disk_reserve_bytes", "Writes stop below this free space.", disk.reserve()));
-    health.status().clock().map(StatusService::clockGauges).ifPresent(samples::addAll);
-    health
-        .status()
+    status.clock().map(StatusService::clockGauges).ifPresent(samples::addAll);
+    status
         .certificateExpiry()
         .map(at -> gauge("certificate_expiry", "In Unix seconds.", at.getEpochSecond()))
         .ifPresent(samples::add);
-    health.status().backups().map(StatusService::backupSamples).ifPresent(samples::addAll);
+    status.backups().map(StatusService::backupSamples).ifPresent(samples::addAll);
+    samples.addAll(keyMetrics.get());
     return samples;
   }
 
-  private static List<Metrics.Sample> backupSamples(MemberStatus.Backups backups) {
+  private static List<Sample> backupSamples(MemberStatus.Backups backups) {
     return List.of(
         gauge(
             "backup_interval_seconds",

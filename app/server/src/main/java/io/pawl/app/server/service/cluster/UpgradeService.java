@@ -62,13 +62,11 @@ public record UpgradeService(ClusterView cluster) {
     if (report.status().isEmpty()) {
       return Optional.of(node + " is unreachable.");
     }
-    return report
-        .status()
-        .map(MemberStatus::versions)
-        .filter(versions -> target.isAfter(versions.supported()))
-        .map(
-            versions ->
-                "%s runs %s, which supports cluster version %s, not %s."
-                    .formatted(node, versions.release(), versions.supported(), target));
+    MemberStatus.Versions versions = report.status().get().versions();
+    return target.isAfter(versions.supported())
+        ? Optional.of(
+            "%s runs %s, which supports cluster version %s, not %s."
+                .formatted(node, versions.release(), versions.supported(), target))
+        : Optional.empty();
   }
 }
