@@ -35,12 +35,11 @@ public record AliasService(GroupService groups) {
             Permission.on(GroupRef.ALIASES, Capability.UPDATE),
             context ->
                 loginMethod(mountAccessor, context)
+                    .thenApply(method -> new Group.Alias(id, name, method.path(), method.id()))
                     .thenCompose(
-                        method -> {
-                          Group.Alias alias = new Group.Alias(id, name, method.path(), method.id());
-                          return assign(
-                              alias, Optional.empty(), owner.existing(context.state()), context);
-                        }))
+                        alias ->
+                            assign(
+                                alias, Optional.empty(), owner.existing(context.state()), context)))
         .withResources(owner.path(), name);
   }
 

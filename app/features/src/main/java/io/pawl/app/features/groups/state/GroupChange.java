@@ -86,12 +86,7 @@ public sealed interface GroupChange extends Command {
   record DeleteAlias(String aliasId) implements GroupChange, Revocation {
     @Override
     public StoredResult decide(Transaction tx) {
-      ownerIn(tx)
-          .ifPresent(
-              group -> {
-                GroupTable.remove(tx, group.id());
-                GroupTable.add(tx, group.withoutAlias());
-              });
+      ownerIn(tx).ifPresent(group -> GroupTable.removeAlias(tx, group));
       Rules.changed(tx);
       return tx.done();
     }

@@ -107,23 +107,23 @@ public final class GroupTable {
   static void purgeAlias(Transaction tx, Bytes claimKey) {
     Optional<Group> group = indexedAt(tx, claimKey);
     if (group.isPresent()) {
-      remove(tx, group.get().id());
-      add(tx, group.get().withoutAlias());
+      removeAlias(tx, group.get());
       Rules.changed(tx);
     }
   }
 
+  static void removeAlias(Transaction tx, Group group) {
+    remove(tx, group.id());
+    add(tx, group.withoutAlias());
+  }
+
   private static List<Bytes> indexKeys(Group group) {
     Bytes name = Selector.NAME.of(group.name());
-    return group
-        .alias()
-        .map(
-            alias ->
-                List.of(
-                    name,
-                    Selector.ALIAS_ID.of(alias.id()),
-                    claimKey(alias.mountId(), alias.name())))
-        .orElse(List.of(name));
+    if (group.alias().isEmpty()) {
+      return List.of(name);
+    }
+    Group.Alias alias = group.alias().get();
+    return List.of(name, Selector.ALIAS_ID.of(alias.id()), claimKey(alias.mountId(), alias.name()));
   }
 
   private static Bytes claimKey(long mountId, String alias) {

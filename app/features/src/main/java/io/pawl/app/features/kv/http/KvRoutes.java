@@ -30,7 +30,7 @@ public record KvRoutes(ValueReads reads, ValueWrites writes) {
   private static final String JSON = "application/json";
 
   /** A version of a secret. It has no data if it is deleted. */
-  private record Secret(@Nullable Map<String, @Nullable Object> data, Metadata metadata) {
+  private record Secret(@Nullable Map<?, ?> data, Metadata metadata) {
     /** Omits the plaintext. */
     @Override
     public String toString() {
@@ -116,7 +116,7 @@ public record KvRoutes(ValueReads reads, ValueWrites writes) {
             });
   }
 
-  private static Map<String, @Nullable Object> fields(Bytes plaintext, Call call) {
+  private static Map<?, ?> fields(Bytes plaintext, Call call) {
     call.reserveForJson(plaintext);
     return VaultSecret.of(plaintext);
   }
@@ -129,9 +129,7 @@ public record KvRoutes(ValueReads reads, ValueWrites writes) {
               found ->
                   VaultResponse.data(Map.of("keys", found.children(), "deleted", found.deleted())));
     }
-    return reads
-        .children(call.mount(), call.wildcard())
-        .map(keys -> VaultResponse.data(Map.of("keys", keys)));
+    return reads.children(call.mount(), call.wildcard()).map(VaultResponse::keys);
   }
 
   private Operation<Response> put(Call call) {

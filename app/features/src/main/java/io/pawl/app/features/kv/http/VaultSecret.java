@@ -20,32 +20,22 @@ import org.jspecify.annotations.Nullable;
 final class VaultSecret {
   private VaultSecret() {}
 
-  static Map<String, @Nullable Object> of(Bytes content) {
-    Optional<String> utf8 = content.decodeUtf8();
-    return utf8.flatMap(VaultSecret::fields)
-        .orElseGet(
-            () ->
-                utf8.<Map<String, @Nullable Object>>map(value -> Map.of("value", value))
-                    .orElseGet(
-                        () ->
-                            Map.of(
-                                "base64", Base64.getEncoder().encodeToString(content.toArray()))));
+  static Map<?, ?> of(Bytes content) {
+    Optional<String> text = content.decodeUtf8();
+    if (text.isEmpty()) {
+      return Map.of("base64", Base64.getEncoder().encodeToString(content.toArray()));
+    }
+    return fields(text.get()).orElseGet(() -> Map.of("value", text.get()));
   }
 
-  private static Optional<Map<String, @Nullable Object>> fields(String json) {
+  private static Optional<Map<?, ?>> fields(String json) {
     try {
       return json.startsWith("{") && Json.read(json) instanceof Map<?, ?> object
-          ? Optional.of(copy(object))
+          ? Optional.of(object)
           : Optional.empty();
     } catch (Fault notJson) {
       return Optional.empty();
     }
-  }
-
-  private static Map<String, @Nullable Object> copy(Map<?, ?> object) {
-    Map<String, @Nullable Object> copy = new LinkedHashMap<>();
-    object.forEach((name, value) -> copy.put(String.valueOf(name), value));
-    return copy;
   }
 
   /** Reads the body of a request. */
@@ -69,11 +59,10 @@ final class VaultSecret {
     return plaintext(merge(of(content), object(patch)));
   }
 
-  private static Map<String, @Nullable Object> merge(Map<?, ?> before, Map<?, ?> changes) {
-    Map<String, @Nullable Object> merged = copy(before);
+  private static Map<?, ?> merge(Map<?, ?> before, Map<?, ?> changes) {
+    Map<Object, @Nullable Object> merged = new LinkedHashMap<>(before);
     changes.forEach(
-        (name, change) -> {
-          String field = String.valueOf(name);
+        (field, change) -> {
           if (change == null) {
             merged.remove(field);
           } else if (change instanceof Map<?, ?> inner) {

@@ -230,7 +230,8 @@ public final class ValueRules {
   }
 
   StoredResult reencrypt(Reencrypt reencrypt) {
-    Optional<ValueHistory> history = ValueTable.history(tx, reencrypt.name());
+    ValueName name = reencrypt.name();
+    Optional<ValueHistory> history = ValueTable.history(tx, name);
     Optional<ValueVersion> target =
         history
             .flatMap(existing -> existing.version(reencrypt.version()))
@@ -238,14 +239,9 @@ public final class ValueRules {
     Optional<StoredResult> refusal = refusal(reencrypt.envelope());
     if (target.isPresent() && refusal.isEmpty()) {
       DekId key = keyOf(reencrypt.envelope());
-      ValueHistory after = history.orElseThrow().encryptedUnder(key, target.get());
-      ValueTable.removeEnvelopes(tx, reencrypt.name(), List.of(target.get()));
-      ValueTable.putEnvelope(
-          tx,
-          reencrypt.name(),
-          after.version(reencrypt.version()).orElseThrow(),
-          reencrypt.envelope());
-      ValueTable.putHistory(tx, reencrypt.name(), after);
+      ValueTable.removeEnvelopes(tx, name, List.of(target.get()));
+      ValueTable.putEnvelope(tx, name, target.get().encryptedUnder(key), reencrypt.envelope());
+      ValueTable.putHistory(tx, name, history.orElseThrow().encryptedUnder(key, target.get()));
     }
     return refusal.orElse(tx.done());
   }

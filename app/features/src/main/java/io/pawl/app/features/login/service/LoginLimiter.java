@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the rate of failed logins on one member, with a leaky bucket for each {@link Scope}.
@@ -93,8 +92,7 @@ final class LoginLimiter {
   synchronized void admit(List<Bucket> buckets) {
     long now = nanos.getAsLong();
     for (Bucket bucket : buckets) {
-      if (level(emptyAt.getIfPresent(bucket.key()), now) + bucket.scope().nanosPerFailure
-          > DRAIN_NANOS) {
+      if (levelAfterFailure(bucket, now) > DRAIN_NANOS) {
         throw LoginError.LOGIN_RATE_LIMITED.fault(
             "Logins %s keep failing for %s.", bucket.scope().description, bucket.origin());
       }
@@ -108,7 +106,7 @@ final class LoginLimiter {
   synchronized void recordFailure(List<Bucket> buckets) {
     long now = nanos.getAsLong();
     for (Bucket bucket : buckets) {
-      long level = level(emptyAt.getIfPresent(bucket.key()), now) + bucket.scope().nanosPerFailure;
+      long level = levelAfterFailure(bucket, now);
       if (level > DRAIN_NANOS) {
         return;
       }
@@ -116,8 +114,9 @@ final class LoginLimiter {
     }
   }
 
-  /** A bucket's content, as the time that it needs to drain. */
-  private static long level(@Nullable Long emptyAt, long now) {
-    return emptyAt == null ? 0 : Math.max(0, emptyAt - now);
+  /** A bucket's content after one more failure, as the time that it would need to drain. */
+  private long levelAfterFailure(Bucket bucket, long now) {
+    Long drainedAt = emptyAt.getIfPresent(bucket.key());
+    return (drainedAt == null ? 0 : Math.max(0, drainedAt - now)) + bucket.scope().nanosPerFailure;
   }
 }

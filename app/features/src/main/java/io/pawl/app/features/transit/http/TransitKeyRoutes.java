@@ -45,14 +45,12 @@ public record TransitKeyRoutes(TransitKeyService keys) {
     routes.post(
         "{transit}/keys/+/config",
         call -> changed(keys.configure(path(call), Fields.read(call, TransitKeyRoutes::update))));
-    routes.post(
-        "{transit}/keys/+/trim",
-        call ->
-            changed(
-                keys.trim(
-                    path(call),
-                    Fields.read(
-                        call, fields -> fields.number("min_available_version").orElse(0L)))));
+    routes.post("{transit}/keys/+/trim", call -> trim(path(call), call));
+  }
+
+  private Operation<Response> trim(TransitKeyPath path, Call call) {
+    long oldest = Fields.read(call, fields -> fields.number("min_available_version").orElse(0L));
+    return changed(keys.trim(path, oldest));
   }
 
   static TransitKeyPath path(Call call) {
