@@ -145,9 +145,13 @@ final class StockSnapshotsTest {
       WeakReference<?> chunk = sendSnapshot(leader);
       WeakReference<?> garbage = new WeakReference<>(snapshot());
 
-      System.gc();
+      // The JVM ignores the request while another test is in a JNI critical section.
+      await(
+          () -> {
+            System.gc();
+            return garbage.get() == null;
+          });
 
-      assertThat(garbage.get()).isNull();
       assertThat(chunk.get()).isNotNull();
     }
   }
