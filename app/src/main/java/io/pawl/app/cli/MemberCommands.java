@@ -45,7 +45,8 @@ final class MemberCommands {
   @Command(
       description = {
         "List the members, with their addresses, roles and replication progress.",
-        "Exits with code 10 unless a majority of the members agrees on a leader."
+        "Waits for an election to end. Exits with code 10 unless a majority of the members then agrees"
+            + " on a leader."
       },
       footer = "pawl members",
       subcommands = Remove.class)
@@ -112,22 +113,14 @@ final class MemberCommands {
         @Nullable String leader, boolean quorum, List<String> newest, List<Member> members)
         implements IExitCodeGenerator {
 
-      static ClusterStatus of(List<ClusterApi.Member> reports) {
-        List<Member> members = reports.stream().map(Member::of).toList();
-        Optional<String> leader =
-            members.stream()
-                .map(Member::leader)
-                .filter(name -> name != null && 2 * followers(members, name) > members.size())
-                .findFirst();
+      static ClusterStatus of(ClusterApi.MemberList survey) {
+        Optional<String> leader = survey.leader();
         List<String> newest =
             leader.isPresent()
                 ? List.of()
-                : withNewestLog(reports).stream().map(ClusterApi.Member::name).toList();
+                : withNewestLog(survey.members()).stream().map(ClusterApi.Member::name).toList();
+        List<Member> members = survey.members().stream().map(Member::of).toList();
         return new ClusterStatus(leader.orElse(null), leader.isPresent(), newest, members);
-      }
-
-      private static long followers(List<Member> members, String leader) {
-        return members.stream().filter(member -> leader.equals(member.leader())).count();
       }
 
       @Override
@@ -175,7 +168,7 @@ final class MemberCommands {
 
     @Override
     protected Stream<ClusterStatus> run(PawlClient pawl, Console console) {
-      return Stream.of(ClusterStatus.of(pawl.cluster().members()));
+      return Stream.of(ClusterStatus.of(pawl.cluster().membersAfterElection()));
     }
   }
 
@@ -354,11 +347,11 @@ final class MemberCommands {
             force ? pawl.cluster().forceRecovery() : pawl.cluster().recover();
         return Stream.of(new Recovered(response.cluster(), pawl.cluster().status().name()));
       }
-      List<ClusterApi.Member> members = pawl.cluster().members();
-      String leader = Members.ClusterStatus.of(members).leader();
-      if (leader != null) {
-        return Stream.of(new NothingToRecover(leader));
+      ClusterApi.MemberList survey = pawl.cluster().membersAfterElection();
+      if (survey.leader().isPresent()) {
+        return Stream.of(new NothingToRecover(survey.leader().get()));
       }
+      List<ClusterApi.Member> members = survey.members();
       ClusterApi.Member newest =
           withNewestLog(members).stream()
               .min(Comparator.comparing(member -> !member.toStatus().hasCompleteLog()))

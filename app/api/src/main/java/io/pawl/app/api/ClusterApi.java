@@ -11,6 +11,7 @@ import io.pawl.ports.ReplicatedLog;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The JSON bodies for membership, status, initialization and backups. See {@link Api}. */
 public final class ClusterApi {
@@ -23,7 +24,27 @@ public final class ClusterApi {
   public record Upgraded(int clusterVersion, boolean raised) {}
 
   /** The members, as each one sees itself. */
-  public record MemberList(List<Member> members) {}
+  public record MemberList(List<Member> members) {
+
+    /** Returns the name of the leader, if a majority of the members agrees on one. */
+    public Optional<String> leader() {
+      return members.stream()
+          .flatMap(member -> member.leader().stream())
+          .filter(name -> !name.isEmpty())
+          .filter(name -> isMajority(member -> member.leader().equals(Optional.of(name))))
+          .findFirst();
+    }
+
+    /** Returns whether a majority takes part in Raft, but does not agree on a leader. */
+    public boolean isElecting() {
+      return leader().isEmpty()
+          && isMajority(member -> member.role().isPresent() && !member.toStatus().isSuspended());
+    }
+
+    private boolean isMajority(Predicate<Member> condition) {
+      return 2 * members.stream().filter(condition).count() > members.size();
+    }
+  }
 
   /**
    * The status of a member. For a member that is down, all optional fields except {@code detail}

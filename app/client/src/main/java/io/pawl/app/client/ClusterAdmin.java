@@ -35,7 +35,19 @@ public final class ClusterAdmin {
 
   /** Returns all members, each with the status that it reports. */
   public List<ClusterApi.Member> members() {
-    return transport.read(ClusterApi.MemberList.class, Call.get("/v1/members")).members();
+    return survey().members();
+  }
+
+  /**
+   * Like {@link #members}, but waits for an election to end, for up to the timeout. An election is
+   * routine, and must not be mistaken for the loss of the quorum.
+   */
+  public ClusterApi.MemberList membersAfterElection() {
+    return transport.repeatWhile(this::survey, ClusterApi.MemberList::isElecting);
+  }
+
+  private ClusterApi.MemberList survey() {
+    return transport.read(ClusterApi.MemberList.class, Call.get("/v1/members"));
   }
 
   /** Returns the status of the member that serves the request. Works without a quorum. */

@@ -26,6 +26,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -165,10 +167,22 @@ final class HttpTransport implements AutoCloseable {
   }
 
   private void poll(Duration timeout, BooleanSupplier condition, String detail) {
+    if (!repeatWhile(timeout, condition::getAsBoolean, holds -> !holds)) {
+      throw CoreError.OUTCOME_UNKNOWN.fault(detail);
+    }
+  }
+
+  /** Returns the first result of a query that is not transient, or the last before the timeout. */
+  <T> T repeatWhile(Supplier<T> query, Predicate<T> isTransient) {
+    return repeatWhile(settings.timeout(), query, isTransient);
+  }
+
+  private <T> T repeatWhile(Duration timeout, Supplier<T> query, Predicate<T> isTransient) {
     long deadline = System.nanoTime() + timeout.toNanos();
-    for (int attempt = 0; !condition.getAsBoolean(); attempt++) {
-      if (!backOff(attempt, deadline)) {
-        throw CoreError.OUTCOME_UNKNOWN.fault(detail);
+    for (int attempt = 0; ; attempt++) {
+      T result = query.get();
+      if (!isTransient.test(result) || !backOff(attempt, deadline)) {
+        return result;
       }
     }
   }
