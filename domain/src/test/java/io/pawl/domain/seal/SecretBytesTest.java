@@ -88,6 +88,7 @@ class SecretBytesTest {
 
     assertThat(secret).matches(secret(0)::isSameAs, "is zeroed");
     assertThatIllegalStateException().isThrownBy(() -> secret.toArray(ACCESS));
+    assertThatIllegalStateException().isThrownBy(secret::copy);
   }
 
   /** A partly zeroed copy would be a weak key, and the caller would encrypt with it. */
