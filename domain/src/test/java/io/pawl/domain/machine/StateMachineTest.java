@@ -121,6 +121,22 @@ class StateMachineTest {
     assertThat(machine.apply(List.of(noop(1000)))).containsExactly(new Done(1001, 0));
   }
 
+  /** The limit and the position change the state, so every release must agree on them. */
+  @Test
+  void cleanup_removes_at_most_2000_results_and_records_where_it_stopped() {
+    for (int i = 0; i < 2001; i++) {
+      machine.execute(NOOP);
+    }
+    List<Bytes> expired = List.copyOf(machine.rows("!result|").keySet());
+    machine.skipTo(RESULT_RETENTION + 999);
+
+    machine.apply(List.of(noop(RESULT_RETENTION)));
+
+    assertThat(expired.stream().filter(machine.rows()::containsKey))
+        .containsExactly(expired.get(2000));
+    assertThat(machine.get(ResultTable.LAST_REMOVED)).contains(expired.get(1999));
+  }
+
   /** The worst case: a thousand ids share each revision, and it is about to be forgotten. */
   @Test
   void cleanup_removes_results_as_fast_as_they_expire() {
