@@ -1255,6 +1255,7 @@ components:
         kek: {$ref: '#/components/schemas/KekInfo'}
         waiting: {type: string, description: 'Why the member is not ready, or empty if it is.'}
         certificate_expiry: {type: string, format: date-time, description: Absent without TLS.}
+        certificate_warning: {type: string, description: What is wrong with the member's TLS files. Absent if nothing is.}
         clock: {$ref: '#/components/schemas/Clock'}
         backups: {$ref: '#/components/schemas/Backups'}
         cluster: {type: string, description: The cluster's ID.}

@@ -98,7 +98,12 @@ final class MemberCommands {
                 .certificateExpiry()
                 .map(expiry -> Duration.between(Instant.now(), expiry).toDays())
                 .orElse(null),
-            member.detail().or(member::waiting).filter(text -> !text.isEmpty()).orElse(null));
+            member
+                .detail()
+                .or(member::waiting)
+                .filter(text -> !text.isEmpty())
+                .or(member::certificateWarning)
+                .orElse(null));
       }
 
       @Nullable String describeClusterVersion() {

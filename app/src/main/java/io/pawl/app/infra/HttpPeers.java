@@ -8,6 +8,7 @@ import io.pawl.app.api.KeyApi;
 import io.pawl.app.api.MemberStatus;
 import io.pawl.app.api.Problems;
 import io.pawl.app.api.json.Json;
+import io.pawl.app.api.tls.Handshakes;
 import io.pawl.app.server.ports.Peers;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
@@ -31,9 +32,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Queries other nodes through their client API, authenticated by this node's certificate. */
 public final class HttpPeers implements Peers {
+  private static final Logger LOG = LoggerFactory.getLogger(HttpPeers.class);
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
 
@@ -170,7 +174,15 @@ public final class HttpPeers implements Peers {
     }
     Duration backstop = built.timeout().orElseThrow().plus(CONNECT_TIMEOUT);
     return http.sendAsync(built, BodyHandlers.ofByteArray())
+        .whenComplete((response, failure) -> logRefusal(built.uri().getAuthority(), failure))
         .thenApply(response -> Problems.bodyOrThrow(type, response))
         .orTimeout(backstop.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  /** Callers treat such a peer as unreachable. The server log limits the repeats. */
+  private static void logRefusal(String peer, @Nullable Throwable failure) {
+    Optional.ofNullable(failure)
+        .flatMap(Handshakes::refusal)
+        .ifPresent(reason -> LOG.warn("The TLS handshake with {} failed: {}.", peer, reason));
   }
 }

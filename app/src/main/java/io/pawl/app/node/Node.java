@@ -5,7 +5,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.app.Features;
 import io.pawl.app.api.error.RequestError;
-import io.pawl.app.api.tls.Credentials;
+import io.pawl.app.api.tls.MemberCredentials;
 import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.backup.ScheduledBackups;
 import io.pawl.app.infra.AuditDestination;
@@ -29,8 +29,10 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -78,9 +80,7 @@ public final class Node implements AutoCloseable {
   private void open(Consumer<Fault> halt, InstantSource wallClock) {
     RatisLog.checkRatis();
     var engine = Engines.named(settings.engine());
-    TlsFiles files = settings.security().tls();
-    Path ca = settings.security().membersCa();
-    Credentials memberCredentials = files == null || ca == null ? null : credentials(files, ca);
+    MemberCredentials memberCredentials = loadCredentials();
     if (memberCredentials == null
         && !settings.isLoopbackOnly()
         && !settings.security().insecure()) {
@@ -105,7 +105,8 @@ public final class Node implements AutoCloseable {
             scheduler,
             new TrustedClock(scheduler),
             new SystemEntropy());
-    HttpPeers peers = new HttpPeers(memberCredentials == null ? null : memberCredentials.context());
+    HttpPeers peers =
+        new HttpPeers(memberCredentials == null ? null : memberCredentials.members().context());
     NodeResources resources =
         new NodeResources(
             settings,
@@ -126,10 +127,9 @@ public final class Node implements AutoCloseable {
     Membership membership = closeables.add(new Membership(resources, halt));
     membership.open();
     HttpServer.Tls tls = null;
-    if (files != null && ca != null && memberCredentials != null) {
-      TlsFiles serverFiles = files.withAuthorities(files.authorities().get(0), ca);
-      tls = new HttpServer.Tls(Credentials.of(serverFiles), memberCredentials);
-      metrics.watchAuthorities(memberCredentials, Credentials.of(files));
+    if (memberCredentials != null) {
+      tls = new HttpServer.Tls(memberCredentials.everyone(), memberCredentials.members());
+      metrics.watchAuthorities(memberCredentials.members(), memberCredentials.clients());
     }
     HttpServer server =
         closeables.add(HttpServer.start(settings.http().socket(), tls, membership::router));
@@ -172,20 +172,15 @@ public final class Node implements AutoCloseable {
     return auditLog;
   }
 
-  /** Loads and validates the credentials for traffic between members, which trust only their CA. */
-  private Credentials credentials(TlsFiles files, Path membersCa) {
-    Credentials credentials = Credentials.of(files.withAuthorities(membersCa));
-    if (!credentials.name().equals(settings.name())) {
-      throw RequestError.CERTIFICATE_UNUSABLE.fault(
-          "The certificate was issued to %s, but this node is %s.",
-          credentials.name().value(), settings.name().value());
-    }
-    if (credentials.sharesCaWith(Credentials.of(files))) {
-      throw RequestError.CERTIFICATE_UNUSABLE.fault(
-          "--members-ca and --tls-ca share a CA, so any client could join the cluster and read"
-              + " everything. Use a separate CA for members.");
-    }
-    return credentials;
+  /** Returns null without TLS. */
+  private @Nullable MemberCredentials loadCredentials() {
+    TlsFiles files = settings.security().tls();
+    Path ca = settings.security().membersCa();
+    List<String> hosts =
+        List.of(settings.listen().advertised().getHost(), settings.http().advertised().getHost());
+    return files == null || ca == null
+        ? null
+        : new MemberCredentials(files, ca, settings.name(), hosts);
   }
 
   /**

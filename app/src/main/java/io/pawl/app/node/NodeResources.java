@@ -5,7 +5,7 @@ import io.pawl.app.Features;
 import io.pawl.app.Release;
 import io.pawl.app.api.DiskSpace;
 import io.pawl.app.api.MemberStatus;
-import io.pawl.app.api.tls.Credentials;
+import io.pawl.app.api.tls.MemberCredentials;
 import io.pawl.app.backup.ScheduledBackups;
 import io.pawl.app.infra.HttpPeers;
 import io.pawl.app.infra.PrometheusMetrics;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The resources that a node holds whether or not it belongs to a cluster.
  *
- * @param memberCredentials this node's certificate, trusting only the members' CA; null without TLS
+ * @param memberCredentials this node's certificate and CAs; null without TLS
  * @param environment the pipeline's environment, with no log and an empty state
  * @param shutdownNotice present once the node is shutting down, and so must neither be ready nor
  *     lead
@@ -44,7 +44,7 @@ record NodeResources(
     DataDirectory directory,
     Engine engine,
     Kek kek,
-    @Nullable Credentials memberCredentials,
+    @Nullable MemberCredentials memberCredentials,
     HttpPeers peers,
     SystemScheduler scheduler,
     Environment environment,
@@ -73,7 +73,7 @@ record NodeResources(
   /** Why this node's certificate cannot be used at the moment. Always empty without TLS. */
   Optional<String> certificateProblem() {
     return Optional.ofNullable(memberCredentials)
-        .flatMap(credentials -> credentials.problemAt(environment.clock().instant()));
+        .flatMap(credentials -> credentials.members().problemAt(environment.clock().instant()));
   }
 
   KeyGenerator keyGenerator(UnwrappedKeys keys) {
@@ -109,7 +109,8 @@ record NodeResources(
         kek.kind(),
         kek.all().stream().map(Kek::id).toList(),
         shutdownNotice.get().or(() -> notReadyReason).or(() -> clockProblem),
-        Optional.ofNullable(memberCredentials).map(Credentials::expiry),
+        Optional.ofNullable(memberCredentials)
+            .map(it -> new MemberStatus.Certificate(it.members().expiry(), it.warning())),
         Optional.of(
             new MemberStatus.Clock(
                 Instant.ofEpochMilli(scheduler.millis()), clockProblem.isEmpty())),

@@ -165,7 +165,7 @@ final class RunningMember implements AutoCloseable {
             identity.clusterId(),
             node.settings().limits().snapshotEvery(),
             () -> node.shutdownNotice().get().or(context.notReadyReason()),
-            node.memberCredentials() == null ? null : node.memberCredentials().context(),
+            node.memberCredentials() == null ? null : node.memberCredentials().members().context(),
             proposal -> disk.admit(proposal, context.stored()));
     return RatisLog.start(
         settings,

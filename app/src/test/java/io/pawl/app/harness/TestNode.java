@@ -342,6 +342,11 @@ public final class TestNode implements AutoCloseable {
   /** Sets the advertised host name. Takes effect at the next start. */
   public void setHost(String host) {
     listen = HostAndPort.fromParts(host, listen.getPort());
+    advertiseHttp(host);
+  }
+
+  /** Like {@link #setHost}, for the client API alone. */
+  public void advertiseHttp(String host) {
     httpAddress = HostAndPort.fromParts(host, httpAddress.getPort());
   }
 

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patched;
 
+import com.google.common.util.concurrent.RateLimiter;
+import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Comparator;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiator;
@@ -25,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Server-side TLS that closes a connection when data arrives after the peer's certificate has
- * expired.
+ * expired, and logs why handshakes fail.
  *
  * <p>TLS checks a certificate only during a full handshake, and an AppendEntries stream lasts for a
  * whole term. Rejecting calls in a gRPC interceptor is not enough: Ratis would keep the connection,
@@ -36,6 +39,9 @@ final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNegotiator
 
   private final InternalProtocolNegotiator.ProtocolNegotiator tls;
   private final InstantSource clock;
+
+  /** Anyone can fail a handshake, so at most one failure per second is logged. */
+  private final RateLimiter logLimit = RateLimiter.create(1);
 
   ExpiringTls(SslContext context, InstantSource clock) {
     this.tls = InternalProtocolNegotiators.serverTls(context);
@@ -62,10 +68,19 @@ final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNegotiator
         SslHandler sslHandler = pipeline.get(SslHandler.class);
         pipeline.addAfter(
             pipeline.context(sslHandler).name(), null, new ExpiryCheck(sslHandler.engine()));
+        SocketAddress peer = context.channel().remoteAddress();
+        var unused =
+            sslHandler.handshakeFuture().addListener(done -> logRefusal(peer, done.cause()));
         pipeline.remove(this);
         context.fireChannelRead(message);
       }
     };
+  }
+
+  private void logRefusal(SocketAddress peer, @Nullable Throwable failure) {
+    if (failure instanceof SSLHandshakeException && logLimit.tryAcquire()) {
+      LOG.warn("A TLS handshake from {} on the member port failed: {}", peer, failure.getMessage());
+    }
   }
 
   @Override

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param kekIds the ids of the KEKs that the member holds, starting with the one that wraps new
  *     keys
  * @param notReadyReason why the member is not ready to participate fully; empty if it is ready
- * @param certificateExpiry empty if TLS is disabled
+ * @param certificate empty if TLS is disabled
  * @param clock empty if the member runs release 1.0
  * @param origin present if the cluster was recovered from another one without losing a write
  * @param backups empty if none are scheduled
@@ -34,7 +34,7 @@ public record MemberStatus(
     String kekKind,
     List<String> kekIds,
     Optional<String> notReadyReason,
-    Optional<Instant> certificateExpiry,
+    Optional<Certificate> certificate,
     Optional<Clock> clock,
     DiskSpace disk,
     Optional<Origin> origin,
@@ -48,6 +48,13 @@ public record MemberStatus(
    * @param cluster the cluster version that the member has applied
    */
   public record Versions(String release, ClusterVersion supported, ClusterVersion cluster) {}
+
+  /**
+   * A member's TLS certificate.
+   *
+   * @param warning what the operator should fix, although the member may be ready
+   */
+  public record Certificate(Instant expiry, Optional<String> warning) {}
 
   /**
    * A reading of a member's wall clock.

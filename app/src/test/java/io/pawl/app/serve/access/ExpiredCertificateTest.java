@@ -33,7 +33,10 @@ final class ExpiredCertificateTest {
       TestHttpClient member = cluster.member(0);
       assertThat(cluster.node(0).output()).contains(logLine);
 
+      // A running member would keep the CA's valid certificate.
+      cluster.stop(0);
       cluster.memberCa().reissue(Duration.ofDays(-1));
+      cluster.start(0);
       Deadline.await(
           () -> "the member reports its CA",
           () -> member.notReadyReason().contains("The certificate of this member's CA expired"));

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.api.tls;
 
-import com.google.common.hash.HashCode;
 import com.google.common.net.InetAddresses;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.writer.NodeName;
-import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -13,10 +11,9 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -27,19 +24,10 @@ import javax.net.ssl.TrustManager;
  * change, so certificates can be renewed without a restart. Thread-safe.
  */
 public final class Credentials {
-  private static final System.Logger LOG = System.getLogger(Credentials.class.getName());
-  private static final long RELOAD_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private final Supplier<TlsIdentity> identity;
 
-  private final TlsFiles files;
-  private HashCode fingerprint;
-  private String lastFailure = "";
-  private long lastCheckNanos = System.nanoTime();
-  private volatile TlsIdentity identity;
-
-  private Credentials(TlsFiles files) {
-    this.files = files;
-    this.fingerprint = TlsIdentity.fingerprint(files);
-    this.identity = TlsIdentity.read(files);
+  Credentials(Supplier<TlsIdentity> identity) {
+    this.identity = identity;
   }
 
   /**
@@ -48,12 +36,8 @@ public final class Credentials {
    * @throws Fault {@code CERTIFICATE_UNUSABLE}, naming the file and the reason
    */
   public static Credentials of(TlsFiles files) {
-    return new Credentials(files);
-  }
-
-  /** Returns the certificate's common name. */
-  public NodeName name() {
-    return current().name();
+    return new Credentials(
+        new Reloader<TlsIdentity>(files, inUse -> TlsIdentity.read(files))::current);
   }
 
   /** Returns the earliest expiry time among the certificate chain and the CA that issued it. */
@@ -123,11 +107,6 @@ public final class Credentials {
     }
   }
 
-  /** Returns whether these credentials and {@code other} trust at least one CA in common. */
-  public boolean sharesCaWith(Credentials other) {
-    return !Collections.disjoint(current().authorities(), other.current().authorities());
-  }
-
   /** Returns the common name in the peer's certificate, or empty if there is none. */
   public static Optional<NodeName> peerName(SSLSession session) {
     try {
@@ -150,40 +129,9 @@ public final class Credentials {
     }
   }
 
-  /**
-   * Reloads the files if they have changed, checking at most once per second. While they are
-   * invalid, for example halfway through a renewal, the previous certificate stays in use.
-   */
-  public synchronized TlsIdentity current() {
-    if (System.nanoTime() - lastCheckNanos >= RELOAD_INTERVAL_NANOS) {
-      lastCheckNanos = System.nanoTime();
-      reload();
-    }
-    return identity;
-  }
-
-  /** Reloads changed files, and retries rejected ones: a wrong clock can make them look expired. */
-  private void reload() {
-    try {
-      HashCode latest = TlsIdentity.fingerprint(files);
-      if (!latest.equals(fingerprint)) {
-        identity = TlsIdentity.read(files);
-        fingerprint = latest;
-        LOG.log(
-            Level.INFO, "Reloaded the TLS certificate, which expires at {0}.", identity.expiry());
-      }
-      lastFailure = "";
-    } catch (Fault unusable) {
-      if (unusable.detail().equals(lastFailure)) {
-        return;
-      }
-      lastFailure = unusable.detail();
-      LOG.log(
-          Level.WARNING,
-          "Failed to reload the TLS files. Still using the previous certificate, which expires"
-              + " at %s.".formatted(identity.expiry()),
-          unusable);
-    }
+  /** Returns the latest usable content of the files. */
+  public TlsIdentity current() {
+    return identity.get();
   }
 
   /**

@@ -76,6 +76,11 @@ public record TlsIdentity(
         name);
   }
 
+  /** Returns a copy that trusts the given CAs instead. */
+  TlsIdentity trusting(List<X509Certificate> cas) {
+    return new TlsIdentity(chain, key, cas, name);
+  }
+
   /** Returns a hash of the contents of all files, for detecting changes. */
   static HashCode fingerprint(TlsFiles files) {
     Hasher hasher = Hashing.sha256().newHasher();

@@ -47,13 +47,13 @@ class CredentialsTest {
   void private_keys_are_read_in_pkcs8_pkcs1_and_sec1_format() {
     for (KeyPair keys : List.of(TestCa.sharedKeys("RSA", 2048), TestCa.keys("EC", 256))) {
       TlsFiles files = ca.issue("CN=alpha,O=Example", keys, TestCa.YEAR);
-      assertThat(Credentials.of(files).name().value()).isEqualTo("alpha");
+      assertThat(Credentials.of(files).current().name().value()).isEqualTo("alpha");
 
       TestCa.write(
           files.key(),
           keys.getPublic().getAlgorithm() + " PRIVATE KEY",
           unwrapPkcs8(keys.getPrivate().getEncoded()));
-      assertThat(Credentials.of(files).name().value()).isEqualTo("alpha");
+      assertThat(Credentials.of(files).current().name().value()).isEqualTo("alpha");
     }
   }
 
@@ -140,8 +140,6 @@ class CredentialsTest {
                   Credentials.of(billing.withAuthorities(members.file())).context()))
           .isEqualTo(REJECTED);
     }
-    assertThat(alpha.sharesCaWith(Credentials.of(members.issue("beta")))).isTrue();
-    assertThat(alpha.sharesCaWith(Credentials.of(billing))).isFalse();
   }
 
   @Test

@@ -44,6 +44,7 @@ public final class TestCa {
   private static final byte[] ECDSA_WITH_SHA256 = hex("300a06082a8648ce3d040302");
   private static final byte[] IS_CA = hex("300f0603551d130101ff040530030101ff");
   private static final byte[] IS_NOT_CA = hex("300c0603551d130101ff04023000");
+  private static final byte[] SERVER_AUTH_ONLY = hex("30130603551d25040c300a06082b06010505070301");
   private static final byte[] SUBJECT_ALT_NAME = hex("0603551d11");
   private static final byte[] EXAMPLE_OID = hex("06028837");
   private static final byte[] LOOPBACK =
@@ -118,13 +119,21 @@ public final class TestCa {
     return issueForNames(host, keys("EC", 256), Bytes.concat(LOOPBACK, dnsName));
   }
 
-  private TlsFiles issueForNames(String commonName, KeyPair subjectKey, byte[] names) {
+  /** Like {@link #issueForServer}, but the certificate cannot authenticate a client. */
+  TlsFiles issueForServerOnly(String commonName) {
+    return issueForNames(commonName, keys("EC", 256), LOOPBACK, SERVER_AUTH_ONLY);
+  }
+
+  private TlsFiles issueForNames(
+      String commonName, KeyPair subjectKey, byte[] names, byte[]... extensions) {
     return issue(
         "CN=" + commonName,
         subjectKey,
         YEAR,
         Bytes.concat(
-            IS_NOT_CA, der(SEQUENCE, SUBJECT_ALT_NAME, der(OCTET_STRING, der(SEQUENCE, names)))));
+            IS_NOT_CA,
+            Bytes.concat(extensions),
+            der(SEQUENCE, SUBJECT_ALT_NAME, der(OCTET_STRING, der(SEQUENCE, names)))));
   }
 
   /**

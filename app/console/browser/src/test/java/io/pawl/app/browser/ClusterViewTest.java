@@ -72,6 +72,7 @@ final class ClusterViewTest extends ConsoleTest {
           {supported_version: 1, disk: {free: 19, reserve: 10}} | n3 is running out of disk space
           {supported_version: 1, backups: {failing: true}} | The backups of n3 are failing
           {supported_version: 1, certificate_expiry: new Date()} | The certificate of n3 expires within a week
+          {supported_version: 1, certificate_warning: "Reissue it."} | The TLS files of n3 need fixing
           """)
   void each_condition_of_a_member_has_its_warning(String difference, @Nullable String warning) {
     browser.open(api().url());

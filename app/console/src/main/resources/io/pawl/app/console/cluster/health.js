@@ -31,7 +31,11 @@ export function assess(reports) {
     tolerance: leader ? followersOf(leader) - majority : 0,
     warnings: [
       ...clusterWarnings(members, leader),
-      ...members.flatMap((it) => [...memberWarnings(it), ...backupWarnings(it)]),
+      ...members.flatMap((it) => [
+        ...memberWarnings(it),
+        ...certificateWarnings(it),
+        ...backupWarnings(it),
+      ]),
     ],
   };
 }
@@ -59,7 +63,7 @@ function* clusterWarnings(members, leader) {
   }
 }
 
-function* memberWarnings({ name, state, role, waiting, lag, disk, certificate_expiry: expiry }) {
+function* memberWarnings({ name, state, role, waiting, lag, disk }) {
   if (state === "down") {
     yield warning(
       `${name} is unreachable`,
@@ -79,6 +83,12 @@ function* memberWarnings({ name, state, role, waiting, lag, disk, certificate_ex
       `${name} is running out of disk space`,
       "Below the reserve, the cluster refuses writes. Grow the disk, or purge secrets and run `pawl compact`.",
     );
+  }
+}
+
+function* certificateWarnings({ name, certificate_expiry: expiry, certificate_warning: problem }) {
+  if (problem) {
+    yield warning(`The TLS files of ${name} need fixing`, problem);
   }
   if (expiry && new Date(expiry) - Date.now() < CERTIFICATE_WARNING_MS) {
     yield warning(

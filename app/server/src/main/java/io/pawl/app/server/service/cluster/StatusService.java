@@ -157,6 +157,10 @@ public record StatusService(
     if (log.applied() + MAX_LAG < log.committed()) {
       problems.add("Applied %s of %s log entries.".formatted(log.applied(), log.committed()));
     }
+    if (!problems.isEmpty()) {
+      // A warning does not make a member unready, but it may be why the member is.
+      status.certificate().flatMap(MemberStatus.Certificate::warning).ifPresent(problems::add);
+    }
     return new Health(status, cluster.log().leader(), canUnwrapKeys.getAsBoolean(), problems);
   }
 
@@ -193,13 +197,19 @@ public record StatusService(
     samples.add(gauge("disk_free_bytes", "Free space for data.", disk.free()));
     samples.add(gauge("disk_reserve_bytes", "Writes stop below this free space.", disk.reserve()));
     status.clock().map(StatusService::clockGauges).ifPresent(samples::addAll);
-    status
-        .certificateExpiry()
-        .map(at -> gauge("certificate_expiry", "In Unix seconds.", at.getEpochSecond()))
-        .ifPresent(samples::add);
+    status.certificate().map(StatusService::certificateGauges).ifPresent(samples::addAll);
     status.backups().map(StatusService::backupSamples).ifPresent(samples::addAll);
     samples.addAll(keyMetrics.get());
     return samples;
+  }
+
+  private static List<Sample> certificateGauges(MemberStatus.Certificate certificate) {
+    return List.of(
+        gauge("certificate_expiry", "In Unix seconds.", certificate.expiry().getEpochSecond()),
+        gauge(
+            "certificate_warning",
+            "1 if the TLS files need fixing.",
+            certificate.warning().isPresent() ? 1 : 0));
   }
 
   private static List<Sample> backupSamples(MemberStatus.Backups backups) {
