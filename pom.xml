@@ -41,6 +41,7 @@
     <project.build.outputTimestamp>2026-12-23T00:00:00Z</project.build.outputTimestamp>
 
     <aws-sdk.version>2.59.7</aws-sdk.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <caffeine.version>3.2.2</caffeine.version>
     <guava.version>33.8.0-jre</guava.version>
     <h2-mvstore.version>2.4.240</h2-mvstore.version>
@@ -325,6 +326,11 @@
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>${assertj.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>

@@ -33,6 +33,17 @@
   <dependencySets>
     <dependencySet>
       <outputDirectory>lib</outputDirectory>
+      <excludes>
+        <exclude>org.bouncycastle:*</exclude>
+      </excludes>
+    </dependencySet>
+    <!-- The launcher adds these to the class path only for `pawl certs`. -->
+    <dependencySet>
+      <outputDirectory>lib/certs</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <includes>
+        <include>org.bouncycastle:*</include>
+      </includes>
     </dependencySet>
   </dependencySets>
 </assembly>

@@ -297,6 +297,16 @@ class ArchitectureTest {
           .dependOnClassesThat()
           .resideInAPackage("com.nimbusds..");
 
+  /** The launcher puts it on the class path only for {@code pawl certs}. */
+  @ArchTest
+  static final ArchRule only_the_certs_command_uses_bouncy_castle =
+      noClasses()
+          .that()
+          .haveNameNotMatching(".*[.]certs[.]Certificate(Authority|Directory)")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("org.bouncycastle..");
+
   /**
    * In Guava's caches, a client that can choose colliding keys slows down every lookup. The
    * exceptions hold at most 256 identity providers.

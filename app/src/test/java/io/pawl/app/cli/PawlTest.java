@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
 import io.pawl.app.api.Problems;
+import io.pawl.app.cli.certs.CertsCommand;
 import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
@@ -87,7 +88,8 @@ final class PawlTest {
             .filter(
                 commandLine ->
                     commandLine.getSubcommands().isEmpty()
-                        || commandLine.getCommand() instanceof ClusterCommand)
+                        || commandLine.getCommand() instanceof ClusterCommand
+                        || commandLine.getCommand() instanceof CertsCommand)
             .map(
                 commandLine ->
                     "| `%s` | %s |\n"

@@ -1,44 +1,51 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.certs;
 
-import io.pawl.app.api.error.RequestError;
+import static io.pawl.app.api.error.RequestError.CERTIFICATE_UNUSABLE;
+import static java.util.Objects.requireNonNullElse;
+
+import com.google.common.collect.Lists;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
 import java.security.KeyStore;
+import java.security.PrivateKey;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.security.spec.ECGenParameterSpec;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Base64;
+import java.util.Collection;
 import java.util.List;
+import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.util.io.pem.PemObject;
+import org.bouncycastle.util.io.pem.PemWriter;
 
 /**
- * A directory of certificates issued with the JDK's {@code keytool}. A certificate and its key are
- * stored as {@code NAME.pem} and {@code NAME.key}, or as {@code NAME.pem} and {@code NAME.p12} for
- * a CA.
+ * A directory with two CAs and the certificates that they have issued, as {@code NAME.pem} and
+ * {@code NAME.key}. A CA's key is in {@code NAME.p12}.
+ *
+ * @param validity of the certificates that are issued to members and clients
  */
-record CertificateDirectory(Path directory) {
+record CertificateDirectory(Path directory, Duration validity) {
   /** The name of the CA that issues client certificates. */
   static final String CLIENTS_CA = "ca";
 
   /** The name of the CA that issues member certificates. */
   static final String MEMBERS_CA = "members-ca";
 
-  private static final String KEYSTORE_SUFFIX = ".p12";
+  private static final Duration CA_VALIDITY = Duration.ofDays(3650);
 
-  /** A placeholder that keytool requires. The key is protected by file permissions instead. */
+  /** A placeholder that PKCS#12 requires. The key is protected by file permissions instead. */
   private static final String PASSWORD = "changeit";
-
-  /** Generates a P-256 key pair. The certificate is backdated an hour to allow for clock skew. */
-  private static final String KEYTOOL_OPTIONS =
-      "-J-XX:TieredStopAtLevel=1 -genkeypair -keyalg EC -groupname secp256r1 -startdate -1H"
-          + " -storetype PKCS12 -storepass %s -alias %s -dname CN=%s %s -keystore";
 
   /**
    * A certificate in the directory.
@@ -48,105 +55,166 @@ record CertificateDirectory(Path directory) {
   record Certificate(String name, String certificate, String key, boolean new_, long expiresAtMs) {}
 
   /** Returns the CA with this name, generating it if it does not exist. */
-  Certificate ca(String name) throws IOException {
+  Certificate ca(String name) throws IOException, GeneralSecurityException {
     Files.createDirectories(directory);
-    return issue(
-        name,
-        name,
-        name + KEYSTORE_SUFFIX,
-        "-validity 3650 -ext bc:c=ca:true,pathlen:0 -ext ku:c=keyCertSign");
+    return isMissing(name) ? issueCa(name, generateKeys()) : describe(name, /* isNew= */ false);
   }
 
   /**
    * Returns the certificate with this name, issuing it if it does not exist.
    *
-   * @param ca the name of the issuing CA
-   * @param extensions keytool {@code -ext} options
+   * @param hosts empty for a client
    */
-  Certificate issue(String ca, String name, String extensions) throws IOException {
-    return issue(
-        ca,
-        name,
-        name + ".key",
-        "-validity 365 -signer %s -ext ku:c=digitalSignature %s".formatted(ca, extensions));
-  }
-
-  private Certificate issue(String ca, String name, String key, String options) throws IOException {
-    Path file = directory.resolve(name + ".pem");
-    Path keyFile = directory.resolve(key);
-    boolean isNew = !Files.exists(file);
-    if (isNew && Files.exists(keyFile)) {
-      throw RequestError.CERTIFICATE_UNUSABLE.fault(
-          "%s exists, but %s does not. Restore the certificate, or move the key elsewhere.",
-          keyFile, file);
+  Certificate issue(String name, List<String> hosts) throws IOException, GeneralSecurityException {
+    String ca = hosts.isEmpty() ? CLIENTS_CA : MEMBERS_CA;
+    if (isMissing(name)) {
+      return issueLeaf(ca, name, subject(name), hosts);
     }
-    try {
-      if (isNew) {
-        generate(ca, name, key, options);
+    var covered = Lists.transform(hostsOf(readIssuedBy(ca, name)), CertificateAuthority::encode);
+    for (String host : hosts) {
+      if (!covered.contains(CertificateAuthority.encode(host))) {
+        throw CERTIFICATE_UNUSABLE.fault(
+            "%s is not valid for %s. Delete it and its key, and run this command again.",
+            certificateFile(name), host);
       }
-      X509Certificate issued = read(file);
-      issued.verify(read(directory.resolve(ca + ".pem")).getPublicKey());
-      Instant expiry = issued.getNotAfter().toInstant();
-      return new Certificate(
-          name, file.toString(), keyFile.toString(), isNew, expiry.toEpochMilli());
+    }
+    return describe(name, /* isNew= */ false);
+  }
+
+  /**
+   * Replaces a certificate with one that has the same names. A member or a client gets a new key. A
+   * CA keeps its key, so that its certificates stay valid.
+   */
+  Certificate renew(String name) throws IOException, GeneralSecurityException {
+    if (isCa(name)) {
+      return issueCa(name, authority(name).keys());
+    }
+    String ca = hostsOf(read(name)).isEmpty() ? CLIENTS_CA : MEMBERS_CA;
+    X509Certificate old = readIssuedBy(ca, name);
+    return issueLeaf(ca, name, old.getSubjectX500Principal(), hostsOf(old));
+  }
+
+  private Certificate issueCa(String name, KeyPair keys)
+      throws IOException, GeneralSecurityException {
+    X509Certificate certificate =
+        new CertificateAuthority(subject(name), keys, Instant.now().plus(CA_VALIDITY)).selfSigned();
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    store.setKeyEntry(
+        name, keys.getPrivate(), PASSWORD.toCharArray(), new X509Certificate[] {certificate});
+    ByteArrayOutputStream key = new ByteArrayOutputStream();
+    store.store(key, PASSWORD.toCharArray());
+    return write(name, certificate, Bytes.wrap(key.toByteArray()));
+  }
+
+  private Certificate issueLeaf(String ca, String name, X500Principal subject, List<String> hosts)
+      throws IOException, GeneralSecurityException {
+    CertificateAuthority issuer = authority(ca);
+    if (issuer.expiry().isBefore(Instant.now())) {
+      throw CERTIFICATE_UNUSABLE.fault(
+          "%s has expired. Run `pawl certs renew %s %s` first.",
+          certificateFile(ca), directory, ca);
+    }
+    KeyPair keys = generateKeys();
+    X509Certificate certificate = issuer.issue(subject, keys.getPublic(), hosts, validity);
+    return write(name, certificate, pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
+  }
+
+  boolean contains(String name) {
+    return Files.exists(certificateFile(name));
+  }
+
+  /** Refuses a key without a certificate, which issuing one would overwrite. */
+  private boolean isMissing(String name) {
+    if (!contains(name) && Files.exists(keyFile(name))) {
+      throw CERTIFICATE_UNUSABLE.fault(
+          "%s exists, but %s does not. Restore the certificate, or move the key elsewhere.",
+          keyFile(name), certificateFile(name));
+    }
+    return !contains(name);
+  }
+
+  private Certificate describe(String name, boolean isNew)
+      throws IOException, GeneralSecurityException {
+    long expiry = read(name).getNotAfter().toInstant().toEpochMilli();
+    return new Certificate(
+        name, certificateFile(name).toString(), keyFile(name).toString(), isNew, expiry);
+  }
+
+  private CertificateAuthority authority(String name) throws IOException, GeneralSecurityException {
+    X509Certificate certificate = read(name);
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    try (InputStream in = Files.newInputStream(keyFile(name))) {
+      store.load(in, PASSWORD.toCharArray());
+    }
+    return new CertificateAuthority(
+        certificate.getSubjectX500Principal(),
+        new KeyPair(
+            certificate.getPublicKey(), (PrivateKey) store.getKey(name, PASSWORD.toCharArray())),
+        certificate.getNotAfter().toInstant());
+  }
+
+  private X509Certificate readIssuedBy(String ca, String name)
+      throws IOException, GeneralSecurityException {
+    X509Certificate certificate = read(name);
+    try {
+      certificate.verify(read(ca).getPublicKey());
+      return certificate;
     } catch (GeneralSecurityException e) {
-      throw RequestError.CERTIFICATE_UNUSABLE.fault(
+      throw CERTIFICATE_UNUSABLE.fault(
           e,
-          "%s cannot be verified with %s.pem in the same directory. Move it and its key elsewhere.",
-          file,
-          ca);
+          "%s cannot be verified with %s. Move it and its key elsewhere.",
+          certificateFile(name),
+          certificateFile(ca));
     }
   }
 
-  private static X509Certificate read(Path file) throws IOException, GeneralSecurityException {
-    try (InputStream in = Files.newInputStream(file)) {
+  private X509Certificate read(String name) throws IOException, GeneralSecurityException {
+    try (InputStream in = Files.newInputStream(certificateFile(name))) {
       return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
     }
   }
 
-  /**
-   * Runs keytool on a temporary copy of the CA's keystore, because keytool adds the new key to the
-   * keystore that it signs with.
-   */
-  private void generate(String ca, String name, String key, String options)
+  private Certificate write(String name, X509Certificate certificate, Bytes key)
       throws IOException, GeneralSecurityException {
-    Path tempDirectory = Files.createTempDirectory("pawl-certs-");
-    Path store = tempDirectory.resolve("store");
-    try {
-      if (!name.equals(ca)) {
-        Files.copy(directory.resolve(ca + KEYSTORE_SUFFIX), store);
-      }
-      keytool(KEYTOOL_OPTIONS.formatted(PASSWORD, name, name, options), store);
-      KeyStore keyStore = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
-      Bytes secret =
-          name.equals(ca)
-              ? Bytes.wrap(Files.readAllBytes(store))
-              : pem("PRIVATE KEY", keyStore.getKey(name, PASSWORD.toCharArray()).getEncoded());
-      DurableFile.replacePrivately(directory.resolve(key), secret);
-      DurableFile.replace(
-          directory.resolve(name + ".pem"),
-          pem("CERTIFICATE", keyStore.getCertificate(name).getEncoded()));
-    } finally {
-      Files.deleteIfExists(store);
-      Files.delete(tempDirectory);
-    }
+    DurableFile.replacePrivately(keyFile(name), key);
+    DurableFile.replace(certificateFile(name), pem("CERTIFICATE", certificate.getEncoded()));
+    return describe(name, /* isNew= */ true);
   }
 
-  private void keytool(String options, Path store) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-    command.addAll(List.of(options.split(" ", -1)));
-    command.add(store.toString());
-    Process keytool = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (keytool.onExit().join().exitValue() != 0) {
-      throw RequestError.CERTIFICATE_UNUSABLE.fault(
-          "keytool failed for %s: %s", directory, output.strip());
-    }
+  private Path certificateFile(String name) {
+    return directory.resolve(name + ".pem");
   }
 
-  private static Bytes pem(String kind, byte[] content) {
-    String base64 = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
-    return Bytes.utf8("-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n".formatted(kind, base64));
+  private Path keyFile(String name) {
+    return directory.resolve(name + (isCa(name) ? ".p12" : ".key"));
+  }
+
+  private static boolean isCa(String name) {
+    return name.equals(MEMBERS_CA) || name.equals(CLIENTS_CA);
+  }
+
+  private static List<String> hostsOf(X509Certificate certificate) throws GeneralSecurityException {
+    Collection<List<?>> names =
+        requireNonNullElse(certificate.getSubjectAlternativeNames(), List.of());
+    return names.stream().map(typeAndValue -> typeAndValue.get(1).toString()).toList();
+  }
+
+  private static X500Principal subject(String name) {
+    return new X500Principal("CN=" + name);
+  }
+
+  private static KeyPair generateKeys() throws GeneralSecurityException {
+    KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+    generator.initialize(new ECGenParameterSpec("secp256r1"));
+    return generator.generateKeyPair();
+  }
+
+  private static Bytes pem(String label, byte[] content) throws IOException {
+    StringWriter text = new StringWriter();
+    try (PemWriter writer = new PemWriter(text)) {
+      writer.writeObject(new PemObject(label, content));
+    }
+    return Bytes.utf8(text.toString());
   }
 }

@@ -7,64 +7,63 @@ import static io.pawl.app.cli.certs.CertificateDirectory.MEMBERS_CA;
 import com.google.common.base.Splitter;
 import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
+import io.pawl.app.api.error.RequestError;
 import io.pawl.app.cli.certs.CertificateDirectory.Certificate;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TextTable;
+import io.pawl.domain.fault.Fault;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.ScopeType;
 
-/** Generates CAs and certificates, and prints the commands that start a cluster with them. */
+/** Generates and renews CAs and certificates. */
 @Command(
     sortOptions = false,
     description = {
-      "Generate certificates for trying out TLS, and print the commands that use them.",
+      "Generate the CAs and certificates of a cluster.",
       "Members and clients get separate CAs, so a client certificate cannot be used to join the"
-          + " cluster. Existing files are kept, so you can add names later. Certificates are valid"
-          + " for one year. To renew one, delete its .pem and .key files and run this command"
-          + " again."
+          + " cluster. Existing files are kept, so you can add names later. Keep the directory off"
+          + " the members: only file permissions protect the CAs' keys."
     },
-    footer = "pawl certs ./certs --members n1,n2,n3 --operator admin --writer billing")
+    footer = "pawl certs ./certs --members n1,n2,n3 --operator admin --writer billing",
+    subcommands = CertsCommand.Renew.class)
 public final class CertsCommand extends PawlCommand {
-  /** Names that are safe to use unquoted in a certificate subject, a shell and a file name. */
+  /** Names that are safe to use unquoted in a certificate subject and a file name. */
   private static final Pattern VALID_NAME =
       Pattern.compile("(?!ca$|members-ca$)[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
-  private static final Pattern SHELL_SAFE = Pattern.compile("[A-Za-z0-9_./-]+");
-  private static final int FIRST_PORT = 7001;
+  private static final Pattern DNS_NAME =
+      Pattern.compile("(\\*\\.)?[A-Za-z0-9-]+(\\.[A-Za-z0-9-]+)*");
 
-  /** The offset from a member's {@code --listen} port to its {@code --http} port. */
-  private static final int HTTP_PORT_OFFSET = 1000;
-
-  private record Node(String name, HostAndPort listen) {
-    HostAndPort http() {
-      return HostAndPort.fromParts(listen.getHost(), listen.getPort() + HTTP_PORT_OFFSET);
-    }
-  }
+  private record Member(String name, List<String> hosts) {}
 
   @Parameters(
+      arity = "0..1",
       paramLabel = "DIRECTORY",
       description = "Output directory. Created if it does not exist.")
-  private Path directory = Path.of("");
+  private @Nullable Path directory;
 
   @Option(
       names = "--members",
-      required = true,
       split = ",",
       hideParamSyntax = true,
-      paramLabel = "NAME[=HOST:PORT],...",
+      paramLabel = "NAME[=HOST],...",
       description =
-          "Members to issue certificates for, each with an optional --listen address. Default"
-              + " addresses: 127.0.0.1:7001, 127.0.0.1:7002 and so on.")
+          "Members to issue certificates for, each with the host that it advertises. Every"
+              + " certificate is also valid for localhost and 127.0.0.1.")
   private List<String> members = List.of();
 
   @Option(
@@ -93,57 +92,67 @@ public final class CertsCommand extends PawlCommand {
       description = "Applications to issue client certificates for.")
   private List<String> writers = List.of();
 
-  private record Certificates(List<Certificate> certificates, String commands) {
+  @Option(
+      names = "--days",
+      scope = ScopeType.INHERIT,
+      paramLabel = "N",
+      description = "Validity, limited by that of the CA, which is ten years. Default: 365.")
+  private int days = 365;
+
+  private record Certificates(List<Certificate> certificates) {
     @Override
     public String toString() {
       return TextTable.format(
-              "CERTIFICATE, KEY, EXPIRES, STATUS",
-              certificates,
-              certificate ->
-                  List.of(
-                      certificate.certificate(),
-                      certificate.key(),
-                      Instant.ofEpochMilli(certificate.expiresAtMs()),
-                      certificate.new_() ? "created" : "existing"))
-          + "\n\n"
-          + commands;
+          "CERTIFICATE, KEY, EXPIRES, STATUS",
+          certificates,
+          certificate ->
+              List.of(
+                  certificate.certificate(),
+                  certificate.key(),
+                  Instant.ofEpochMilli(certificate.expiresAtMs()),
+                  certificate.new_() ? "created" : "existing"));
     }
   }
 
   @Override
   protected Stream<Certificates> run(Console console) throws IOException {
-    List<Node> nodes = parseArgument(this::nodes);
+    if (directory == null || members.isEmpty()) {
+      throw usageError("Specify DIRECTORY and --members.");
+    }
+    List<Member> nodes = members.stream().map(this::parseMember).toList();
     List<String> clients = Stream.concat(operators.stream(), writers.stream()).toList();
-    validateNames(Stream.concat(nodes.stream().map(Node::name), clients.stream()).toList());
-    CertificateDirectory certificates = new CertificateDirectory(directory);
+    validateNames(Stream.concat(nodes.stream().map(Member::name), clients.stream()).toList());
+    CertificateDirectory certificates = open(directory);
     List<Certificate> all = new ArrayList<>();
-    all.add(certificates.ca(MEMBERS_CA));
-    all.add(certificates.ca(CLIENTS_CA));
-    for (Node node : nodes) {
-      String names =
-          Stream.concat(
-                  Stream.of("localhost", "127.0.0.1", node.listen().getHost()), hosts.stream())
-              .map(host -> (InetAddresses.isInetAddress(host) ? "ip:" : "dns:") + host)
-              .collect(Collectors.joining(","));
-      all.add(
-          certificates.issue(
-              MEMBERS_CA, node.name(), "-ext eku=serverAuth,clientAuth -ext san=" + names));
+    try {
+      all.add(certificates.ca(MEMBERS_CA));
+      all.add(certificates.ca(CLIENTS_CA));
+      for (Member node : nodes) {
+        all.add(certificates.issue(node.name(), node.hosts()));
+      }
+      for (String client : clients) {
+        all.add(certificates.issue(client, /* hosts= */ List.of()));
+      }
+    } catch (GeneralSecurityException e) {
+      throw unusable(directory, e);
     }
-    for (String client : clients) {
-      // Without a host name or serverAuth, a client certificate cannot impersonate a node.
-      all.add(certificates.issue(CLIENTS_CA, client, "-ext eku=clientAuth"));
-    }
-    return Stream.of(new Certificates(all, commands(nodes, clients)));
+    return Stream.of(new Certificates(all));
   }
 
-  private List<Node> nodes() {
-    List<Node> nodes = new ArrayList<>();
-    for (String member : members) {
-      List<String> parts = Splitter.on('=').limit(2).splitToList(member);
-      String listen = parts.size() == 2 ? parts.get(1) : "127.0.0.1:" + (FIRST_PORT + nodes.size());
-      nodes.add(new Node(parts.get(0), address(listen)));
+  /** Parses {@code NAME[=HOST]}. A port after the host is ignored. */
+  private Member parseMember(String member) {
+    List<String> parts = Splitter.on('=').limit(2).splitToList(member);
+    List<String> all = new ArrayList<>(List.of("localhost", "127.0.0.1"));
+    if (parts.size() == 2) {
+      all.add(parseArgument(() -> HostAndPort.fromString(parts.get(1)).getHost()));
     }
-    return nodes;
+    all.addAll(hosts);
+    for (String host : all) {
+      if (!InetAddresses.isInetAddress(host) && !DNS_NAME.matcher(host).matches()) {
+        throw usageError("'%s' is neither a host name nor an IP address.".formatted(host));
+      }
+    }
+    return new Member(parts.get(0), all);
   }
 
   /** Validates all names up front, so that an invalid one leaves no files behind. */
@@ -159,46 +168,52 @@ public final class CertsCommand extends PawlCommand {
     }
   }
 
-  /** Returns the shell commands that start the nodes on this machine and connect to them. */
-  private String commands(List<Node> nodes, List<String> clients) {
-    // The launcher script sets PAWL_COMMAND to the path that it was invoked with.
-    String pawl = shellQuote(System.getenv().getOrDefault("PAWL_COMMAND", "pawl"));
-    String pathPrefix = shellQuote(directory.toString()) + "/";
-    List<String> lines = new ArrayList<>();
-    lines.add("%s kek generate %skek".formatted(pawl, pathPrefix));
-    String joinAddresses =
-        nodes.stream().map(node -> node.http().toString()).collect(Collectors.joining(","));
-    for (Node node : nodes) {
-      lines.add(
-          """
-          %1$s serve --node %2$s --data %2$s --listen %3$s --http %4$s --join %5$s \\
-            --kek %6$skek --members-ca %6$smembers-ca.pem --tls-ca %6$sca.pem \\
-            --tls-cert %6$s%2$s.pem --tls-key %6$s%2$s.key%7$s &\
-          """
-              .formatted(
-                  pawl,
-                  node.name(),
-                  node.listen(),
-                  node.http(),
-                  joinAddresses,
-                  pathPrefix,
-                  operators.isEmpty() ? "" : " --operators " + String.join(",", operators)));
+  private CertificateDirectory open(Path path) {
+    if (days < 1) {
+      throw usageError("--days must be at least 1.");
     }
-    String user = pathPrefix + (clients.isEmpty() ? nodes.get(0).name() : clients.get(0));
-    String urls =
-        nodes.stream().map(node -> "https://" + node.http()).collect(Collectors.joining(","));
-    lines.add(
-        "export PAWL_TLS_CA=%smembers-ca.pem PAWL_TLS_CERT=%s.pem PAWL_TLS_KEY=%s.key PAWL_ADDR=%s"
-            .formatted(pathPrefix, user, user, urls));
-    lines.add(pawl + " init --timeout 1m");
-    if (!operators.isEmpty()) {
-      writers.forEach(name -> lines.add("%s allow %s write %s/".formatted(pawl, name, name)));
-    }
-    lines.add(pawl + " members");
-    return String.join("\n", lines);
+    return new CertificateDirectory(path, Duration.ofDays(days));
   }
 
-  private static String shellQuote(String word) {
-    return SHELL_SAFE.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+  private static Fault unusable(Path directory, GeneralSecurityException cause) {
+    return RequestError.CERTIFICATE_UNUSABLE.fault(
+        cause, "A file in %s is damaged or belongs to another CA: %s.", directory, cause);
+  }
+
+  @Command(
+      name = "renew",
+      description = {
+        "Replace certificates with new ones that have the same names and hosts.",
+        "A member or a client gets a new key. A CA (ca or members-ca) keeps its key, so its"
+            + " certificates stay valid."
+      },
+      footer = "pawl certs renew ./certs n1 n2 n3 admin")
+  static final class Renew extends PawlCommand {
+    @ParentCommand private CertsCommand parent = new CertsCommand();
+
+    @Parameters(index = "0", paramLabel = "DIRECTORY", description = "Written by `pawl certs`.")
+    private Path directory = Path.of("");
+
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "NAME", description = "What to renew.")
+    private List<String> names = List.of();
+
+    @Override
+    protected Stream<Certificates> run(Console console) throws IOException {
+      CertificateDirectory certificates = parent.open(directory);
+      for (String name : names) {
+        if (!certificates.contains(name)) {
+          throw usageError("%s has no %s.pem.".formatted(directory, name));
+        }
+      }
+      List<Certificate> renewed = new ArrayList<>();
+      try {
+        for (String name : names) {
+          renewed.add(certificates.renew(name));
+        }
+      } catch (GeneralSecurityException e) {
+        throw unusable(directory, e);
+      }
+      return Stream.of(new Certificates(renewed));
+    }
   }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Generates CAs and certificates for trying out TLS. */
+/** Issues and renews certificates. Only {@code pawl certs} runs with Bouncy Castle (ADR 0091). */
 @NullMarked
 package io.pawl.app.cli.certs;
 

@@ -14,7 +14,7 @@ public enum RequestError implements Sentinel {
       Kind.ENVIRONMENT,
       "Connections over a network require TLS on both sides.",
       "Use https addresses, and configure TLS on the client and the node. `pawl certs`"
-          + " generates test certificates."),
+          + " generates certificates."),
   CERTIFICATE_UNUSABLE(
       Kind.ENVIRONMENT,
       "A certificate, private key or CA file is unusable.",
