@@ -780,6 +780,11 @@ paths:
       operationId: checkReadiness
       summary: Readiness probe
       security: []
+      parameters:
+        - name: quiet
+          in: query
+          description: If the member is ready, respond with an empty body, which Prometheus can scrape.
+          schema: {type: boolean}
       responses:
         '200':
           description: This member is ready to serve requests.

@@ -1,17 +1,29 @@
-# Prometheus alerting rules. They assume that the scrape job is named "pawl".
+# Prometheus alerting rules. They assume that the job "pawl" scrapes /metrics. The job "pawl-ready", which
+# scrapes /readyz?quiet=true without a credential, tells a refused credential from a member that is down.
 groups:
   - name: pawl
     rules:
+      - alert: PawlClusterDown
+        expr: absent(up{job=~"pawl|pawl-ready"} == 1)
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "Prometheus cannot scrape any member. If `pawl members` fails too, start the members. Otherwise, check Prometheus' network and its token, which a restore drops."}
+      - alert: PawlScrapeRefused
+        expr: up{job="pawl"} == 0 and on (instance) up{job="pawl-ready"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} is healthy, but Prometheus cannot read its metrics. Give Prometheus a new token: a restore drops all tokens."}
       - alert: PawlNoLeader
         expr: sum(pawl_raft_leader) < 1
         for: 1m
         labels: {severity: critical}
         annotations: {summary: "The cluster has no leader, so reads and writes fail. Run `pawl members`."}
       - alert: PawlMemberDown
-        expr: up{job="pawl"} == 0
+        # If no member responds, the fault may be Prometheus' own, and PawlClusterDown fires instead.
+        expr: (up{job="pawl"} == 0 unless on (instance) up{job="pawl-ready"} == 1) and on () up{job=~"pawl|pawl-ready"} == 1
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} is down. Restart or replace it before another member fails."}
+        annotations: {summary: "{{ $labels.instance }} is down or suspended. Check its log, and restart or replace it before another member fails."}
       - alert: PawlMemberNotReady
         expr: pawl_ready == 0
         for: 5m
@@ -82,6 +94,11 @@ groups:
         expr: pawl_certificate_expiry - time() < 7 * 86400
         labels: {severity: warning}
         annotations: {summary: "The certificate of {{ $labels.instance }}, or that of its CA, expires within a week. Renew it, or the member will not be ready."}
+      - alert: PawlCertificateInvalid
+        expr: pawl_certificate_warning == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The TLS files of {{ $labels.instance }} are unfit for a member. Its log says why. Fix them before you restart it."}
       - alert: PawlBackupFailing
         expr: pawl_backup_failing == 1
         for: 15m

@@ -3,6 +3,7 @@ package io.pawl.app.serve.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.KeyApi;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.api.tls.Credentials;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -58,6 +60,7 @@ final class MonitoringTest {
   @TempDir Path directory;
   private PawlKeyService keyService;
   private TestCluster cluster;
+  private AccessApi.CreateTokenResponse token;
   private Prometheus prometheus;
 
   private record Dashboard(List<Panel> panels) {}
@@ -87,7 +90,9 @@ final class MonitoringTest {
     }
     String withoutDelays =
         Files.readString(MONITORING.resolve("alerts.yml")).replaceAll("(?m)^ +for: .*$", "");
-    prometheus = resources.add(new Prometheus(prometheusHome, cluster, withoutDelays));
+    token = cluster.member(0).createToken("prometheus");
+    prometheus =
+        resources.add(new Prometheus(prometheusHome, cluster, token.token(), withoutDelays));
     prometheus.awaitReady();
     prometheus.awaitMatch("sum(pawl_ready) == 3");
   }
@@ -105,6 +110,9 @@ final class MonitoringTest {
 
     lowerHeapThreshold();
     missRotation();
+    loseToken();
+    expect(() -> cluster.memberCa().issue("n1"), "PawlCertificateInvalid");
+    cluster.memberCa().issueForHost("n1");
     expect(() -> cluster.clientCa().reissue(Duration.ofDays(20)), "PawlCaExpiringSoon");
     expect(() -> cluster.memberCa().reissue(Duration.ofDays(5)), "PawlCertificateExpiringSoon");
     expect(this::guessTokens, "PawlHighDenialRate");
@@ -119,6 +127,8 @@ final class MonitoringTest {
     expect(this::rotate, "PawlDecryptionFailed", "PawlReencryptionStalled");
     expect(this::useUpEpochsWithoutKek, "PawlKeyEpochsLow", "PawlKekFailing");
     expect(this::jumpClock, "PawlClockSkew", "PawlClockUntrusted", "PawlHighErrorRate");
+    expect(cluster::stopAll, "PawlClusterDown");
+    assertThat(prometheus.rule("PawlClusterDown").labels().severity()).isEqualTo("critical");
 
     assertThat(prometheus.rules())
         .extracting(Prometheus.Rule::name)
@@ -176,6 +186,24 @@ final class MonitoringTest {
     send("PUT", "/v1/keys/schedule", new KeyApi.Schedule(Duration.ofDays(1).toSeconds()));
     prometheus.awaitMatch("pawl_key_rotation_period_seconds == 86400");
     expectAfter(Duration.ofDays(2), "PawlKeyRotationOverdue");
+  }
+
+  /** A restore drops the token, too. No alert may then advise replacing a member. */
+  private void loseToken() throws IOException {
+    expect(() -> send("DELETE", "/v1/tokens/" + token.id(), Map.of()), "PawlScrapeRefused");
+    prometheus.awaitMatch("sum(up{job='pawl'}) == 0");
+    awaitSilent("PawlMemberDown");
+    awaitSilent("PawlClusterDown");
+
+    // The same holds for a Prometheus that lacks the second job, but its alert is less specific.
+    UnaryOperator<String> withOneJob =
+        alert -> prometheus.rule(alert).query().replace("pawl-ready", "missing");
+    prometheus.awaitMatch(withOneJob.apply("PawlClusterDown"));
+    assertThat(prometheus.matches(withOneJob.apply("PawlMemberDown"), Duration.ZERO)).isFalse();
+
+    prometheus.useToken(cluster.member(0).createToken("prometheus").token());
+    prometheus.awaitMatch("sum(pawl_ready) == 3");
+    awaitSilent("PawlScrapeRefused");
   }
 
   private void guessTokens() {

@@ -23,10 +23,13 @@ import java.util.stream.IntStream;
 /** A real Prometheus that scrapes a cluster with a token, and evaluates alerting rules. */
 final class Prometheus implements AutoCloseable {
   private final TestHttpClient http = new TestHttpClient(TestHttpClient.freePort(), null);
+  private final Path tokenFile;
   private final Shell.Job process;
 
   /** An alerting rule, as Prometheus has parsed it. */
-  record Rule(String name, String query, String state) {}
+  record Rule(String name, String query, String state, Labels labels) {}
+
+  record Labels(String severity) {}
 
   private record RulesResponse(Groups data) {}
 
@@ -40,8 +43,9 @@ final class Prometheus implements AutoCloseable {
 
   private record Series() {}
 
-  Prometheus(Path home, TestCluster cluster, String rules) throws IOException {
-    String token = cluster.member(0).createToken("prometheus").token();
+  Prometheus(Path home, TestCluster cluster, String token, String rules) throws IOException {
+    tokenFile = home.resolve("token");
+    useToken(token);
     List<String> targets =
         IntStream.range(0, cluster.size())
             .mapToObj(i -> cluster.node(i).httpAddress().toString())
@@ -55,17 +59,27 @@ final class Prometheus implements AutoCloseable {
       scrape_configs:
         - job_name: pawl
           scheme: https
-          bearer_token: %s
-          tls_config: {ca_file: "%s"}
-          static_configs: [{targets: %s}]
+          bearer_token_file: "%1$s"
+          tls_config: {ca_file: "%2$s"}
+          static_configs: [{targets: %3$s}]
+        - job_name: pawl-ready
+          scheme: https
+          metrics_path: /readyz
+          params: {quiet: ["true"]}
+          tls_config: {ca_file: "%2$s"}
+          static_configs: [{targets: %3$s}]
       """
-            .formatted(token, cluster.memberCa().file(), Json.write(targets)));
+            .formatted(tokenFile, cluster.memberCa().file(), Json.write(targets)));
     // The lookback keeps the latest samples visible to a query about the future.
     process =
         new Shell(home, Map.of())
             .start(
                 "prometheus --query.lookback-delta=30d --web.listen-address=127.0.0.1:"
                     + http.port());
+  }
+
+  void useToken(String token) throws IOException {
+    Files.writeString(tokenFile, token);
   }
 
   void awaitReady() {

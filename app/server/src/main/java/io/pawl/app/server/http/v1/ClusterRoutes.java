@@ -31,7 +31,7 @@ public record ClusterRoutes(
 
   public void addTo(Routes routes) {
     routes.get("/healthz", call -> Routes.probe(readiness(List.of())));
-    routes.get("/readyz", call -> status.readiness().map(ClusterRoutes::readiness));
+    routes.get("/readyz", this::readyz);
     routes.get(
         "/metrics",
         call -> status.export().map(text -> Response.of(200, PROMETHEUS, Bytes.utf8(text))));
@@ -78,6 +78,15 @@ public record ClusterRoutes(
             backups
                 .download(call.parameter("id").orElse(""), call.number("from").orElse(0L))
                 .map(part -> Response.of(200, "application/octet-stream", part)));
+  }
+
+  /** Prometheus can scrape a quiet response, whose empty body it takes for zero samples. */
+  private Operation<Response> readyz(Call call) {
+    boolean isQuiet = call.isTrue("quiet");
+    Response empty = Response.of(200, PROMETHEUS, Bytes.EMPTY);
+    return status
+        .readiness()
+        .map(problems -> isQuiet && problems.isEmpty() ? empty : readiness(problems));
   }
 
   static Response readiness(List<String> problems) {
