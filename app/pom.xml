@@ -119,6 +119,7 @@
           <systemPropertyVariables>
             <!-- With two cores, the default would start a thread for every HTTP response. -->
             <java.util.concurrent.ForkJoinPool.common.parallelism>4</java.util.concurrent.ForkJoinPool.common.parallelism>
+            <pawl.bouncycastle>${settings.localRepository}/org/bouncycastle/%1$s/${bouncycastle.version}/%1$s-${bouncycastle.version}.jar</pawl.bouncycastle>
             <pawl.fork>0${surefire.forkNumber}</pawl.fork>
             <pawl.startup.cache>${pawl.startup.cache}</pawl.startup.cache>
           </systemPropertyVariables>

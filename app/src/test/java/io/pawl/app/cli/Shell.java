@@ -81,7 +81,14 @@ public record Shell(Path home, Map<String, String> environment) {
     Path pawl = home.resolve("pawl");
     Files.writeString(
         pawl,
-        "#!/bin/sh\nHOME='%s' exec '%s' \"$@\"\n".formatted(home, String.join("' '", Jvm.pawl())));
+        """
+        #!/bin/sh
+        export HOME='%s'
+        [ "$1" != certs ] || exec '%s' "$@"
+        exec '%s' "$@"
+        """
+            .formatted(
+                home, String.join("' '", Jvm.pawlForCerts()), String.join("' '", Jvm.pawl())));
     Files.setPosixFilePermissions(pawl, PosixFilePermissions.fromString("rwx------"));
   }
 }

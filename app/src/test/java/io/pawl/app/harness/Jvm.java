@@ -61,6 +61,16 @@ public final class Jvm {
     return pawl(List.of(), List.of());
   }
 
+  /** Like {@link #pawl()}, with the libraries that the launcher adds for {@code pawl certs}. */
+  public static List<String> pawlForCerts() {
+    String jar = System.getProperty("pawl.bouncycastle", "%s.jar");
+    return pawl(
+        List.of(),
+        Stream.of("bcpkix", "bcprov", "bcutil")
+            .map(name -> Path.of(jar.formatted(name + "-jdk18on")))
+            .toList());
+  }
+
   /** Like {@link #pawl()}, with more JVM options, and classes that replace those under test. */
   static List<String> pawl(List<String> options, List<Path> overlay) {
     if (USES_CACHE && overlay.isEmpty()) {
