@@ -29,7 +29,7 @@ public record Output(int code, String out, String err) {
     ByteArrayInputStream in = new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
     ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-    int code = Pawl.run(new Console(in, out, err, home), command);
+    int code = Pawl.run(new Console(in, out, err, /* errIsTerminal= */ false, home), command);
     return new Output(
         code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
   }

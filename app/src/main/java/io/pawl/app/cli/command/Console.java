@@ -19,11 +19,16 @@ import java.util.Optional;
  *
  * @param home the directory for saved tokens; empty if none may be read or saved
  */
-public record Console(InputStream in, OutputStream out, OutputStream err, Optional<Path> home) {
+public record Console(
+    InputStream in,
+    OutputStream out,
+    OutputStream err,
+    boolean errIsTerminal,
+    Optional<Path> home) {
 
   /** Creates a console without access to the user's saved tokens. */
   public Console(InputStream in, OutputStream out, OutputStream err) {
-    this(in, out, err, Optional.empty());
+    this(in, out, err, /* errIsTerminal= */ false, Optional.empty());
   }
 
   public static Console system() {
@@ -31,6 +36,8 @@ public record Console(InputStream in, OutputStream out, OutputStream err, Option
         System.in,
         new FileOutputStream(FileDescriptor.out),
         new FileOutputStream(FileDescriptor.err),
+        // Java cannot tell whether stderr is a terminal, so the launcher sets this property.
+        Boolean.getBoolean("pawl.stderr.terminal"),
         Optional.ofNullable(System.getenv("HOME")).filter(home -> !home.isEmpty()).map(Path::of));
   }
 
