@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
+import io.pawl.app.api.ClusterApi;
 import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.MountPaths;
 import io.pawl.app.cli.command.PawlCommand;
+import io.pawl.app.cli.command.Progress;
 import io.pawl.app.cli.command.ValueOutput;
 import io.pawl.app.cli.offline.BackupCheck;
 import io.pawl.app.cli.offline.BackupValues;
@@ -63,7 +65,12 @@ final class BackupCommand extends ClusterCommand {
     if (Files.exists(file)) {
       throw usageError("%s already exists. Choose a different file name.".formatted(file));
     }
-    return Stream.of(new Written(file.toString(), pawl.cluster().backup(file).length()));
+    try (Progress progress = new Progress(console)) {
+      progress.show("Waiting for the member to write the backup");
+      ClusterApi.Backup backup =
+          pawl.cluster().backup(file, (bytes, total) -> progress.show("Downloading", bytes, total));
+      return Stream.of(new Written(file.toString(), backup.length()));
+    }
   }
 
   /** A command that reads a backup with the KEK, and needs no cluster. */
@@ -93,7 +100,11 @@ final class BackupCommand extends ClusterCommand {
   static final class Check extends OfflineCommand {
     @Override
     Stream<BackupCheck> read(Path backup, Kek kek, Console console) {
-      return Stream.of(BackupCheck.of(backup, kek));
+      try (Progress progress = new Progress(console)) {
+        long length = backup.toFile().length();
+        return Stream.of(
+            BackupCheck.of(backup, kek, (step, bytes) -> progress.show(step, bytes, length)));
+      }
     }
   }
 

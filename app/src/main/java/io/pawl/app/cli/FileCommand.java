@@ -3,6 +3,7 @@ package io.pawl.app.cli;
 
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.Progress;
 import io.pawl.app.cli.command.ValueOutput;
 import io.pawl.app.client.FileCipher;
 import io.pawl.app.client.PawlClient;
@@ -48,14 +49,12 @@ abstract class FileCommand extends ClusterCommand {
   protected final Stream<Record> run(PawlClient pawl, Console console) throws IOException {
     requireOutFileForJson(output);
     FileCipher cipher = pawl.fileCipher(mount, key);
-    // Java cannot tell whether stderr is a terminal, so the launcher sets this property.
-    boolean showsProgress =
-        progress == null ? Boolean.getBoolean("pawl.stderr.terminal") : progress;
-    OutputStream display = showsProgress ? console.err() : OutputStream.nullOutputStream();
-    try (InputStream in =
-        input == null
-            ? new MeteredInput(console.in(), 0, display)
-            : new MeteredInput(new FileInputStream(input), input.length(), display)) {
+    boolean showsProgress = progress == null ? console.errIsTerminal() : progress;
+    try (Progress display = new Progress(console, showsProgress);
+        InputStream in =
+            input == null
+                ? new MeteredInput(console.in(), 0, display)
+                : new MeteredInput(new FileInputStream(input), input.length(), display)) {
       output.create(console, out -> process(cipher, in, out));
     }
     return Stream.empty();

@@ -55,7 +55,7 @@ final class FileStreamingTest {
             """
                 .formatted(SMALL_HEAP));
 
-    assertThat(output).containsOnlyOnce("\r1024 MiB").contains(" (50%)", "\r2048 MiB (100%)\n");
+    assertThat(output).containsOnlyOnce(": 1024 MiB").contains(" (50%)", ": 2048 MiB (100%)\n");
   }
 
   @Test

@@ -35,11 +35,11 @@ record BackupTransfer(HttpTransport transport) {
   }
 
   /** Creates a backup and downloads it to a new file. A failed download leaves no file behind. */
-  ClusterApi.Backup download(Path file) throws IOException {
+  ClusterApi.Backup download(Path file, TransferListener listener) throws IOException {
     ClusterApi.Backup backup =
         transport.readWithoutFailover(ClusterApi.Backup.class, Call.of("POST", "/v1/backup"));
     try (OutputStream out = OwnerOnly.newOutputStream(file)) {
-      download(backup, out);
+      download(backup, out, listener);
     } catch (FileAlreadyExistsException e) {
       throw e;
     } catch (IOException | RuntimeException e) {
@@ -50,7 +50,8 @@ record BackupTransfer(HttpTransport transport) {
     return backup;
   }
 
-  private void download(ClusterApi.Backup backup, OutputStream out) throws IOException {
+  private void download(ClusterApi.Backup backup, OutputStream out, TransferListener listener)
+      throws IOException {
     for (long offset = 0; offset < backup.length(); ) {
       HttpResponse<byte[]> chunk =
           transport.sendWithoutFailover(
@@ -60,6 +61,7 @@ record BackupTransfer(HttpTransport transport) {
       }
       out.write(chunk.body());
       offset += chunk.body().length;
+      listener.transferred(offset, backup.length());
     }
   }
 }

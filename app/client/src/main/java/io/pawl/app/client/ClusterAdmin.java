@@ -253,6 +253,11 @@ public final class ClusterAdmin {
    * acknowledged before this call.
    */
   public ClusterApi.Backup backup(Path file) throws IOException {
-    return new BackupTransfer(transport).download(file);
+    return backup(file, (bytes, totalBytes) -> {});
+  }
+
+  /** Like {@link #backup(Path)}, and reports the progress of the download. */
+  public ClusterApi.Backup backup(Path file, TransferListener listener) throws IOException {
+    return new BackupTransfer(transport).download(file, listener);
   }
 }

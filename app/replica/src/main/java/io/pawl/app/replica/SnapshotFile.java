@@ -4,6 +4,7 @@ package io.pawl.app.replica;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import com.google.common.hash.HashingInputStream;
+import com.google.common.io.CountingInputStream;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
@@ -36,6 +37,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 
 /**
  * A member's entire state in one encrypted file, in a format that is independent of the storage
@@ -70,6 +72,11 @@ public final class SnapshotFile {
    *     RELEASE_TOO_OLD}, or {@code KEK_MISMATCH} if the key in its header cannot be unwrapped
    */
   public static SnapshotFile verify(Path file, KeyUnwrapper keys) {
+    return verify(file, keys, bytes -> {});
+  }
+
+  /** Authenticates a snapshot, and reports how many of its bytes have been read. */
+  public static SnapshotFile verify(Path file, KeyUnwrapper keys, LongConsumer progress) {
     SnapshotHeader header = readHeader(file);
     SnapshotFile snapshot = new SnapshotFile(file, header, header.cipher(file, keys));
     snapshot.forEachRow(
@@ -77,7 +84,8 @@ public final class SnapshotFile {
           if (key.equals(State.CLUSTER_VERSION)) {
             snapshot.clusterVersion = State.readClusterVersion(row);
           }
-        });
+        },
+        progress);
     snapshot.clusterVersion.requireSupported(file.toString());
     return snapshot;
   }
@@ -114,8 +122,15 @@ public final class SnapshotFile {
    * may have changed since it was verified.
    */
   public void forEachRow(BiConsumer<Bytes, Bytes> visitor) {
-    try (InputStream ciphertext = Files.newInputStream(file)) {
-      decryptRows(ciphertext, visitor);
+    forEachRow(visitor, bytes -> {});
+  }
+
+  /** Passes every row to the visitor, and reports how many bytes of the file have been read. */
+  public void forEachRow(BiConsumer<Bytes, Bytes> visitor, LongConsumer progress) {
+    try (CountingInputStream ciphertext = new CountingInputStream(Files.newInputStream(file))) {
+      decryptRows(
+          ciphertext, visitor.andThen((key, row) -> progress.accept(ciphertext.getCount())));
+      progress.accept(ciphertext.getCount());
     } catch (IOException | UncheckedIOException e) {
       throw failure(file, "read", e);
     }

@@ -15,6 +15,7 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.function.ObjLongConsumer;
 
 /**
  * A summary of a backup that is authentic, and whose every ciphertext decrypts.
@@ -31,10 +32,16 @@ public record BackupCheck(
    * @throws Fault if the backup is corrupt, has been modified, or needs another KEK
    */
   public static BackupCheck of(Path file, Kek kek) {
-    SnapshotFile backup = SnapshotFile.verify(file, kek::unwrap);
+    return of(file, kek, (step, bytes) -> {});
+  }
+
+  /** Verifies a backup, and reports the current step and how many bytes it has read. */
+  public static BackupCheck of(Path file, Kek kek, ObjLongConsumer<String> progress) {
+    SnapshotFile backup =
+        SnapshotFile.verify(file, kek::unwrap, bytes -> progress.accept("Authenticating", bytes));
     try (UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(backup.cluster()))) {
       RowVisitor visitor = new RowVisitor(keys);
-      backup.forEachRow(visitor::row);
+      backup.forEachRow(visitor::row, bytes -> progress.accept("Decrypting values", bytes));
       return new BackupCheck(
           file.toString(),
           backup.cluster().toString(),
