@@ -9,6 +9,7 @@ import io.pawl.app.api.tls.MemberCredentials;
 import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.backup.ScheduledBackups;
 import io.pawl.app.infra.AuditDestination;
+import io.pawl.app.infra.CachingKek;
 import io.pawl.app.infra.Engines;
 import io.pawl.app.infra.FileAuditLog;
 import io.pawl.app.infra.HttpPeers;
@@ -92,7 +93,7 @@ public final class Node implements AutoCloseable {
           "No KEK is configured. For a new cluster, generate one with `pawl kek generate FILE`.");
     }
     PrometheusMetrics metrics = new PrometheusMetrics();
-    var kek = metrics.meter(closeables.add(settings.kek().open()));
+    CachingKek kek = closeables.add(new CachingKek(metrics.meter(settings.kek().open())));
     DataDirectory directory = closeables.add(DataDirectory.open(settings));
     SystemScheduler scheduler = closeables.add(new SystemScheduler(wallClock));
     Environment environment =

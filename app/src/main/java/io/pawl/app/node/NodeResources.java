@@ -7,6 +7,7 @@ import io.pawl.app.api.DiskSpace;
 import io.pawl.app.api.MemberStatus;
 import io.pawl.app.api.tls.MemberCredentials;
 import io.pawl.app.backup.ScheduledBackups;
+import io.pawl.app.infra.CachingKek;
 import io.pawl.app.infra.HttpPeers;
 import io.pawl.app.infra.PrometheusMetrics;
 import io.pawl.app.infra.SystemScheduler;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The resources that a node holds whether or not it belongs to a cluster.
  *
+ * @param kek keeps the keys that it has unwrapped across attempts to join or to start
  * @param memberCredentials this node's certificate and CAs; null without TLS
  * @param environment the pipeline's environment, with no log and an empty state
  * @param shutdownNotice present once the node is shutting down, and so must neither be ready nor
@@ -43,7 +45,7 @@ record NodeResources(
     NodeSettings settings,
     DataDirectory directory,
     Engine engine,
-    Kek kek,
+    CachingKek kek,
     @Nullable MemberCredentials memberCredentials,
     HttpPeers peers,
     SystemScheduler scheduler,

@@ -51,6 +51,7 @@ import java.util.function.Supplier;
 final class RunningMember implements AutoCloseable {
   private static final Duration DISK_CHECK_INTERVAL = Duration.ofMillis(100);
   private static final Duration SPOOL_CHECK_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration KEK_CACHE_INTERVAL = Duration.ofSeconds(1);
   private static final Duration ADDRESS_CHECK_INTERVAL = Duration.ofSeconds(1);
 
   private final MemberIdentity identity;
@@ -122,6 +123,7 @@ final class RunningMember implements AutoCloseable {
             restores);
     server = closeables.add(new Server(Features.ALL, replica, node.environment(), platform));
     closeables.add(node.scheduler().repeat(replica::maintainKeys, Replica.KEY_CHECK_INTERVAL));
+    closeables.add(node.scheduler().repeat(this::clearKekCache, KEK_CACHE_INTERVAL));
     for (Server.Task task : Iterables.concat(server.monitors(), server.jobs())) {
       closeables.add(node.scheduler().repeat(task.action(), task.interval()));
     }
@@ -129,6 +131,23 @@ final class RunningMember implements AutoCloseable {
     closeables
         .add(new Scrubber(store, log, node.metrics()::recordScrub, failure::complete))
         .start(node.settings().limits().scrubInterval());
+  }
+
+  /**
+   * Zeroes the KEK's copies of the keys, so that none outlives its key's retirement. They are kept
+   * while this member lacks a key or is behind, because it may have to start over.
+   */
+  private void clearKekCache() {
+    if (!node.kek().isEmpty()) {
+      var unused =
+          log.readBarrier()
+              .thenAccept(
+                  isCurrent -> {
+                    if (isCurrent && replica.keys().problem().isEmpty()) {
+                      node.kek().clear();
+                    }
+                  });
+    }
   }
 
   private void schedule(ScheduledBackups backups) {

@@ -38,9 +38,17 @@ public final class PawlKeyService implements TestKeyService {
   /** Returns a key for a client with a token file of its own, which {@link #admit} writes. */
   @Override
   public KekSource key(String name, String client) {
+    return keyAt(node.http().url(), name, client);
+  }
+
+  /** Like {@link #key}, for a client that connects through a proxy. */
+  public KekSource keyAt(String url, String name, String client) {
     return KekSource.parse(
-        "%s/v1/transit/keys/%s?token-file=%s"
-            .formatted(node.http().url(), name, directory.resolve(client)));
+        "%s/v1/transit/keys/%s?token-file=%s".formatted(url, name, directory.resolve(client)));
+  }
+
+  public TestHttpClient http() {
+    return node.http();
   }
 
   @Override

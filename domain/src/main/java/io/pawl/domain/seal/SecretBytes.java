@@ -51,7 +51,7 @@ public final class SecretBytes implements AutoCloseable {
   }
 
   /** Returns an independent copy, which the caller must close. */
-  synchronized SecretBytes copy() {
+  public synchronized SecretBytes copy() {
     checkState(!closed, "The secret is closed.");
     return new SecretBytes(bytes);
   }

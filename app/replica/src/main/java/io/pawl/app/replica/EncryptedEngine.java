@@ -74,7 +74,8 @@ public record EncryptedEngine(
         kek.unwrap(binding(), wrapped)
             .orElseThrow(() -> KekError.KEK_MISMATCH.fault("Cannot unwrap the store's key."))) {
       EncryptedStore store = EncryptedStore.open(raw, cipher(key), new RowIndex());
-      return kek.all().get(0).canUnwrap(binding(), wrapped) ? store : withNewKey(store::rekey);
+      boolean isCurrent = kek.all().size() == 1 || kek.all().get(0).canUnwrap(binding(), wrapped);
+      return isCurrent ? store : withNewKey(store::rekey);
     }
   }
 
