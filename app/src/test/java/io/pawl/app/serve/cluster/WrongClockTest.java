@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +28,7 @@ final class WrongClockTest {
   @TempDir Path directory;
 
   @Test
-  void a_single_node_refuses_requests_from_the_instant_that_its_clock_jumps() {
+  void a_single_node_distrusts_its_clock_from_the_instant_that_it_jumps() {
     try (TestNode node = new TestNode(directory).start()) {
       String token = createExpiringToken(node);
 
@@ -84,6 +85,35 @@ final class WrongClockTest {
       Deadline.await(
           () -> "the first member is outvoted",
           () -> outvoted.notReadyReason().contains("seconds ahead"));
+    }
+  }
+
+  @Test
+  @Tag("faults")
+  void two_members_that_disagree_serve_reads_and_let_a_third_join() throws IOException {
+    try (TestCluster cluster = threeMembers()) {
+      String token = createExpiringToken(cluster.node(0));
+      assertServes(cluster.node(0), token);
+      cluster.stopAll();
+
+      cluster.node(1).clockError = Duration.ofSeconds(30);
+      cluster.start(0);
+      cluster.start(1);
+      for (TestHttpClient http : List.of(cluster.member(0), cluster.member(1))) {
+        Deadline.await(
+            () -> "the member disputes the time, but serves a read",
+            () ->
+                http.notReadyReason().contains("the other members'")
+                    && http.send("GET", "/v1/values/a", "", "X-Vault-Token", token)
+                        .body()
+                        .equals("accepted"));
+        assertThat(http.put("a", "refused").body()).contains("CLOCK_UNTRUSTED");
+      }
+
+      int replacement = cluster.add("mvstore", cluster.node(2).name);
+      cluster.start(replacement);
+      assertServes(cluster.node(replacement), token);
+      assertServes(cluster.node(0), token);
     }
   }
 

@@ -2,6 +2,7 @@
 package io.pawl.app.server.pipeline;
 
 import io.pawl.app.api.error.AccessError;
+import io.pawl.app.server.pipeline.clock.ClockReading;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.Principal;
 import io.pawl.app.server.state.token.Token;
@@ -25,34 +26,36 @@ public record Authenticator(boolean hasTls, Set<String> operators) {
           + " P-256 or P-384, and that no proxy terminates TLS.";
 
   /** Whom to charge for a request, judging by this state alone. It grants no permissions. */
-  Account accountOf(Caller caller, State state, long now) {
+  Account accountOf(Caller caller, State state, ClockReading time) {
     try {
       return Account.of(
           caller
               .token()
-              .map(digest -> byToken(digest, state, now))
+              .map(digest -> byToken(digest, state, time))
               .map(token -> token.identity().principal())
-              .orElseGet(() -> byConnection(caller, now)));
+              .orElseGet(() -> byConnection(caller, time)));
     } catch (Fault unverified) {
       return Account.anonymous(caller.address());
     }
   }
 
   /** The token with this digest. Throws {@code TOKEN_UNKNOWN}, which a later state may revise. */
-  Token byToken(Bytes digest, State state, long now) {
-    return TokenTable.valid(state, digest, now)
+  Token byToken(Bytes digest, State state, ClockReading time) {
+    return time.evaluate(now -> TokenTable.valid(state, digest, now))
         .orElseThrow(
             () -> AccessError.TOKEN_UNKNOWN.fault("The token is invalid, expired or revoked."));
   }
 
   /** The principal of the connection. Throws {@code NOT_AUTHENTICATED}, which is final. */
-  Principal byConnection(Caller caller, long now) {
+  Principal byConnection(Caller caller, ClockReading time) {
     if (!hasTls) {
       return Principal.UNRESTRICTED;
     }
     Caller.Certificate certificate =
         caller.certificate().orElseThrow(() -> AccessError.NOT_AUTHENTICATED.fault(NO_CERTIFICATE));
-    if (certificate.expiresAt() <= now) {
+    // As on the Raft port, this member's own clock judges a member, so that a node can always join.
+    ClockReading judge = certificate.isMember() ? ClockReading.trusting(time.estimate()) : time;
+    if (judge.evaluate(now -> certificate.expiresAt() <= now)) {
       throw AccessError.NOT_AUTHENTICATED.fault(
           "The certificate of %s has expired.", certificate.name());
     }

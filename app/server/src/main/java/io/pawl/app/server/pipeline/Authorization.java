@@ -2,6 +2,7 @@
 package io.pawl.app.server.pipeline;
 
 import io.pawl.app.api.error.AccessError;
+import io.pawl.app.server.pipeline.clock.ClockReading;
 import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.access.AccessGuard;
 import io.pawl.app.server.state.access.Premise;
@@ -37,6 +38,8 @@ final class Authorization {
   private long rulesVersion = -1;
 
   private ClusterVersion clusterVersion = ClusterVersion.INITIAL;
+
+  /** The latest time that it may have been, so that the guard holds for no expired token. */
   private long checkedAt;
 
   /** The rules that the request has relied on, in the last check or since. */
@@ -51,18 +54,18 @@ final class Authorization {
   }
 
   /** Checks an operation against a state. Throws a {@link Fault} if it is denied. */
-  void check(OperationSpec operation, State state, long now) {
+  void check(OperationSpec operation, State state, ClockReading time) {
     denial = Optional.empty();
     token = Optional.empty();
     premises.clear();
-    checkedAt = now;
+    checkedAt = time.latest();
     try {
       if (operation.hasEffects()) {
         // Read the version before the rules, so that a concurrent change makes the guard stale.
         rulesVersion = Rules.version(state);
         clusterVersion = state.clusterVersion();
       }
-      authenticate(callerOf(operation), state, now);
+      authenticate(callerOf(operation), state, time);
       operation.permissions().forEach(this::require);
     } catch (Fault fault) {
       // A public operation proceeds anyway. It only needs the principal for the audit log.
@@ -73,11 +76,11 @@ final class Authorization {
   }
 
   /** Denies a caller that no state could authenticate, so that it costs no read barrier. */
-  void checkConnection(OperationSpec operation, long now) {
+  void checkConnection(OperationSpec operation, ClockReading time) {
     Caller caller = callerOf(operation);
     try {
       if (caller.token().isEmpty() && !isPublic(operation)) {
-        principal = authenticator.byConnection(caller, now);
+        principal = authenticator.byConnection(caller, time);
       }
     } catch (Fault fault) {
       throw deny(fault);
@@ -110,9 +113,12 @@ final class Authorization {
   }
 
   /** A token takes precedence over the connection's certificate. */
-  private void authenticate(Caller caller, State state, long now) {
+  private void authenticate(Caller caller, State state, ClockReading time) {
     if (caller.token().isPresent()) {
-      Token valid = authenticator.byToken(caller.token().get(), state, now);
+      Token valid = authenticator.byToken(caller.token().get(), state, time);
+      if (valid.hasUseLimit()) {
+        time.requireTrusted(); // The last use sets the token's expiry.
+      }
       token = Optional.of(valid);
       become(valid.identity(), state);
       if (valid.hasUseLimit() && !hasSpentUse) {
@@ -121,7 +127,7 @@ final class Authorization {
       }
       return;
     }
-    principal = authenticator.byConnection(caller, now);
+    principal = authenticator.byConnection(caller, time);
     if (principal.isClient()) {
       become(authenticator.identityOf(principal.name()), state);
     } else {

@@ -2,6 +2,7 @@
 package io.pawl.app.server.pipeline;
 
 import io.pawl.app.replica.Threads;
+import io.pawl.app.server.pipeline.clock.ClockReading;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.app.server.state.access.Premise;
 import io.pawl.app.server.state.mount.Mount;
@@ -64,11 +65,19 @@ public abstract class Context implements Threads {
   }
 
   /**
-   * This member's time, in Unix milliseconds. It can be trusted once the request is authorized,
-   * unless the operation works without a quorum.
+   * The time, in Unix milliseconds. It may be wrong in an operation that works without a quorum.
+   *
+   * @throws Fault if this member does not trust its clock
    */
   public long now() {
-    return execution.now();
+    ClockReading time = time();
+    time.requireTrusted();
+    return time.estimate();
+  }
+
+  /** What this member knows about the time, which may suffice to tell what has expired. */
+  public ClockReading time() {
+    return execution.time();
   }
 
   /**

@@ -7,9 +7,9 @@ import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.api.error.RequestError;
 import io.pawl.app.server.pipeline.OperationSpec.Trait;
+import io.pawl.app.server.pipeline.clock.ClockReading;
 import io.pawl.app.server.state.succession.SuccessionSlice;
 import io.pawl.app.server.state.succession.Successor;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
@@ -70,8 +70,14 @@ final class Execution {
     return operation;
   }
 
-  long now() {
-    return environment.clock().millis();
+  /**
+   * Reads the clock. A local operation takes it to be right, so that monitoring and joining keep
+   * working, as does a node without a log, where nothing expires.
+   */
+  ClockReading time() {
+    return isLocal()
+        ? ClockReading.trusting(environment.clock().millis())
+        : environment.clock().read();
   }
 
   State state() {
@@ -139,27 +145,24 @@ final class Execution {
   void authorize(State state) {
     requireServing(state);
     requireRouted(state);
-    authorization.check(operation, state, now());
+    authorization.check(operation, state, time());
     // Check the route again: the state may have advanced, and the guard must match the mounts.
     requireRouted(state);
     route.ifPresent(mounts -> mounts.premises().forEach(authorization::relyOn));
   }
 
-  /**
-   * Throws if the clock is untrusted or a restore has replaced the cluster. Local operations are
-   * exempt so that monitoring keeps working, as is a node without a log, where nothing expires.
-   */
+  /** Throws if a restore has replaced the cluster. */
   private void requireServing(State state) {
-    if (!operation.is(Trait.LOCAL) && environment.log().isPresent()) {
-      Optional<Fault> problem =
-          environment
-              .clock()
-              .problem()
-              .or(() -> SuccessionSlice.successor(state).map(Successor::refusal));
-      if (problem.isPresent()) {
-        throw problem.get();
+    if (!isLocal()) {
+      Optional<Successor> successor = SuccessionSlice.successor(state);
+      if (successor.isPresent()) {
+        throw successor.get().refusal();
       }
     }
+  }
+
+  private boolean isLocal() {
+    return operation.is(Trait.LOCAL) || environment.log().isEmpty();
   }
 
   private void requireRouted(State state) {

@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.server.pipeline.OperationSpec.Trait;
+import io.pawl.app.server.pipeline.clock.ClockReading;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.token.TokenChange;
@@ -67,7 +68,8 @@ public final class Pipeline {
   public Account accountOf(Caller caller) {
     return environment
         .authenticator()
-        .accountOf(caller, environment.state(), environment.clock().millis());
+        .accountOf(
+            caller, environment.state(), ClockReading.trusting(environment.clock().millis()));
   }
 
   /**
@@ -153,7 +155,7 @@ public final class Pipeline {
   private static CompletableFuture<Void> authorize(Execution execution, boolean withBarrier) {
     try {
       if (withBarrier) {
-        execution.authorization().checkConnection(execution.operation(), execution.now());
+        execution.authorization().checkConnection(execution.operation(), execution.time());
         return execution.barrier();
       }
       execution.authorize();
@@ -223,7 +225,7 @@ public final class Pipeline {
   private CompletableFuture<Void> spendTokenUse(Execution execution) {
     TokenChange use =
         new TokenChange.Use(
-            execution.authorization().token().orElseThrow().digest(), execution.now());
+            execution.authorization().token().orElseThrow().digest(), execution.time().estimate());
     RequestId id = environment.entropy().requestId(execution.state().revision());
     return spend(execution, new Proposal(id, use));
   }

@@ -12,12 +12,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.error.ClusterError;
-import io.pawl.app.api.error.RequestError;
 import io.pawl.app.server.AccessFixtures;
 import io.pawl.app.server.Notes;
 import io.pawl.app.server.NotesSlice;
 import io.pawl.app.server.ScriptedFollower;
-import io.pawl.app.server.pipeline.clock.ClockComparison;
 import io.pawl.app.server.state.TestState;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.policy.Capability;
@@ -199,19 +197,6 @@ final class AuthorizationTest {
         };
 
     assertThat(resultOf(follower.await(follower.member.pipeline.run(request, route)))).isFalse();
-  }
-
-  @Test
-  void a_member_with_an_untrusted_clock_authorizes_only_local_operations() {
-    Duration hour = Duration.ofHours(1);
-    follower
-        .member
-        .environment
-        .clock()
-        .observe(new ClockComparison(List.of(hour, hour), 0, 0), follower.time.millis());
-
-    assertFails(follower.run(APP, read(GRANTED)), RequestError.CLOCK_UNTRUSTED);
-    assertThat(follower.succeed(Operation.localRead("test", GRANTED, this::body))).isTrue();
   }
 
   @Test

@@ -16,6 +16,7 @@ import io.pawl.app.features.kv.state.ValueVersion;
 import io.pawl.app.replica.StorageCipher;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.pipeline.clock.ClockReading;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.ValueSettings;
 import io.pawl.app.server.state.policy.Capability;
@@ -155,7 +156,8 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
   }
 
   static Optional<ValueHistory> history(ValueName name, Context context) {
-    return ValueTable.history(context.state(), name).map(history -> history.asOf(context.now()));
+    return ValueTable.history(context.state(), name)
+        .map(history -> context.time().evaluate(history::asOf));
   }
 
   /**
@@ -197,11 +199,11 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
         prefix.mayBeCompleted(context)
             ? ValueTable.list(context.state(), mount, prefix.text(), cursor, limit, takesSlot)
             : ValueTable.listTree(context.state(), mount, prefix.text(), cursor, limit, takesSlot);
-    long now = context.now();
+    ClockReading time = context.time();
     List<Entry> entries = new ArrayList<>();
     for (ValueTable.Listed value : scanned.items()) {
       if (matches.test(value.name())) {
-        Optional<ValueVersion> current = value.history().asOf(now).current();
+        Optional<ValueVersion> current = time.evaluate(now -> value.history().asOf(now).current());
         current.ifPresent(version -> entries.add(new Entry(value.name(), version)));
       }
     }

@@ -16,6 +16,9 @@ public record ClockComparison(List<Duration> offsets, int abstaining, int unreac
   /** Clocks that differ by no more than this agree. A larger step of one clock is a jump. */
   public static final Duration TOLERANCE = Duration.ofSeconds(5);
 
+  /** Clocks that differ by no more than this still tell the time roughly. */
+  static final Duration SMALL_DISPUTE = Duration.ofMinutes(1);
+
   /** Whether a majority agrees with this member, and includes at least one other member. */
   boolean confirms() {
     long agreeing = offsets.size() - ahead() - behind();
@@ -25,6 +28,12 @@ public record ClockComparison(List<Duration> offsets, int abstaining, int unreac
   /** Whether a majority is ahead of this member, or a majority is behind it. */
   boolean refutes() {
     return isMajority(Math.max(ahead(), behind()));
+  }
+
+  /** Whether a majority, including this member, is within {@link #SMALL_DISPUTE} of it. */
+  boolean roughlyConfirms() {
+    return isMajority(
+        1 + offsets.stream().filter(offset -> offset.abs().compareTo(SMALL_DISPUTE) <= 0).count());
   }
 
   /** Whether any member disagrees with this one. */

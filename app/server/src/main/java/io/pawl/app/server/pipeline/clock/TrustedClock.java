@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.pipeline.clock;
 
+import static io.pawl.app.server.pipeline.clock.ClockComparison.SMALL_DISPUTE;
 import static io.pawl.app.server.pipeline.clock.ClockComparison.TOLERANCE;
 
 import io.pawl.app.api.error.RequestError;
@@ -21,8 +22,8 @@ import java.util.concurrent.TimeUnit;
  * wall clock is set or the machine is suspended. A comparison with the other members establishes a
  * trusted origin, and every reading is checked against it, so a jump is detected at once.
  *
- * <p>Check {@link #problem} before acting on the time. A jump after that check is harmless, because
- * {@link #millis} does not follow it.
+ * <p>Use {@link #read}, or check {@link #problem} before acting on {@link #millis}. A jump after
+ * that check is harmless, because {@link #millis} does not follow it.
  */
 public final class TrustedClock {
   /** How long a clock must be steady and undisputed to be trusted again without confirmation. */
@@ -30,9 +31,15 @@ public final class TrustedClock {
 
   private static final long TOLERANCE_MILLIS = TOLERANCE.toMillis();
 
+  /** A small dispute, and as much again for the errors of measuring it and the request's delay. */
+  private static final long MARGIN_MILLIS = 2 * SMALL_DISPUTE.toMillis();
+
   private final Scheduler scheduler;
 
   private volatile Verdict verdict = new Verdict(OptionalLong.empty(), Optional.empty());
+
+  /** The origin at the latest comparison, if that showed the clock to be roughly right. */
+  private volatile OptionalLong roughOrigin = OptionalLong.empty();
 
   /** The origin that the clock has kept, without dispute, since {@link #settlingSinceNanos}. */
   private long settlingOrigin;
@@ -60,6 +67,23 @@ public final class TrustedClock {
   /** Like {@link #millis}. */
   public Instant instant() {
     return Instant.ofEpochMilli(millis());
+  }
+
+  /**
+   * What this member knows about the time. An untrusted clock still bounds it if a majority is
+   * close, because one of them is right, unless the clock has jumped since they were compared.
+   */
+  public ClockReading read() {
+    // Read the estimate last, because it follows a jump as soon as that is trusted.
+    Optional<Fault> problem = problem();
+    long estimate = millis();
+    if (problem.isEmpty()) {
+      return ClockReading.trusting(estimate);
+    }
+    long wall = scheduler.millis();
+    return roughOrigin.stream().anyMatch(it -> Math.abs(originOf(wall) - it) <= TOLERANCE_MILLIS)
+        ? new ClockReading(estimate, wall - MARGIN_MILLIS, wall + MARGIN_MILLIS, problem)
+        : ClockReading.unbounded(estimate, problem.get());
   }
 
   /**
@@ -105,6 +129,10 @@ public final class TrustedClock {
     }
     boolean hasSettled = scheduler.nanos() - settlingSinceNanos >= SETTLING_TIME.toNanos();
     boolean isSuspect = verdict.objection().isPresent() || jump(verdict, wall) != 0;
+    // The only member is a majority by itself, so its time before a jump must be close too.
+    boolean isRoughlyRight =
+        comparison.roughlyConfirms() && Math.abs(jump(verdict, wall)) <= SMALL_DISPUTE.toMillis();
+    roughOrigin = isRoughlyRight ? OptionalLong.of(origin) : OptionalLong.empty();
 
     if (comparison.confirms() || (isUnopposed && (!isSuspect || hasSettled))) {
       verdict = new Verdict(OptionalLong.of(origin), Optional.empty());

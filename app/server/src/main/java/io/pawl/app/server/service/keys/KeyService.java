@@ -83,11 +83,13 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
     return Operation.write(
             "key.rotate",
             Permission.OPERATOR,
-            context ->
-                context
-                    .blocking(() -> generator.rotate(purpose, context.state()))
-                    .thenCompose(context::propose)
-                    .thenCompose(result -> addedBy(result.orThrow(), context)))
+            context -> {
+              context.time().requireTrusted(); // The key's date schedules the next rotation.
+              return context
+                  .blocking(() -> generator.rotate(purpose, context.state()))
+                  .thenCompose(context::propose)
+                  .thenCompose(result -> addedBy(result.orThrow(), context));
+            })
         .withResources(Ascii.toLowerCase(purpose.name()));
   }
 

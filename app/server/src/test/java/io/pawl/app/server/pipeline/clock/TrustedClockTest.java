@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class TrustedClockTest {
   private static final ClockComparison ALONE = new ClockComparison(List.of(), 0, 0);
@@ -114,6 +115,42 @@ final class TrustedClockTest {
       observe(ALONE);
       assertThat(verdict()).isEqualTo("trusted");
     }
+  }
+
+  /** Of three members, one is down, and either this one or the other has the right time. */
+  @ParameterizedTest
+  @ValueSource(longs = {8, -8, 60, -60, 61, -61, 200, -200, 86_400, -86_400})
+  void a_disputed_reading_includes_the_true_time_even_after_a_suspension(long errorSeconds) {
+    Duration error = Duration.ofSeconds(errorSeconds);
+    machine.uptime = JUMP;
+    for (Duration ownError : List.of(Duration.ZERO, error)) {
+      machine.error = ownError;
+      TrustedClock started = new TrustedClock(machine);
+      Duration offset = ownError.isZero() ? error : error.negated();
+      started.observe(new ClockComparison(List.of(offset), 0, 1), machine.millis());
+      assertIncludes(started.read(), machine.uptime);
+
+      // A suspension advances the wall clock and the true time, but not the monotonic clock.
+      machine.error = ownError.plus(JUMP);
+      assertIncludes(started.read(), machine.uptime.plus(JUMP));
+      // A clock that is set looks the same, although no time has passed.
+      assertIncludes(started.read(), machine.uptime);
+    }
+  }
+
+  @Test
+  void the_only_member_does_not_bound_the_time_by_its_own_jump() {
+    machine.uptime = JUMP.multipliedBy(2);
+    observe(ALONE);
+
+    machine.error = JUMP.negated();
+    observe(ALONE);
+
+    assertIncludes(clock.read(), machine.uptime);
+  }
+
+  private static void assertIncludes(ClockReading reading, Duration trueTime) {
+    assertThat(trueTime.toMillis()).isBetween(reading.earliest(), reading.latest());
   }
 
   private void observe(ClockComparison comparison) {
