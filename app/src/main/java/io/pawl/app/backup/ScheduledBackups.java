@@ -35,6 +35,7 @@ public final class ScheduledBackups {
   private final BackupSchedule schedule;
   private final NodeName node;
   private final Path staging;
+  private final Path ledger;
   private final Scheduler clock;
 
   @GuardedBy("this")
@@ -79,11 +80,14 @@ public final class ScheduledBackups {
   /**
    * @param staging on the data disk, because the store cannot close while a backup is written from
    *     it
+   * @param ledger the file on the data disk that lists the backups which this node has written
    */
-  public ScheduledBackups(BackupSchedule schedule, NodeName node, Path staging, Scheduler clock) {
+  public ScheduledBackups(
+      BackupSchedule schedule, NodeName node, Path staging, Path ledger, Scheduler clock) {
     this.schedule = schedule;
     this.node = node;
     this.staging = staging;
+    this.ledger = ledger;
     this.clock = clock;
     this.deadlineNanos = clock.nanos();
   }
@@ -130,11 +134,11 @@ public final class ScheduledBackups {
 
   /**
    * Writes a backup if one is due, and returns the time until the next. The schedule is based on
-   * the newest file, so restarts neither postpone nor multiply backups.
+   * the newest backup in the ledger, so restarts neither postpone nor multiply backups.
    */
   private Duration backUpIfDue(Source source, ClusterId cluster) throws IOException {
     DurableFile.createDirectories(schedule.directory());
-    BackupSeries series = new BackupSeries(schedule.directory(), node, cluster);
+    BackupSeries series = new BackupSeries(schedule.directory(), ledger, node, cluster);
     series.prune(schedule.keep());
     Instant now = Instant.ofEpochMilli(clock.millis());
     Optional<Instant> latest =
@@ -156,6 +160,7 @@ public final class ScheduledBackups {
       Files.deleteIfExists(staging);
     }
     series.prune(schedule.keep());
+    series.pruneOneInherited(schedule.keep());
     succeed(now);
     return schedule.interval();
   }
@@ -184,7 +189,7 @@ public final class ScheduledBackups {
     if (isDataDisk
         && staging.toFile().getUsableSpace() - Files.size(staging) < source.marginBytes()) {
       throw new IOException(
-          "The data disk is nearly full. Lower --backup-keep, or use another disk.");
+          "The data disk is nearly full. Delete old backups and lower --backup-keep, or use another disk.");
     }
   }
 

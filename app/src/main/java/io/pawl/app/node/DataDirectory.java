@@ -39,6 +39,7 @@ import org.slf4j.LoggerFactory;
  * pawl.internal/scratch/      temporary files, while a marker is being created
  * pawl.internal/backup        a backup that is being downloaded
  * pawl.internal/scheduled     a backup that is being copied to the backup directory
+ * pawl.internal/published     the ledger of the scheduled backups that this node has written
  * pawl.internal/source        a backup that a new cluster is being built from
  * pawl.internal/lock          excludes other processes
  * </pre>
@@ -62,6 +63,7 @@ final class DataDirectory implements AutoCloseable {
   private static final String BACKUP = INTERNAL + "/backup";
   private static final String SOURCE = INTERNAL + "/source";
   private static final String SCHEDULED = INTERNAL + "/scheduled";
+  private static final String PUBLISHED = INTERNAL + "/published";
 
   private final NodeSettings settings;
   private final Path root;
@@ -340,6 +342,10 @@ final class DataDirectory implements AutoCloseable {
 
   Path scheduledBackup() {
     return root.resolve(SCHEDULED);
+  }
+
+  Path backupLedger() {
+    return root.resolve(PUBLISHED);
   }
 
   @Override

@@ -123,7 +123,11 @@ public final class Node implements AutoCloseable {
                 .map(
                     schedule ->
                         new ScheduledBackups(
-                            schedule, settings.name(), directory.scheduledBackup(), scheduler)),
+                            schedule,
+                            settings.name(),
+                            directory.scheduledBackup(),
+                            directory.backupLedger(),
+                            scheduler)),
             () -> shutdownNotice);
     Membership membership = closeables.add(new Membership(resources, halt));
     membership.open();

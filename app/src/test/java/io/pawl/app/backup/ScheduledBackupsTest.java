@@ -4,6 +4,7 @@ package io.pawl.app.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.writer.NodeName;
@@ -17,7 +18,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +30,8 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ScheduledBackupsTest {
   private static final Duration INTERVAL = Duration.ofHours(1);
@@ -44,7 +49,11 @@ final class ScheduledBackupsTest {
   void restart() {
     backups =
         new ScheduledBackups(
-            new BackupSchedule(directory, INTERVAL, 2), NODE, data.resolve("staging"), clock);
+            new BackupSchedule(directory, INTERVAL, 2),
+            NODE,
+            data.resolve("staging"),
+            data.resolve("ledger"),
+            clock);
   }
 
   @Test
@@ -83,12 +92,75 @@ final class ScheduledBackupsTest {
   }
 
   @Test
-  void an_unusable_file_does_not_count_as_the_latest_backup() throws IOException {
-    Files.createFile(directory.resolve("n1-" + CLUSTER + "-000001-20260101T000000Z.backup"));
+  void an_unusable_file_does_not_count_as_the_latest_backup() {
+    attemptAfter(Duration.ZERO);
+    source.verification = CompletableFuture.completedFuture(false);
 
+    restart();
     attemptAfter(Duration.ZERO);
 
-    assertThat(contents()).contains("backup 1");
+    assertThat(source.written).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 100, 999_999_990})
+  void old_backups_under_new_names_neither_count_nor_displace_good_ones(long sequence)
+      throws IOException {
+    attemptAfter(INTERVAL);
+    attemptAfter(INTERVAL);
+
+    for (int next = 3; next < 7; next++) {
+      clock.advance(INTERVAL);
+      for (int copy = 0; copy < 3; copy++) {
+        plant(sequence++, clock.millis() - 1000, "backup 1");
+      }
+      restart();
+      attemptAfter(Duration.ZERO);
+
+      assertThat(contents()).contains("backup " + (next - 1), "backup " + next);
+      assertThat(backups.status().lastSuccess()).contains(Instant.ofEpochMilli(clock.millis()));
+    }
+  }
+
+  @Test
+  void the_highest_sequence_number_does_not_stop_backups() throws IOException {
+    plant(999_999_999, 0, "planted");
+
+    for (int i = 0; i < 4; i++) {
+      attemptAfter(INTERVAL);
+    }
+
+    assertThat(contents()).containsExactlyInAnyOrder("backup 3", "backup 4");
+  }
+
+  @Test
+  void an_old_backup_under_the_name_of_the_latest_does_not_count() throws IOException {
+    attemptAfter(INTERVAL);
+    attemptAfter(INTERVAL);
+    Files.writeString(Collections.max(MoreFiles.listFiles(directory)), "backup 1");
+
+    restart();
+    attemptAfter(Duration.ZERO);
+
+    assertThat(contents()).contains("backup 3");
+  }
+
+  @Test
+  void backups_from_before_the_data_was_lost_make_way_one_at_a_time() throws IOException {
+    attemptAfter(INTERVAL);
+    attemptAfter(INTERVAL);
+    MoreFiles.deleteDirectoryContents(data, RecursiveDeleteOption.ALLOW_INSECURE);
+    plant(100, clock.millis(), "planted");
+    plant(101, clock.millis(), "planted");
+
+    restart();
+    attemptAfter(Duration.ofSeconds(1));
+    assertThat(contents()).containsOnly("planted", "backup 2", "backup 3");
+
+    for (int i = 0; i < 3; i++) {
+      attemptAfter(INTERVAL);
+    }
+    assertThat(contents()).containsExactlyInAnyOrder("backup 5", "backup 6");
   }
 
   @Test
@@ -102,7 +174,7 @@ final class ScheduledBackupsTest {
     source.margin = Long.MAX_VALUE;
     attemptAfter(INTERVAL);
     assertThat(contents()).containsExactlyInAnyOrder("backup 1", "backup 2");
-    assertThat(data).isEmptyDirectory();
+    assertThat(data.resolve("staging")).doesNotExist();
     assertThat(backups.status().failures()).isEqualTo(2);
 
     source.margin = 0;
@@ -146,6 +218,12 @@ final class ScheduledBackupsTest {
     attemptAfter(INTERVAL);
 
     assertThat(directory).isEmptyDirectory();
+  }
+
+  private void plant(long sequence, long millis, String content) throws IOException {
+    String time = Instant.ofEpochMilli(millis).toString().replaceAll("[-:]", "");
+    String name = String.format(Locale.ROOT, "n1-%s-%06d-%s.backup", CLUSTER, sequence, time);
+    Files.writeString(directory.resolve(name), content);
   }
 
   private void attemptAfter(Duration delay) {
