@@ -671,32 +671,12 @@ paths:
               schema: {$ref: '#/components/schemas/Upgraded'}
         '409': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Error'}
-  /v1/cluster/restore:
-    put:
-      tags: [cluster]
-      operationId: uploadRestore
-      summary: Upload a chunk of a backup to a running member
-      description: With TLS, this requires an operator's certificate.
-      security: [{}]
-      parameters:
-        - $ref: '#/components/parameters/Offset'
-      requestBody:
-        required: true
-        content:
-          application/octet-stream:
-            schema: {type: string, format: binary}
-      responses:
-        '200':
-          description: The chunk has been stored. The revision is always 0.
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/WriteResponse'}
-        default: {$ref: '#/components/responses/Error'}
+  /v1/cluster/restores:
     post:
       tags: [cluster]
-      operationId: prepareRestore
-      summary: Build a new cluster from the uploaded backup, without affecting the running one
-      description: With TLS, this requires an operator's certificate.
+      operationId: beginRestore
+      summary: Begin to restore a backup on a running cluster
+      description: Upload, freeze, take a backup, and commit. With TLS, this requires an operator's certificate.
       security: [{}]
       requestBody:
         required: true
@@ -705,40 +685,108 @@ paths:
             schema: {$ref: '#/components/schemas/RestoreRequest'}
       responses:
         '200':
-          description: The restore can be committed on this member for an hour.
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/InitResponse'}
-        default: {$ref: '#/components/responses/Error'}
-  /v1/cluster/restore/{id}:
-    post:
-      tags: [cluster]
-      operationId: commitRestore
-      summary: Replace the running cluster with a prepared one
-      description: With TLS, this requires an operator's certificate.
-      security: [{}]
-      parameters:
-        - {name: id, in: path, required: true, description: The prepared cluster's ID., schema: {type: string}}
-      responses:
-        '200':
-          description: The old cluster has stopped serving, and its members move to the new one.
+          description: The revision is the restore's ID. It is abandoned after 30 seconds without a step.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/WriteResponse'}
+        '409': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Error'}
-  /v1/cluster/predecessors:
-    get:
+  /v1/cluster/restores/{id}:
+    put:
       tags: [cluster]
-      operationId: listPredecessors
-      summary: List the clusters that this one has replaced in restores
+      operationId: uploadRestore
+      summary: Upload the next chunk to the member that began the restore
+      description: With TLS, this requires an operator's certificate.
+      security: [{}]
+      parameters:
+        - $ref: '#/components/parameters/RestoreId'
+        - $ref: '#/components/parameters/Offset'
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema: {type: string, format: binary}
       responses:
         '200':
-          description: Their IDs and last members, oldest first.
+          description: The chunk has been staged.
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/ClusterList'}
+              schema: {$ref: '#/components/schemas/WriteResponse'}
+        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Error'}
+    get:
+      tags: [cluster]
+      operationId: getRestore
+      summary: Get the progress of a restore
+      description: With TLS, this requires an operator's certificate.
+      security: [{}]
+      parameters:
+        - $ref: '#/components/parameters/RestoreId'
+      responses:
+        '200':
+          description: The progress.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RestoreStatus'}
+        default: {$ref: '#/components/responses/Error'}
+    delete:
+      tags: [cluster]
+      operationId: abandonRestore
+      summary: Abandon a restore that is not committed
+      description: With TLS, this requires an operator's certificate.
+      security: [{}]
+      parameters:
+        - $ref: '#/components/parameters/RestoreId'
+      responses:
+        '200':
+          description: Writes are accepted again.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/WriteResponse'}
+        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Error'}
+    post:
+      tags: [cluster]
+      operationId: advanceRestore
+      summary: Freeze writes, or commit the restore
+      description: With TLS, this requires an operator's certificate.
+      security: [{}]
+      parameters:
+        - $ref: '#/components/parameters/RestoreId'
+        - name: step
+          in: query
+          required: true
+          x-selects-route: true
+          description: After `freeze`, a backup has every acknowledged write. Repeat it until you can `commit`.
+          schema: {type: string, enum: [freeze, commit]}
+      responses:
+        '200':
+          description: The step has been taken.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/WriteResponse'}
+        '409': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Error'}
   /v1/cluster/backup:
+    post:
+      tags: [cluster]
+      operationId: initFromBackup
+      summary: Initialize a cluster from the uploaded backup, and suspend some principals
+      description: With TLS, this requires an operator's certificate.
+      security: [{}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/InitRequest'}
+      responses:
+        '200':
+          description: The cluster has been initialized.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/InitResponse'}
+        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Error'}
     put:
       tags: [cluster]
       operationId: uploadBackup
@@ -868,6 +916,7 @@ components:
     vaultToken: {type: apiKey, in: header, name: X-Vault-Token}
 
   parameters:
+    RestoreId: {name: id, in: path, required: true, description: The restore's ID., schema: {type: integer, format: int64}}
     Mount:
       name: mount
       in: query
@@ -1331,22 +1380,23 @@ components:
         length: {type: integer, format: int64, description: The size in bytes.}
     RestoreRequest:
       type: object
-      required: [sha256, length, keep_tokens]
+      required: [length, keep_tokens]
       properties:
-        sha256: {type: string, description: The backup's hash in hex.}
         length: {type: integer, format: int64, description: The backup's length in bytes.}
         keep_tokens: {type: boolean}
-    ClusterList:
+    RestoreStatus:
       type: object
-      required: [clusters]
+      required: [outcome, staged, loaded]
       properties:
-        clusters: {type: array, items: {$ref: '#/components/schemas/Predecessor'}}
-    Predecessor:
+        outcome: {type: string, enum: [undecided, committed, finished, abandoned, superseded]}
+        staged: {type: integer, format: int64, description: The chunks that were staged. 0 once the restore has ended.}
+        loaded: {type: integer, format: int64, description: How many of them were loaded after the commit.}
+    InitRequest:
       type: object
-      required: [cluster, nodes]
+      required: [keep_tokens, deny]
       properties:
-        cluster: {type: string}
-        nodes: {type: array, items: {type: string}}
+        keep_tokens: {type: boolean}
+        deny: {type: array, items: {type: string}}
     InitResponse:
       type: object
       required: [cluster]

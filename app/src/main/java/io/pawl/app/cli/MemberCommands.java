@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -269,6 +270,13 @@ final class MemberCommands {
             "Keep the backup's tokens and secret IDs valid, including any that were revoked since.")
     private boolean keepTokens;
 
+    @Option(
+        names = "--deny",
+        paramLabel = "PRINCIPAL",
+        description =
+            "Suspend a principal, as `pawl deny` does, before the cluster serves. Repeatable.")
+    private List<String> denied = new ArrayList<>();
+
     /** Sends no token: it would belong to another cluster, and the new one would reject it. */
     @Override
     protected boolean usesToken() {
@@ -278,13 +286,15 @@ final class MemberCommands {
     @Override
     protected Stream<Initialized> run(PawlClient pawl, Console console) throws IOException {
       if (backup == null) {
-        if (keepTokens) {
-          throw usageError("--keep-tokens requires --from.");
+        if (keepTokens || !denied.isEmpty()) {
+          throw usageError((keepTokens ? "--keep-tokens" : "--deny") + " requires --from.");
         }
         return Stream.of(Initialized.of(pawl.cluster().init(), pawl));
       }
-      ClusterApi.InitResponse restored = pawl.cluster().init(backup, keepTokens);
-      console.warn(RestoreCommand.accessWarning(keepTokens));
+      ClusterApi.InitResponse restored = pawl.cluster().init(backup, keepTokens, denied);
+      console.warn(
+          "Permissions are as of the backup. Repeat any later `pawl deny` and rule changes. "
+              + RestoreCommand.tokenWarning(keepTokens));
       return Stream.of(Initialized.of(restored, pawl));
     }
   }

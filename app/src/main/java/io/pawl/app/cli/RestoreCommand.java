@@ -1,24 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
-import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.MemberStatus;
-import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
-import io.pawl.app.client.ClusterAdmin;
+import io.pawl.app.cli.command.Progress;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.client.RestoreListener;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.ClusterVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -56,19 +52,19 @@ final class RestoreCommand extends ClusterCommand {
           "Accept a backup of another cluster, or from before `pawl recover` or `pawl init`.")
   private boolean force;
 
-  private record Restored(String cluster, Set<String> members, String saved, String token) {
+  private record Restored(String cluster, String saved, String token) {
     @Override
     public String toString() {
       return """
-          Restored as cluster %s on %s.
+          Restored cluster %s.
           To undo it, restore %s.
           Operator token (shown only once): %s\
           """
-          .formatted(cluster, String.join(", ", members), saved, token);
+          .formatted(cluster, saved, token);
     }
   }
 
-  /** Sends no token, because the restored cluster would reject it. */
+  /** Sends no token, because the restore would drop it. */
   @Override
   protected boolean usesToken() {
     return false;
@@ -89,72 +85,56 @@ final class RestoreCommand extends ClusterCommand {
 
   @Override
   protected Stream<Restored> run(PawlClient pawl, Console console) throws IOException {
-    ClusterAdmin cluster = pawl.cluster();
-    MemberStatus current = cluster.status().toStatus();
+    MemberStatus current = pawl.cluster().status().toStatus();
+    // Checked here too, because a member of Pawl 1.1 does not know the request.
+    if (ClusterVersion.V3.isAfter(current.versions().cluster())) {
+      throw CoreError.UPGRADE_REQUIRED.fault(
+          "Restoring a running cluster needs cluster version %s.", ClusterVersion.V3);
+    }
     if (!force) {
-      requireOwnBackup(cluster, current.cluster());
+      requireOwnBackup(current.cluster());
     }
     if (!yes) {
       throw usageError(
           "Nothing was restored. To replace all data of cluster %s at %s with %s, run again with --yes."
               .formatted(current.cluster(), current.member().clientAddress(), backup));
     }
-    Set<String> members = runningMembers(cluster, console);
-    String restored = prepare(cluster);
+    try (Progress progress = new Progress(console)) {
+      pawl.cluster()
+          .restore(
+              backup,
+              save,
+              keepTokens,
+              (step, bytes, total) -> progress.show(describe(step), bytes, total));
+    }
     console.warn(
-        "Saved the current state to %s. Switching to cluster %s.".formatted(save, restored));
-    cluster.commitRestore(restored);
-    console.warn(accessWarning(keepTokens));
-    console.warn("Waiting for the members to rejoin, which they do even if you stop this command.");
-    cluster.awaitMembers(restored, members);
-    return Stream.of(
-        new Restored(restored, members, save.toString(), MemberCommands.createOperatorToken(pawl)));
+        "Denials were kept. Repeat any other change to permissions since the backup. "
+            + tokenWarning(keepTokens));
+    String token = MemberCommands.createOperatorToken(pawl);
+    return Stream.of(new Restored(current.cluster().toString(), save.toString(), token));
   }
 
   /** Rejects another cluster's backup, which would decrypt if the two clusters share a KEK. */
-  private void requireOwnBackup(ClusterAdmin cluster, ClusterId current) {
+  private void requireOwnBackup(ClusterId current) {
     ClusterId source = SnapshotFile.claimedCluster(backup);
-    if (!source.equals(current)
-        && cluster.predecessors().stream()
-            .noneMatch(it -> it.cluster().equals(source.toString()))) {
+    if (!source.equals(current)) {
       throw usageError(
           "%s is a backup of cluster %s, not of %s. Check --addr, or add --force."
               .formatted(backup, source, current));
     }
   }
 
-  private static Set<String> runningMembers(ClusterAdmin cluster, Console console) {
-    Set<String> running = new TreeSet<>();
-    for (ClusterApi.Member member : cluster.members()) {
-      if (member.state().equals("up")) {
-        running.add(member.name());
-      } else {
-        console.warn(
-            "%s is down. It joins the restored cluster when it returns.".formatted(member.name()));
-      }
-    }
-    return running;
+  private static String describe(RestoreListener.Step step) {
+    return switch (step) {
+      case UPLOADING -> "Uploading the backup";
+      case SAVING -> "Writes are frozen. Saving the current state";
+      case LOADING -> "Committed. Replacing the data";
+    };
   }
 
-  /** Prepares the restore, and only then backs up the current state, to miss the fewest writes. */
-  private String prepare(ClusterAdmin cluster) throws IOException {
-    try {
-      String prepared = cluster.prepareRestore(backup, keepTokens);
-      var unused = cluster.backup(save);
-      return prepared;
-    } catch (Fault e) {
-      Sentinel reason =
-          e.sentinel() == CoreError.OUTCOME_UNKNOWN
-              ? ClusterError.RESTORE_INTERRUPTED
-              : e.sentinel();
-      throw new Fault(reason, "Nothing was restored. " + e.detail(), e);
-    }
-  }
-
-  static String accessWarning(boolean keepTokens) {
-    return "Permissions are as of the backup. Repeat any later `pawl deny` and rule changes. "
-        + (keepTokens
-            ? "Tokens that were revoked after the backup are valid again."
-            : "The backup's tokens were dropped, so issue new ones.");
+  static String tokenWarning(boolean keepTokens) {
+    return keepTokens
+        ? "Tokens that were revoked after the backup are valid again."
+        : "The backup's tokens were dropped, so issue new ones.";
   }
 }

@@ -7,6 +7,7 @@ import io.pawl.app.api.DiskSpace;
 import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.server.service.cluster.BackupService;
+import io.pawl.app.server.state.restore.RestoreTable;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.error.LogError;
 import java.io.IOException;
@@ -66,7 +67,10 @@ public final class BackupSpool implements BackupService.Spool {
     current = Optional.empty();
     try {
       Files.deleteIfExists(file);
-      applier.writeBackup(file, isForOperator ? disk.get().floor() : disk.get().margin());
+      applier.writeBackup(
+          file,
+          RestoreTable::belongsInBackup,
+          isForOperator ? disk.get().floor() : disk.get().margin());
       BackupService.Backup backup =
           new BackupService.Backup(UUID.randomUUID().toString(), Files.size(file));
       current = Optional.of(backup.id());

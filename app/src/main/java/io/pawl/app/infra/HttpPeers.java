@@ -135,12 +135,6 @@ public final class HttpPeers implements Peers {
         .thenApply(response -> response.ring().map(it -> KeyRingCodec.decode(it).orElseThrow()));
   }
 
-  public CompletableFuture<ClusterApi.ClusterList> predecessors(String address) {
-    return send(
-        () -> to(address, "/v1/cluster/predecessors", CLUSTER_TIMEOUT),
-        ClusterApi.ClusterList.class);
-  }
-
   public CompletableFuture<ClusterApi.JoinResponse> join(
       String address, ClusterApi.JoinRequest node) {
     return send(

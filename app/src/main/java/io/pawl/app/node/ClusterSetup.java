@@ -11,10 +11,10 @@ import io.pawl.app.replica.RaftCipher;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.replica.UnwrappedKeys;
 import io.pawl.app.server.service.cluster.InitService;
-import io.pawl.app.server.state.succession.SuccessionSlice;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
@@ -53,10 +53,10 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, FirstMembers firs
   }
 
   @Override
-  public ClusterId restore(boolean keepTokens) {
+  public ClusterId restore(boolean keepTokens, List<Command> amendments) {
     synchronized (supervisor) {
       requireNoCluster();
-      return startFromBackup(firstMembers.allocate(), keepTokens);
+      return startFromBackup(firstMembers.allocate(), keepTokens, amendments);
     }
   }
 
@@ -78,7 +78,8 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, FirstMembers firs
       try {
         supervisor.stop();
         writeBackup(previous, force, authorization);
-        return startFromBackup(firstMembers.allocate().withOrigin(origin), /* keepTokens= */ true);
+        return startFromBackup(
+            firstMembers.allocate().withOrigin(origin), /* keepTokens= */ true, List.of());
       } catch (RuntimeException e) {
         if (wasRunning) {
           supervisor.open();
@@ -117,10 +118,11 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, FirstMembers firs
     return survey;
   }
 
-  private ClusterId startFromBackup(MemberIdentity first, boolean keepTokens) {
+  private ClusterId startFromBackup(
+      MemberIdentity first, boolean keepTokens, List<Command> amendments) {
     try {
-      firstMembers.writeSeed(first, keepTokens, /* seenRevision= */ 0);
-      firstMembers.build(first, List.of());
+      firstMembers.writeSeed(first, keepTokens, amendments);
+      firstMembers.build(first);
     } catch (RuntimeException e) {
       node.directory().discard(first);
       throw e;
@@ -191,10 +193,6 @@ record ClusterSetup(NodeResources node, Supervisor supervisor, FirstMembers firs
       new MemberStore(node, member).requireNotAheadOf(replay.applied().index());
       State state = Features.CATALOG.state(replayed);
       authorization.accept(state);
-      if (SuccessionSlice.successor(state).isPresent()) {
-        throw ClusterError.ALREADY_RECOVERED.fault(
-            "A restore has replaced this cluster, and its successor may be running. If that is lost, use `pawl init --from` with the backup or the saved state.");
-      }
       var unused = replay.writeSnapshot(directory.source());
       if (!isComplete) {
         directory.disown(member);

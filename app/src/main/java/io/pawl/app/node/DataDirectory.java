@@ -11,7 +11,6 @@ import io.pawl.app.infra.CopyMarker;
 import io.pawl.app.infra.DiskFaults;
 import io.pawl.app.infra.FileSystemChecks;
 import io.pawl.app.infra.VersionMarker;
-import io.pawl.app.server.state.succession.Successor;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
@@ -210,20 +209,6 @@ final class DataDirectory implements AutoCloseable {
     return newIdentity(id, cluster, isFirstMember, fingerprint);
   }
 
-  /** Returns the first member of a successor, if it was allocated in this directory. */
-  Optional<MemberIdentity> firstMemberOf(Successor successor) {
-    CopyMarker marker = marker(successor.firstMember());
-    try {
-      return settings.self(successor.firstMember()).name().equals(settings.name())
-              && Files.exists(marker.file())
-          ? Optional.of(
-              newIdentity(successor.firstMember(), successor.cluster(), true, marker.fingerprint()))
-          : Optional.empty();
-    } catch (IOException e) {
-      throw DiskFaults.unavailable(root, e);
-    }
-  }
-
   private MemberIdentity newIdentity(
       String id, ClusterId cluster, boolean isFirstMember, String fingerprint) {
     return new MemberIdentity(
@@ -271,15 +256,7 @@ final class DataDirectory implements AutoCloseable {
     }
   }
 
-  boolean hasOtherMembers() {
-    try {
-      return MoreFiles.listFiles(root.resolve(CREATED)).size() > 1;
-    } catch (IOException e) {
-      throw DiskFaults.unavailable(root, e);
-    }
-  }
-
-  void deleteOtherMembers(MemberIdentity kept) {
+  private void deleteOtherMembers(MemberIdentity kept) {
     try {
       for (Path entry : MoreFiles.listFiles(root.resolve(CREATED))) {
         String id = String.valueOf(entry.getFileName());

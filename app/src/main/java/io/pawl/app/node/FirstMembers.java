@@ -3,8 +3,6 @@ package io.pawl.app.node;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import com.google.common.hash.HashCode;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.Features;
 import io.pawl.app.api.DiskSpace;
 import io.pawl.app.infra.DiskFaults;
@@ -73,42 +71,36 @@ record FirstMembers(NodeResources node) {
    * uses a scratch store: if the dropped tokens had ever been rows of the member's own, someone
    * with access to the disk could put them back.
    *
-   * @return the SHA-256 of the backup that the seed was made from
+   * @param amendments see {@link StoreApplier#restore}
    */
-  @CanIgnoreReturnValue
-  HashCode writeSeed(MemberIdentity first, boolean keepTokens, long seenRevision) {
+  void writeSeed(MemberIdentity first, boolean keepTokens, List<Command> amendments) {
     ClusterId cluster = first.clusterId();
     Path file = node.directory().source();
     MemberIdentity scratch = node.directory().allocateMember(NO_CLUSTER, false);
-    HashCode backup;
     try (WriterRegistryStore store = node.openStore(scratch);
         UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(cluster))) {
       State state = Features.CATALOG.state(store);
       StoreApplier applier = new StoreApplier(Features.CATALOG, cluster, store, keys::find);
-      backup =
-          applier.restore(
-              file, keepTokens, seenRevision, () -> node.keyGenerator(keys).bootstrap(state));
+      applier.restore(file, keepTokens, amendments, () -> node.keyGenerator(keys).bootstrap(state));
       keys.load(KeyTable.ring(state).orElseThrow());
       var unused = applier.writeSnapshot(file);
     } finally {
       node.directory().discard(scratch);
     }
     node.directory().filesOf(first).moveToSeed(file);
-    return backup;
   }
 
   /**
    * Builds a member's store and log from its seed, which stays unchanged so that this can be
    * repeated.
    */
-  void build(MemberIdentity first, List<Command> amendments) {
+  void build(MemberIdentity first) {
     MemberFiles files = node.directory().filesOf(first);
     files.resetToSeed(node.engine());
     try (WriterRegistryStore store = node.openStore(first)) {
       StoreApplier applier =
           new StoreApplier(Features.CATALOG, first.clusterId(), store, node.kek()::unwrap);
       applier.readSnapshot(files.seed());
-      applier.amendRestored(amendments);
       node.directory().logOf(first).createAfter(applier);
     }
   }

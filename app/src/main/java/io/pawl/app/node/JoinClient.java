@@ -71,7 +71,7 @@ record JoinClient(NodeResources node) {
    * one without may be lost for good.
    *
    * @param suspended restricts the choice to clusters that have everything it acknowledged: its
-   *     own, or one that was recovered from a log at least as recent. A restore also qualifies
+   *     own, or one that was recovered from a log at least as recent.
    * @throws Fault if this release is too old for that cluster, or this node cannot unwrap its keys,
    *     and would be a useless member
    */
@@ -86,9 +86,7 @@ record JoinClient(NodeResources node) {
   }
 
   private boolean canReplace(MemberStatus peer, MemberStatus suspended) {
-    return peer.cluster().equals(suspended.cluster())
-        || Survey.supersedes(peer, suspended)
-        || replacedBy(peer, suspended.cluster()).isPresent();
+    return peer.cluster().equals(suspended.cluster()) || Survey.supersedes(peer, suspended);
   }
 
   /** Returns the status of the known nodes that are in another cluster, which has a leader. */
@@ -101,22 +99,7 @@ record JoinClient(NodeResources node) {
         .toList();
   }
 
-  /**
-   * Present if a peer confirms, from its authenticated state, that a restore has ended a cluster.
-   */
-  Optional<ClusterApi.Predecessor> replacedBy(MemberStatus peer, ClusterId cluster) {
-    return node
-        .peers()
-        .predecessors(peer.member().clientAddress())
-        .thenApply(ClusterApi.ClusterList::clusters)
-        .exceptionally(unconfirmed -> List.of())
-        .join()
-        .stream()
-        .filter(it -> it.cluster().equals(cluster.toString()))
-        .findFirst();
-  }
-
-  /** Whether a peer's cluster has a quorum, and has not handed over to a restored one. */
+  /** Whether a peer's cluster has a quorum. */
   boolean isServing(MemberStatus peer) {
     return node.peers()
         .keyRing(peer.member().clientAddress())

@@ -3,12 +3,10 @@ package io.pawl.app.node;
 
 import static java.util.stream.Collectors.joining;
 
-import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.MemberStatus;
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.server.http.Router;
-import io.pawl.app.server.state.succession.Successor;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -147,14 +145,6 @@ final class Membership implements AutoCloseable {
    */
   private boolean confirmMembership(RunningMember replica) {
     MemberIdentity self = node.directory().identity().orElseThrow();
-    Optional<Successor> successor = replica.successor();
-    if (successor.isPresent()) {
-      if (supervisor.startSuccessor(replica, successor.get())) {
-        return true; // Poll slowly even after a failure: each attempt loads the whole state.
-      }
-      leaveIfReplaced(replica, self);
-      return false;
-    }
     long acknowledged;
     try {
       acknowledged = client.requestJoin(replica, self, supervisor.suspended());
@@ -200,19 +190,7 @@ final class Membership implements AutoCloseable {
   /** Leaves a cluster only for another one that is serving, because its own may still need it. */
   private void leaveIfReplaced(RunningMember replica, MemberIdentity self) {
     List<MemberStatus> others = client.findOtherClusters(replica, supervisor.suspended());
-    Optional<ClusterApi.Predecessor> replaced =
-        others.stream()
-            .flatMap(peer -> client.replacedBy(peer, self.clusterId()).stream())
-            .findFirst();
-    if (replaced.isPresent()) {
-      if (self.accepted() && !replaced.get().nodes().contains(replica.self().node())) {
-        throw LogError.MEMBER_REMOVED.fault(
-            "%s was removed before the cluster was restored.", self.id());
-      }
-      supervisor.retire(replica);
-    } else if (!self.accepted()
-        && !self.bootstrapper()
-        && others.stream().anyMatch(client::isServing)) {
+    if (!self.accepted() && !self.bootstrapper() && others.stream().anyMatch(client::isServing)) {
       // The cluster was lost before this node had joined, and was recovered under a new id.
       supervisor.abandonJoin(replica);
     }

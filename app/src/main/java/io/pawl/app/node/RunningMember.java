@@ -23,10 +23,9 @@ import io.pawl.app.server.service.cluster.ClusterView;
 import io.pawl.app.server.service.cluster.DiskReserve;
 import io.pawl.app.server.service.cluster.InitService;
 import io.pawl.app.server.service.cluster.PeriodicSurvey;
-import io.pawl.app.server.service.cluster.RestoreService;
 import io.pawl.app.server.service.cluster.StatusService;
+import io.pawl.app.server.state.restore.RestoreTable;
 import io.pawl.app.server.state.succession.SuccessionSlice;
-import io.pawl.app.server.state.succession.Successor;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.State;
@@ -78,11 +77,10 @@ final class RunningMember implements AutoCloseable {
       MemberIdentity identity,
       NodeResources node,
       InitService init,
-      RestoreService.Stage restores,
       Supplier<String> joinProgress) {
     ResourceStack closeables = new ResourceStack();
     try {
-      return new RunningMember(identity, node, init, restores, joinProgress, closeables);
+      return new RunningMember(identity, node, init, joinProgress, closeables);
     } catch (RuntimeException | Error e) {
       closeables.closeAfter(e);
       throw e;
@@ -93,7 +91,6 @@ final class RunningMember implements AutoCloseable {
       MemberIdentity identity,
       NodeResources node,
       InitService init,
-      RestoreService.Stage restores,
       Supplier<String> joinProgress,
       ResourceStack closeables) {
     this.identity = identity;
@@ -113,14 +110,7 @@ final class RunningMember implements AutoCloseable {
 
     Server.Platform platform =
         new Server.Platform(
-            self,
-            node.peers(),
-            this::status,
-            disk,
-            node::certificateProblem,
-            openSpool(),
-            init,
-            restores);
+            self, node.peers(), this::status, disk, node::certificateProblem, openSpool(), init);
     server = closeables.add(new Server(Features.ALL, replica, node.environment(), platform));
     closeables.add(node.scheduler().repeat(replica::maintainKeys, Replica.KEY_CHECK_INTERVAL));
     closeables.add(node.scheduler().repeat(this::clearKekCache, KEK_CACHE_INTERVAL));
@@ -222,12 +212,12 @@ final class RunningMember implements AutoCloseable {
   }
 
   /**
-   * Returns the id that the cluster had before any restore. Clients reject responses from another
-   * cluster, so the id that they see must never change.
+   * Returns the id that the cluster had before any restore by Pawl 1.1. Clients reject responses
+   * from another cluster, so the id that they see must never change.
    */
   private ClusterId originalCluster() {
     try {
-      originalCluster = SuccessionSlice.predecessors(replica.state()).original();
+      originalCluster = SuccessionSlice.originalCluster(replica.state());
     } catch (Fault unreadable) {
       // Use the last known id while a snapshot is being installed, or after the store has closed.
     }
@@ -291,10 +281,6 @@ final class RunningMember implements AutoCloseable {
     return replica.storedState();
   }
 
-  Optional<Successor> successor() {
-    return SuccessionSlice.successor(state());
-  }
-
   /** Blocks until another member has taken over as the leader, or none can. */
   void transferLeadership() {
     var unused = server.require(ClusterView.class).transferLeadership().join();
@@ -317,7 +303,9 @@ final class RunningMember implements AutoCloseable {
     @Override
     public Optional<ClusterId> catchUp() {
       boolean isServing =
-          log.readBarrier().join() && KeyTable.ring(state()).isPresent() && successor().isEmpty();
+          log.readBarrier().join()
+              && KeyTable.ring(state()).isPresent()
+              && RestoreTable.outage(state()).isEmpty();
       return isServing ? Optional.of(originalCluster()) : Optional.empty();
     }
 
@@ -328,7 +316,7 @@ final class RunningMember implements AutoCloseable {
 
     @Override
     public void write(Path file) {
-      replica.applier().writeBackup(file, marginBytes());
+      replica.applier().writeBackup(file, RestoreTable::belongsInBackup, marginBytes());
     }
 
     @Override

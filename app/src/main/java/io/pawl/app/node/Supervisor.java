@@ -15,7 +15,6 @@ import io.pawl.app.server.http.vault.VaultApi;
 import io.pawl.app.server.pipeline.Pipeline;
 import io.pawl.app.server.service.cluster.InitService;
 import io.pawl.app.server.service.cluster.StandbyService;
-import io.pawl.app.server.state.succession.Successor;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.error.KekError;
 import io.pawl.ports.error.LogError;
@@ -34,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  * state      replica  suspended  left by
  * empty      no       no         a join, `pawl init`
- * running    yes      no         damage that the member's own files cannot repair, `pawl restore`
+ * running    yes      no         damage that the member's own files cannot repair
  * waiting    no       either     the KEK becoming available
  * suspended  no       yes        a join, `pawl recover`
  * rejoining  yes      yes        the cluster accepting the replica, `pawl recover`
@@ -49,7 +48,6 @@ final class Supervisor implements AutoCloseable {
   private final DataDirectory directory;
   private final Consumer<RuntimeException> onFatal;
   private final InitService init;
-  private final RestoreStage restores;
   private final Router standbyRouter;
   private final RepairLimits repairs;
 
@@ -68,7 +66,6 @@ final class Supervisor implements AutoCloseable {
     this.directory = node.directory();
     this.onFatal = onFatal;
     this.repairs = new RepairLimits(node.settings().limits().probation(), node.scheduler()::nanos);
-    this.restores = new RestoreStage(node, this);
     this.init = new InitService(new ClusterSetup(node, this, new FirstMembers(node)));
     StandbyService standby =
         new StandbyService(this::refusal, () -> Optional.ofNullable(suspended));
@@ -170,50 +167,6 @@ final class Supervisor implements AutoCloseable {
   }
 
   /**
-   * Replaces a member that has handed over, if its successor was prepared on this node. Returns
-   * whether it was, even if the attempt has failed.
-   */
-  synchronized boolean startSuccessor(RunningMember old, Successor successor) {
-    Optional<MemberIdentity> first = directory.firstMemberOf(successor);
-    if (first.isEmpty() || !old.equals(replica)) {
-      return false;
-    }
-    LOG.info("The restore is committed. Starting cluster {}.", successor.cluster());
-    try {
-      restores.takeOver(first.get(), old);
-    } catch (Fault e) {
-      LOG.error(
-          "Cannot start the restored cluster. {}: {} The node will retry. If it never succeeds, start the nodes with empty data directories, and run `pawl init --from`.",
-          e.sentinel(),
-          e.detail());
-      return true;
-    }
-    try {
-      stop();
-      bootstrap(first.get());
-    } catch (RuntimeException e) {
-      onFatal.accept(e);
-    }
-    return true;
-  }
-
-  /**
-   * Suspends a member whose cluster a restore has replaced, so that this node joins the new one.
-   */
-  synchronized void retire(RunningMember replaced) {
-    if (!replaced.equals(replica)) {
-      return;
-    }
-    LOG.info("A restore has replaced this member's cluster. Joining the new one.");
-    try {
-      stop();
-      suspended = SuspendedMember.rejoining(node, directory.identity().orElseThrow().original());
-    } catch (RuntimeException e) {
-      onFatal.accept(e);
-    }
-  }
-
-  /**
    * Starts a new member in a peer's cluster, unless another transition came first.
    *
    * @param predecessor the suspended member for which the cluster was chosen
@@ -270,7 +223,6 @@ final class Supervisor implements AutoCloseable {
     if (directory.filesOf(self).hasQuarantinedStore() && accepted.log().readBarrier().join()) {
       directory.filesOf(self).deleteQuarantinedStore();
     }
-    restores.discardIfAbandoned(accepted);
   }
 
   /** Creates the log before recording the member, so that a missing log always means data loss. */
@@ -286,7 +238,7 @@ final class Supervisor implements AutoCloseable {
       if (log.isErased()) {
         throw LogError.LOG_DAMAGED.fault("%s is missing or empty.", log.directory());
       }
-      started = RunningMember.open(self, node, init, restores, () -> joinProgress);
+      started = RunningMember.open(self, node, init, () -> joinProgress);
     } catch (Fault fault) {
       if (fault.sentinel() == KekError.KEK_UNAVAILABLE) {
         awaitKek(fault);

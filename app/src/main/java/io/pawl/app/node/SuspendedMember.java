@@ -82,7 +82,7 @@ record SuspendedMember(
         identity,
         node.directory().logOf(identity).summarize(),
         MemberRole.REJOINING,
-        "This member's data was copied, damaged, or replaced by a restore." + REJOINS);
+        "This member's data was copied or damaged." + REJOINS);
   }
 
   SuspendedMember withReason(String newReason) {

@@ -52,10 +52,7 @@ final class Outage {
   Optional<Duration> endure() {
     Stopwatch elapsed = Stopwatch.createStarted();
     Optional<Duration> failover = Optional.empty();
-    // A restored cluster has no redundancy until its members have rejoined.
-    if (round.transition() != TransitionKind.RESTORE
-        && isMinority()
-        && victims.values().stream().allMatch(FaultKind::isTolerated)) {
+    if (isMinority() && victims.values().stream().allMatch(FaultKind::isTolerated)) {
       List<Machine> healthy = members.stream().filter(it -> !victims.containsKey(it)).toList();
       failover = Optional.of(Recovery.awaitWrite(healthy));
     }

@@ -85,9 +85,8 @@ final class Schedule {
     return new Round(transition, chosen, random.nextDouble(), duration);
   }
 
-  /** A cluster has only one copy of its data before its first join, and during a restore. */
+  /** A cluster has only one copy of its data before its first join. */
   private static boolean isSurvivable(FaultKind fault, TransitionKind transition) {
-    return !fault.destroysData()
-        || (transition != TransitionKind.FIRST_JOIN && transition != TransitionKind.RESTORE);
+    return !fault.destroysData() || transition != TransitionKind.FIRST_JOIN;
   }
 }

@@ -83,9 +83,6 @@ final class Trial {
       performed.join();
     }
     transition.conclude();
-    if (round.transition() == TransitionKind.RESTORE) {
-      ids.clear();
-    }
     outage.corruptedMembers().forEach(ids::remove);
     corrupted.addAll(outage.corruptedMembers());
     verify();

@@ -1,27 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.pawl.app.cli.Output.stderrOnTerminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ObjectArrays;
 import io.pawl.app.api.Condition;
-import io.pawl.app.cli.command.Console;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient;
 import io.pawl.app.harness.GoldenFiles;
 import io.pawl.app.harness.TestNode;
 import io.pawl.ports.testkit.Deadline;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -171,19 +166,6 @@ final class BackupGetTest {
     assertThat(stderrOnTerminal("backup", "check", home + "/shown", kek))
         .contains("\rAuthenticating: 0 MiB (100%)\n")
         .endsWith("\rDecrypting values: 0 MiB (100%)\n");
-  }
-
-  private static String stderrOnTerminal(String... command) {
-    ByteArrayOutputStream err = new ByteArrayOutputStream();
-    Console terminal =
-        new Console(
-            InputStream.nullInputStream(),
-            OutputStream.nullOutputStream(),
-            err,
-            /* errIsTerminal= */ true,
-            Optional.empty());
-    assertThat(Pawl.run(terminal, command)).as("%s", err).isZero();
-    return err.toString(UTF_8);
   }
 
   private static void assertFails(Output output, String reason) {

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.pawl.app.cli.command.Console;
 import io.pawl.ports.testkit.Deadline;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -32,5 +36,19 @@ public record Output(int code, String out, String err) {
     int code = Pawl.run(new Console(in, out, err, /* errIsTerminal= */ false, home), command);
     return new Output(
         code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+  }
+
+  /** Runs a command that must succeed, and returns what it shows on a terminal. */
+  public static String stderrOnTerminal(String... command) {
+    ByteArrayOutputStream err = new ByteArrayOutputStream();
+    Console terminal =
+        new Console(
+            InputStream.nullInputStream(),
+            OutputStream.nullOutputStream(),
+            err,
+            /* errIsTerminal= */ true,
+            Optional.empty());
+    assertThat(Pawl.run(terminal, command)).as("%s", err).isZero();
+    return err.toString(StandardCharsets.UTF_8);
   }
 }

@@ -99,6 +99,16 @@ final class RestoreTest {
   }
 
   @Test
+  void a_restore_suspends_principals_on_request() {
+    String address = "--addr=" + node.http().url();
+
+    Output restored =
+        Output.of("init", "--from=" + backup, "--keep-tokens", "--deny=fired", address);
+
+    assertThat(readWith(revoked)).as(restored.err()).isEqualTo(403);
+  }
+
+  @Test
   void a_policy_can_grant_backups_and_nothing_else() throws IOException {
     assertThat(Output.of("init", "--addr", node.http().url(), Output.UNTIL_DEADLINE).err())
         .isEmpty();

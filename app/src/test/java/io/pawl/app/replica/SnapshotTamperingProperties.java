@@ -123,7 +123,8 @@ class SnapshotTamperingProperties {
         List.of(
             () -> applier.readSnapshot(file),
             () ->
-                applier.restore(file, true, 0, Optional.<KeyChange.Bootstrap>empty()::orElseThrow),
+                applier.restore(
+                    file, true, List.of(), Optional.<KeyChange.Bootstrap>empty()::orElseThrow),
             () -> BackupCheck.of(file, KEK));
 
     for (ThrowingCallable reader : readers) {

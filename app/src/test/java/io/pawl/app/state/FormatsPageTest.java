@@ -49,6 +49,7 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks docs/reference/formats.md against the code. */
@@ -105,6 +106,10 @@ class FormatsPageTest {
                 new RequestId(999, 0, 0),
                 new Register(KeyFixtures.registration(KeyFixtures.STORAGE, 2)))));
 
+    // These rows never exist all at once, and a restore holds other commands back.
+    Stream.of("state", "batch|", "batches", "envelopes", "taken", "cursor")
+        .forEach(table -> state.putCounter("!restore-" + table, 1));
+    state.putCounter("!restored", 1);
     String layouts = String.join("\n", layoutsLinkedFrom(page()));
     assertThat(new TreeSet<>(findAll("(?m)^\"(![a-z|-]+)\"", layouts)))
         .isEqualTo(

@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -42,7 +41,7 @@ public final class Catalog {
    */
   public Catalog(List<Slice> contents) {
     List<Slice> all = Stream.concat(Stream.of(new MachineSlice()), contents.stream()).toList();
-    slices = new Slices(all, refusals.values());
+    slices = new Slices(all, refusals.values(), tables);
     all.forEach(slice -> slice.declare(new Claims()));
     sentinels =
         Sentinels.CORE.with(
@@ -109,13 +108,6 @@ public final class Catalog {
   /** Presents rows as the state of this catalog's state machine. */
   public State state(OrderedBytes rows) {
     return new State(rows, slices);
-  }
-
-  /** The table that claims a row. */
-  public Optional<Table> tableOf(Bytes key) {
-    return Optional.ofNullable(tables.floorEntry(key))
-        .map(Map.Entry::getValue)
-        .filter(table -> key.startsWith(table.prefix()));
   }
 
   /** The prefixes of the tables {@linkplain Table#withSecretKeys with secret keys}. */

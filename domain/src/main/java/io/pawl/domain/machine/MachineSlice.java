@@ -13,6 +13,7 @@ final class MachineSlice implements Slice {
     schema.command(Command.Upgrade.OPCODE, Command.Upgrade::read);
     schema.guard(Guard.None.KIND, in -> Guard.NONE);
     schema.tables(
+        Table.Content.CLUSTER,
         List.of(
             new Table(State.APPLIED, (key, row) -> State.readApplied(row)),
             Table.of(State.CLUSTER_VERSION, ClusterVersion::read),

@@ -24,6 +24,11 @@ public interface Schema {
   /** Declares tables that the slice writes. */
   void tables(List<Table> declared);
 
+  /** Declares tables that all hold something other than {@linkplain Table.Content#DATA data}. */
+  default void tables(Table.Content content, List<Table> declared) {
+    tables(declared.stream().map(table -> table.holding(content)).toList());
+  }
+
   /** Declares refusals. A stored refusal cannot be decoded unless it is declared. */
   void refusals(RefusalCode... codes);
 }

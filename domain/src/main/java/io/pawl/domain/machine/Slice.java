@@ -12,11 +12,6 @@ public interface Slice {
   /** Removes what has aged out. Runs whenever another {@code interval} revisions have passed. */
   default void cleanUp(Transaction tx, int interval) {}
 
-  /**
-   * Adapts the state of a backup to a new cluster.
-   *
-   * @param keepCredentials whether the backup's credentials stay valid, although some may have been
-   *     revoked since it was taken
-   */
-  default void restore(Transaction tx, boolean keepCredentials) {}
+  /** Adapts the state of a backup to a new cluster. */
+  default void restore(Transaction tx) {}
 }

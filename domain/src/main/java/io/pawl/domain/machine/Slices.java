@@ -2,9 +2,13 @@
 package io.pawl.domain.machine;
 
 import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.wire.Bytes;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -15,12 +19,26 @@ import java.util.stream.Stream;
 public final class Slices {
   private final List<?> all;
   private final Collection<RefusalCode> refusals;
+  private final NavigableMap<Bytes, Table> tables;
   private final Map<Class<?>, List<?>> byRole = new ConcurrentHashMap<>();
 
-  /** Takes a view of the refusals, which is complete once every slice has declared its own. */
-  Slices(List<?> all, Collection<RefusalCode> refusals) {
+  /** Takes views of the refusals and tables, which are complete once all slices have declared. */
+  Slices(List<?> all, Collection<RefusalCode> refusals, NavigableMap<Bytes, Table> tables) {
     this.all = List.copyOf(all);
     this.refusals = refusals;
+    this.tables = tables;
+  }
+
+  /** The tables of all slices, in key order. */
+  public List<Table> tables() {
+    return List.copyOf(tables.values());
+  }
+
+  /** The table that claims a row. */
+  public Optional<Table> tableOf(Bytes key) {
+    return Optional.ofNullable(tables.floorEntry(key))
+        .map(Map.Entry::getValue)
+        .filter(table -> key.startsWith(table.prefix()));
   }
 
   Stream<RefusalCode> refusals() {

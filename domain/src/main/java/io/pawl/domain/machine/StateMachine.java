@@ -4,12 +4,14 @@ package io.pawl.domain.machine;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.row.Rows;
+import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
@@ -34,9 +36,6 @@ public final class StateMachine {
   public static final long RESULT_RETENTION = 1_000_000;
 
   private static final int CLEANUP_INTERVAL = 1000;
-
-  /** Far more than a cluster is likely to commit between a backup and its restore. */
-  private static final long REVISIONS_SKIPPED_BY_RESTORE = 1L << 32;
 
   private final State committed;
   private final WriteBuffer pending;
@@ -82,28 +81,41 @@ public final class StateMachine {
    * later revisions and epochs than the backup contains, so the revision jumps ahead and new keys
    * become active.
    *
-   * @param seenRevision the latest revision that clients are known to have seen, or 0
+   * @param adapt activates the new keys, and makes any other changes that must precede serving
+   * @param keepCredentials whether the backup's credentials stay valid, although some may have been
+   *     revoked since it was taken
    * @see Slice#restore
    */
-  public void restore(
-      Consumer<Transaction> activateNewKeys, boolean keepCredentials, long seenRevision) {
-    long revision = Math.max(state.revision(), seenRevision) + REVISIONS_SKIPPED_BY_RESTORE;
+  public void restore(Consumer<Transaction> adapt, boolean keepCredentials) {
+    long revision = state.revision() + Transaction.REVISIONS_SKIPPED_BY_RESTORE;
     Transaction tx = new Transaction(pending, state.slices(), revision);
-    activateNewKeys.accept(tx);
-    slices().forEach(slice -> slice.restore(tx, keepCredentials));
+    adapt.accept(tx);
+    state.slices().tables().stream()
+        .filter(table -> table.content() == Table.Content.CREDENTIALS && !keepCredentials)
+        .forEach(table -> tx.removeCommitted(table.prefix()));
+    slices().forEach(slice -> slice.restore(tx));
     tx.put(State.REVISION, Rows.u64(revision));
     putApplied(new LogPosition(1, 1));
   }
 
   /**
    * Returns the result of a proposal that must not be decided now: its guard no longer holds, its
-   * command needs a higher cluster version, or an earlier attempt was decided. The first two are
-   * not remembered, so the member can propose the request again under the same id.
+   * command needs a higher cluster version, an earlier attempt was decided, or a {@link Gate} holds
+   * it back. No such refusal is remembered, so the member can propose it again under the same id.
    */
   public static Optional<Result> resultWithoutDeciding(State state, Proposal proposal) {
     return proposal.guard().holdsIn(state)
-        ? gate(state, proposal).or(() -> earlierResult(state, proposal.id()))
+        ? gate(state, proposal)
+            .or(() -> earlierResult(state, proposal.id()))
+            .or(() -> heldBack(state, proposal.command()))
         : Optional.of(new Refused(CoreError.AUTHORIZATION_STALE, ""));
+  }
+
+  private static Optional<Result> heldBack(State state, Command command) {
+    return state.slices().implementing(Gate.class).stream()
+        .flatMap(gate -> gate.refusal(state, command).stream())
+        .findFirst()
+        .map(Refusal::toResult);
   }
 
   /** Refuses a proposal whose command or guard is newer than the cluster version. */
@@ -175,7 +187,9 @@ public final class StateMachine {
     pending.writes().putAll(decision.writes());
     Transaction tx = new Transaction(pending, state.slices(), revision);
     ResultTable.put(tx, proposal.id(), decision.result());
-    tx.put(State.REVISION, Rows.u64(revision));
+    if (!decision.writes().containsKey(State.REVISION)) {
+      tx.put(State.REVISION, Rows.u64(revision));
+    }
     if (revision % CLEANUP_INTERVAL == 0) {
       cleanUp(tx);
     }

@@ -16,6 +16,9 @@ import java.util.Optional;
  * must not depend on a scan: it would vary with the way that proposals are batched.
  */
 public final class Transaction extends State {
+  /** Far more than a cluster is likely to commit between a backup and its restore. */
+  static final long REVISIONS_SKIPPED_BY_RESTORE = 1L << 32;
+
   private final WriteBuffer buffer;
   private final long newRevision;
 
@@ -82,6 +85,14 @@ public final class Transaction extends State {
           }
           return matches;
         });
+  }
+
+  /**
+   * Makes later commands take effect far beyond both this revision and that of a backup. No earlier
+   * request id or position in the history can be used afterwards.
+   */
+  public void skipRevisions(long backupRevision) {
+    put(REVISION, Rows.u64(Math.max(newRevision, backupRevision) + REVISIONS_SKIPPED_BY_RESTORE));
   }
 
   /** Raises the cluster version to the target, unless it is already at least that high. */

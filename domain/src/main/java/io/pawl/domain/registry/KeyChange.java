@@ -20,6 +20,7 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.Priority;
+import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.writer.Registration;
@@ -32,6 +33,11 @@ public sealed interface KeyChange extends Command {
   /** The raft key that this command would add. It has no revision yet. */
   default Optional<RingKey> addedRaftKey() {
     return Optional.empty();
+  }
+
+  @Override
+  default boolean outlastsRestore(State state) {
+    return true;
   }
 
   /**

@@ -8,6 +8,7 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
@@ -56,6 +57,12 @@ public record Register(Registration registration) implements Command {
       owner.ifPresent(slice -> slice.writerAdded(tx, writer));
     }
     return Result.Done.registered(tx.newRevision(), accepted);
+  }
+
+  /** A restore replaces the keys outside the ring. */
+  @Override
+  public boolean outlastsRestore(State state) {
+    return KeyTable.get(state, registration.dek()).isPresent();
   }
 
   @Override

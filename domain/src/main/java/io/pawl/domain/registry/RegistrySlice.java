@@ -21,6 +21,7 @@ import io.pawl.domain.registry.KeyChange.Retire;
 import io.pawl.domain.registry.KeyChange.Rewrap;
 import io.pawl.domain.registry.KeyChange.Rotate;
 import io.pawl.domain.registry.KeyChange.ScheduleRotation;
+import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteReader;
 import java.util.stream.Stream;
 
@@ -38,8 +39,8 @@ public final class RegistrySlice implements Slice {
     schema.command(
         AutoRotate.OPCODE,
         in -> new AutoRotate(RegistryCodec.readDekId(requireVersion2(in)), readRotation(in)));
-    schema.tables(KeyTable.tables());
-    schema.tables(WriterTable.tables());
+    schema.tables(Table.Content.CLUSTER, KeyTable.tables());
+    schema.tables(Table.Content.CLUSTER, WriterTable.tables());
     schema.refusals(CoreRefusal.values());
   }
 

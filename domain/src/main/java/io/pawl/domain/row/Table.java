@@ -13,11 +13,23 @@ import java.util.function.Function;
  *     therefore reveal no secret
  * @param hasSecretKeys see {@link #withSecretKeys}
  */
-public record Table(Bytes prefix, BiFunction<Bytes, Bytes, ?> decoder, boolean hasSecretKeys) {
+public record Table(
+    Bytes prefix, BiFunction<Bytes, Bytes, ?> decoder, boolean hasSecretKeys, Content content) {
+  /** What a table holds, which decides what a restore does with it. */
+  public enum Content {
+    /** Replaced with the backup's rows. */
+    DATA,
+    /** Like data, but by default the backup's rows are dropped: some may have been revoked. */
+    CREDENTIALS,
+    /** Describes other rows. A running cluster discards both its own rows and the backup's. */
+    DERIVED,
+    /** Must never move backward, so a running cluster keeps its own rows. */
+    CLUSTER
+  }
 
   /** A table whose keys are names, and so may be stored unencrypted. */
   public Table(Bytes prefix, BiFunction<Bytes, Bytes, ?> decoder) {
-    this(prefix, decoder, false);
+    this(prefix, decoder, false, Content.DATA);
   }
 
   /** A table whose rows can be decoded without their keys. */
@@ -39,7 +51,11 @@ public record Table(Bytes prefix, BiFunction<Bytes, Bytes, ?> decoder, boolean h
    * sorts all of it in memory, so it must be small, and is meant for lookups.
    */
   public Table withSecretKeys() {
-    return new Table(prefix, decoder, true);
+    return new Table(prefix, decoder, true, content);
+  }
+
+  public Table holding(Content other) {
+    return new Table(prefix, decoder, hasSecretKeys, other);
   }
 
   /** The prefix up to its first separator, such as {@code !result}. */

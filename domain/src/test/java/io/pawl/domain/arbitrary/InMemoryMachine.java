@@ -93,7 +93,7 @@ public class InMemoryMachine implements OrderedBytes {
 
   public void restore(Bootstrap keys, ClusterId origin, boolean keepCredentials) {
     StateMachine machine = new StateMachine(view());
-    machine.restore(tx -> keys.activateInBackup(tx, origin), keepCredentials, 0);
+    machine.restore(tx -> keys.activateInBackup(tx, origin), keepCredentials);
     commit(machine.pendingWrites());
   }
 

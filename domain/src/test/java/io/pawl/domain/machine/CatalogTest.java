@@ -111,10 +111,12 @@ class CatalogTest {
 
   @Test
   void a_row_belongs_to_the_table_with_its_prefix() {
-    assertThat(catalog.tableOf(Bytes.utf8("!total|a")).map(Table::name)).contains("!total");
-    assertThat(catalog.tableOf(Bytes.utf8("!result|a")).map(Table::name)).contains("!result");
-    assertThat(catalog.tableOf(Bytes.utf8("!tota"))).isEmpty();
-    assertThat(catalog.tableOf(Bytes.EMPTY)).isEmpty();
+    assertThat(catalog.slices().tableOf(Bytes.utf8("!total|a")).map(Table::name))
+        .contains("!total");
+    assertThat(catalog.slices().tableOf(Bytes.utf8("!result|a")).map(Table::name))
+        .contains("!result");
+    assertThat(catalog.slices().tableOf(Bytes.utf8("!tota"))).isEmpty();
+    assertThat(catalog.slices().tableOf(Bytes.EMPTY)).isEmpty();
   }
 
   @Test

@@ -188,17 +188,17 @@ class StateMachineTest {
         InMemoryMachine.withRegistry(
             new EmptySlice() {
               @Override
-              public void restore(Transaction tx, boolean keepCredentials) {
+              public void restore(Transaction tx) {
                 tx.remove(credential);
               }
             });
     backup.putCounter(credential, 1);
     StateMachine restored = new StateMachine(backup.view());
 
-    restored.restore(tx -> {}, false, 70);
+    restored.restore(tx -> {}, false);
 
     assertThat(restored.state().get(credential)).isEmpty();
-    assertThat(restored.state().revision()).isEqualTo(70 + (1L << 32));
+    assertThat(restored.state().revision()).isEqualTo(backup.view().revision() + (1L << 32));
     assertThat(restored.state().applied()).isEqualTo(new LogPosition(1, 1));
   }
 

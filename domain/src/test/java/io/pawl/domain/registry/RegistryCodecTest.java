@@ -67,7 +67,8 @@ class RegistryCodecTest {
     assertThat(machine.rows())
         .allSatisfy(
             (key, row) ->
-                assertThat(catalog.tableOf(key).map(table -> table.decode(key, row))).isPresent());
+                assertThat(catalog.slices().tableOf(key).map(table -> table.decode(key, row)))
+                    .isPresent());
   }
 
   @ParameterizedTest

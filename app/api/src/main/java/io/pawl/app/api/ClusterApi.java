@@ -216,13 +216,27 @@ public final class ClusterApi {
   /** The id of a newly initialized cluster. */
   public record InitResponse(String cluster) {}
 
-  /** Describes the backup that was uploaded. Its hash, in hex, detects another client's upload. */
-  public record RestoreRequest(String sha256, long length, boolean keepTokens) {}
+  /**
+   * Initializes a cluster from the backup that was uploaded.
+   *
+   * @param deny the principals to suspend before it serves
+   */
+  public record InitRequest(boolean keepTokens, List<String> deny) {}
 
-  /** A cluster that a restore has replaced, and the names of its last members. */
-  public record Predecessor(String cluster, List<String> nodes) {}
+  /** Begins to restore a backup of this length, in bytes, on a running cluster. */
+  public record RestoreRequest(long length, boolean keepTokens) {}
 
-  public record ClusterList(List<Predecessor> clusters) {}
+  /** The progress of a restore, which loads the batches that it has staged after its commit. */
+  public record RestoreStatus(Outcome outcome, long staged, long loaded) {
+    /** A restore is {@code SUPERSEDED} once a later one is committed, whatever became of it. */
+    public enum Outcome {
+      UNDECIDED,
+      COMMITTED,
+      FINISHED,
+      ABANDONED,
+      SUPERSEDED
+    }
+  }
 
   /**
    * A backup that is ready to be downloaded, in chunks, from the member that wrote it.

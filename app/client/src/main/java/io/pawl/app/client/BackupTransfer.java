@@ -20,7 +20,8 @@ import java.util.Map;
 record BackupTransfer(HttpTransport transport) {
   private static final int CHUNK_SIZE = 1 << 20;
 
-  void upload(Path backup, String path) throws IOException {
+  void upload(Path backup, String path, TransferListener listener) throws IOException {
+    long length = Files.size(backup);
     try (InputStream in = Files.newInputStream(backup)) {
       long offset = 0;
       for (byte[] chunk = in.readNBytes(CHUNK_SIZE);
@@ -30,6 +31,7 @@ record BackupTransfer(HttpTransport transport) {
         Call call = new Call("PUT", target, Bytes.wrap(chunk), Map.of());
         var unused = transport.readWithoutFailover(Api.WriteResponse.class, call);
         offset += chunk.length;
+        listener.transferred(offset, length);
       }
     }
   }

@@ -1,30 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
-import com.google.common.hash.Hashing;
-import com.google.common.io.MoreFiles;
 import com.google.errorprone.annotations.CheckReturnValue;
-import io.pawl.app.api.Api;
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.KeyApi;
 import io.pawl.app.api.error.ClusterError;
-import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Kind;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.LogPosition;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.BooleanSupplier;
 
 /** Manages the cluster itself: its members, writers, initialization, recovery and backups. */
 @CheckReturnValue
 public final class ClusterAdmin {
-  private static final String RESTORE = "/v1/cluster/restore";
+  private static final String BACKUP = "/v1/cluster/backup";
   private static final String WRITERS = "/v1/writers";
 
   private final HttpTransport transport;
@@ -132,88 +122,30 @@ public final class ClusterAdmin {
    *     since. If false, this client must not authenticate with one of them
    */
   public ClusterApi.InitResponse init(Path backup, boolean keepTokens) throws IOException {
-    new BackupTransfer(transport).upload(backup, "/v1/cluster/backup");
-    return initialize("backup&keep_tokens=" + keepTokens);
+    return init(backup, keepTokens, List.of());
+  }
+
+  /** Like {@link #init(Path, boolean)}, but suspends some principals before the cluster serves. */
+  public ClusterApi.InitResponse init(Path backup, boolean keepTokens, List<String> denied)
+      throws IOException {
+    new BackupTransfer(transport).upload(backup, BACKUP, (bytes, totalBytes) -> {});
+    return denied.isEmpty()
+        ? initialize("backup&keep_tokens=" + keepTokens)
+        : initialize(Call.of("POST", BACKUP, new ClusterApi.InitRequest(keepTokens, denied)));
   }
 
   /**
-   * Has the current member build a new cluster from a backup. The running cluster is unaffected
-   * until {@link #commitRestore}, which must follow within an hour.
+   * Replaces all data of the running cluster with a backup, and returns once it serves again. The
+   * members, the key ring and every denial are kept.
    *
+   * @param undo a new file for a backup with every write that was acknowledged before the restore
    * @param keepTokens as for {@link #init(Path, boolean)}
-   * @return the id of the new cluster
+   * @throws Fault {@code OUTCOME_UNKNOWN} if the restore may have been committed, in which case it
+   *     finishes by itself. After any other failure, the data is unchanged
    */
-  public String prepareRestore(Path backup, boolean keepTokens) throws IOException {
-    ClusterApi.RestoreRequest request =
-        new ClusterApi.RestoreRequest(
-            MoreFiles.asByteSource(backup).hash(Hashing.sha256()).toString(),
-            Files.size(backup),
-            keepTokens);
-    new BackupTransfer(transport).upload(backup, RESTORE);
-    return transport
-        .readWithoutFailover(ClusterApi.InitResponse.class, Call.of("POST", RESTORE, request))
-        .cluster();
-  }
-
-  /**
-   * Discards the current state, and returns once the prepared cluster has a leader.
-   *
-   * @throws Fault {@code OUTCOME_UNKNOWN} if it may still take over. After any other fault, it will
-   *     not
-   */
-  public void commitRestore(String cluster) {
-    BooleanSupplier hasStarted = () -> !membersOf(cluster).isEmpty();
-    try {
-      var unused =
-          transport.readWithoutFailover(
-              Api.WriteResponse.class, Call.of("POST", Call.path(RESTORE, cluster)));
-    } catch (Fault e) {
-      if (e.sentinel() != CoreError.OUTCOME_UNKNOWN) {
-        throw e;
-      }
-      transport.await(
-          hasStarted,
-          "If the restore was committed, it finishes by itself, and `pawl members --json` shows cluster %s. Otherwise, the state is unchanged."
-              .formatted(cluster));
-    }
-    transport.awaitBulk(
-        hasStarted,
-        "The restore is committed, but cluster %s has not started yet. See the members' logs."
-            .formatted(cluster));
-  }
-
-  /** Returns the clusters that this one has replaced in restores. */
-  public List<ClusterApi.Predecessor> predecessors() {
-    return transport
-        .read(ClusterApi.ClusterList.class, Call.get("/v1/cluster/predecessors"))
-        .clusters();
-  }
-
-  /** Waits until these nodes have joined a restored cluster. */
-  public void awaitMembers(String cluster, Set<String> names) {
-    transport.awaitBulk(
-        () -> membersOf(cluster).containsAll(names),
-        "The state is restored, but not all of %s have rejoined yet. See `pawl members`."
-            .formatted(names));
-  }
-
-  /** The members that know their leader. Empty if the current node is restarting. */
-  private List<String> membersOf(String cluster) {
-    try {
-      return members().stream()
-          .filter(
-              member ->
-                  member.cluster().equals(Optional.of(cluster))
-                      && member.toStatus().leader().isPresent())
-          .map(ClusterApi.Member::name)
-          .toList();
-    } catch (Fault e) {
-      if (e.sentinel().kind().retry() == Kind.Retry.NEVER) {
-        throw CoreError.OUTCOME_UNKNOWN.fault(
-            e, "The progress of the restore is not visible. %s", e.detail());
-      }
-      return List.of();
-    }
+  public void restore(Path backup, Path undo, boolean keepTokens, RestoreListener listener)
+      throws IOException {
+    new LiveRestore(transport, listener).run(backup, undo, keepTokens);
   }
 
   /**
@@ -232,9 +164,12 @@ public final class ClusterAdmin {
   }
 
   private ClusterApi.InitResponse initialize(String source) {
+    return initialize(Call.of("POST", "/v1/cluster?from=" + source));
+  }
+
+  private ClusterApi.InitResponse initialize(Call call) {
     ClusterApi.InitResponse response =
-        transport.readWithoutFailover(
-            ClusterApi.InitResponse.class, Call.of("POST", "/v1/cluster?from=" + source));
+        transport.readWithoutFailover(ClusterApi.InitResponse.class, call);
     transport.await(
         this::hasOwnKeys,
         "Cluster %s was created, but its leader has not generated its keys yet."

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.replica;
 
-import com.google.common.hash.HashCode;
-import com.google.common.hash.Hashing;
-import com.google.common.hash.HashingInputStream;
 import com.google.common.io.CountingInputStream;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
@@ -78,7 +75,7 @@ public final class SnapshotFile {
   /** Authenticates a snapshot, and reports how many of its bytes have been read. */
   public static SnapshotFile verify(Path file, KeyUnwrapper keys, LongConsumer progress) {
     SnapshotHeader header = readHeader(file);
-    SnapshotFile snapshot = new SnapshotFile(file, header, header.cipher(file, keys));
+    SnapshotFile snapshot = new SnapshotFile(file, header, header.cipher(file.toString(), keys));
     snapshot.forEachRow(
         (key, row) -> {
           if (key.equals(State.CLUSTER_VERSION)) {
@@ -128,30 +125,14 @@ public final class SnapshotFile {
   /** Passes every row to the visitor, and reports how many bytes of the file have been read. */
   public void forEachRow(BiConsumer<Bytes, Bytes> visitor, LongConsumer progress) {
     try (CountingInputStream ciphertext = new CountingInputStream(Files.newInputStream(file))) {
-      decryptRows(
-          ciphertext, visitor.andThen((key, row) -> progress.accept(ciphertext.getCount())));
+      var unused = ciphertext.readNBytes(header.encode().length());
+      readRows(
+          cipher.decrypt(ciphertext),
+          visitor.andThen((key, row) -> progress.accept(ciphertext.getCount())));
       progress.accept(ciphertext.getCount());
     } catch (IOException | UncheckedIOException e) {
       throw failure(file, "read", e);
     }
-  }
-
-  /** Like {@link #forEachRow}, and returns the SHA-256 of the very bytes that it has read. */
-  HashCode hashWhileReading(BiConsumer<Bytes, Bytes> visitor) {
-    try (HashingInputStream ciphertext =
-        new HashingInputStream(Hashing.sha256(), Files.newInputStream(file))) {
-      decryptRows(ciphertext, visitor);
-      return ciphertext.hash();
-    } catch (IOException | UncheckedIOException e) {
-      throw failure(file, "read", e);
-    }
-  }
-
-  private void decryptRows(InputStream ciphertext, BiConsumer<Bytes, Bytes> visitor)
-      throws IOException {
-    // Read the header rather than skip it, so that a hash of the stream includes it.
-    var unused = ciphertext.readNBytes(header.encode().length());
-    readRows(cipher.decrypt(ciphertext), visitor);
   }
 
   private void readRows(InputStream plaintext, BiConsumer<Bytes, Bytes> visitor) {
@@ -207,7 +188,7 @@ public final class SnapshotFile {
   private static Map<Bytes, Bytes> write(
       Path file, SnapshotHeader header, OrderedBytes rows, KeyUnwrapper keys, long reservedBytes)
       throws IOException {
-    StreamingCipher cipher = header.cipher(file, keys);
+    StreamingCipher cipher = header.cipher(file.toString(), keys);
     Map<Bytes, Bytes> description = new HashMap<>();
     // Opening an existing path would write through a link that was planted there.
     Files.deleteIfExists(file);

@@ -45,7 +45,11 @@ record SnapshotHeader(ClusterId cluster, DekId key, WrappedDek wrapped) {
 
   /** Decodes the header at the start of a stream, and may read beyond it. */
   static SnapshotHeader read(Path file, InputStream in) throws IOException {
-    Bytes start = Bytes.wrap(in.readNBytes(READ_AHEAD));
+    return decode(file.toString(), Bytes.wrap(in.readNBytes(READ_AHEAD)));
+  }
+
+  /** Decodes the header from the first bytes of the file with this name. */
+  static SnapshotHeader decode(String file, Bytes start) {
     return Decoded.parse(start, LogError.SNAPSHOT_MALFORMED, SnapshotHeader::parse)
         .orElse(
             malformed -> {
@@ -77,7 +81,7 @@ record SnapshotHeader(ClusterId cluster, DekId key, WrappedDek wrapped) {
   }
 
   /** Returns the cipher for the rest of the file. */
-  StreamingCipher cipher(Path file, KeyUnwrapper keys) {
+  StreamingCipher cipher(String file, KeyUnwrapper keys) {
     try (SecretBytes secret =
         keys.unwrap(new KeyBinding(cluster, key, Purpose.RAFT), wrapped)
             .orElseThrow(

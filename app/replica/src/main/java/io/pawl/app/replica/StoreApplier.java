@@ -3,9 +3,6 @@ package io.pawl.app.replica;
 
 import static java.util.Objects.requireNonNull;
 
-import com.google.common.hash.HashCode;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
@@ -172,9 +169,19 @@ public final class StoreApplier implements Applier {
     return position;
   }
 
-  /** Like {@link #writeSnapshot}, but fails rather than leave less than this disk space free. */
-  public void writeBackup(Path file, long freeBytes) {
-    var unused = SnapshotFile.write(file, cluster, readableState, snapshotKeys, freeBytes);
+  /**
+   * Like {@link #writeSnapshot}, but with only the rows that pass a filter. Fails rather than leave
+   * less than this disk space free.
+   */
+  public void writeBackup(Path file, BiPredicate<Bytes, Bytes> filter, long freeBytes) {
+    OrderedBytes filtered =
+        new ConsistentView() {
+          @Override
+          public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+            super.scan(from, filter.negate().or(visitor));
+          }
+        };
+    var unused = SnapshotFile.write(file, cluster, filtered, snapshotKeys, freeBytes);
   }
 
   @Override
@@ -205,28 +212,25 @@ public final class StoreApplier implements Applier {
    * Installs a backup as the initial state of this cluster.
    *
    * @param keys generates the new active keys, whose ids must differ from those in the backup
-   * @return the SHA-256 of the backup, as it was installed
+   * @param amendments take effect as part of the restore, and must not be refused
    * @see StateMachine#restore
    */
-  @CanIgnoreReturnValue
-  public HashCode restore(
-      Path backup, boolean keepCredentials, long seenRevision, Supplier<KeyChange.Bootstrap> keys) {
+  public void restore(
+      Path backup,
+      boolean keepCredentials,
+      List<Command> amendments,
+      Supplier<KeyChange.Bootstrap> keys) {
     SnapshotFile snapshot = SnapshotFile.verify(backup, snapshotKeys);
-    HashCode installed = install(snapshot);
+    install(snapshot);
     KeyChange.Bootstrap newKeys = keys.get();
     StateMachine machine = new StateMachine(stored);
     machine.restore(
-        tx -> newKeys.activateInBackup(tx, snapshot.cluster()), keepCredentials, seenRevision);
+        tx -> {
+          newKeys.activateInBackup(tx, snapshot.cluster());
+          amendments.forEach(command -> command.decide(tx).toResult().orThrow());
+        },
+        keepCredentials);
     store.commit(machine.pendingWrites());
-    store.sync();
-    return installed;
-  }
-
-  /**
-   * Makes commands part of a {@linkplain #restore restored} state, before its cluster has a log.
-   */
-  public void amendRestored(List<Command> commands) {
-    commands.forEach(command -> store.commit(StateMachine.dryRun(stored, command).writes()));
     store.sync();
   }
 
@@ -234,8 +238,7 @@ public final class StoreApplier implements Applier {
    * Replaces every row. The applied position is removed first, because it has the smallest key, and
    * written last. A crash in between therefore leaves a store that counts as empty.
    */
-  @CanIgnoreReturnValue
-  private HashCode install(SnapshotFile snapshot) {
+  private void install(SnapshotFile snapshot) {
     adopt(snapshot.clusterVersion());
     // Make the count odd. It already is if the previous installation failed.
     installations.updateAndGet(count -> count | 1);
@@ -248,24 +251,22 @@ public final class StoreApplier implements Applier {
         });
     install.commit();
     Map<Bytes, Optional<Bytes>> last = new HashMap<>();
-    HashCode hash =
-        snapshot.hashWhileReading(
-            (key, row) -> {
-              if (key.equals(State.APPLIED)) {
-                last.put(key, Optional.of(row));
-              } else {
-                install.put(key, Optional.of(row));
-              }
-            });
+    snapshot.forEachRow(
+        (key, row) -> {
+          if (key.equals(State.APPLIED)) {
+            last.put(key, Optional.of(row));
+          } else {
+            install.put(key, Optional.of(row));
+          }
+        });
     install.commit();
     store.commit(last);
     store.sync();
     installations.incrementAndGet();
     publish(stored);
-    return hash;
   }
 
-  private final class ConsistentView implements OrderedBytes {
+  private class ConsistentView implements OrderedBytes {
     @Override
     public Optional<Bytes> get(Bytes key) {
       long before = installations.get();

@@ -137,7 +137,7 @@ final class StoreApplierTest {
             applier.restore(
                 snapshot,
                 true,
-                0,
+                List.of(),
                 () -> {
                   throw new AssertionError("No keys are needed.");
                 }));

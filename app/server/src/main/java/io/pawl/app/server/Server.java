@@ -41,7 +41,6 @@ import io.pawl.app.server.service.cluster.DiskReserve;
 import io.pawl.app.server.service.cluster.InitService;
 import io.pawl.app.server.service.cluster.MembershipService;
 import io.pawl.app.server.service.cluster.PeriodicSurvey;
-import io.pawl.app.server.service.cluster.RestoreService;
 import io.pawl.app.server.service.cluster.SingleFlight;
 import io.pawl.app.server.service.cluster.StatusService;
 import io.pawl.app.server.service.cluster.UpgradeService;
@@ -49,10 +48,13 @@ import io.pawl.app.server.service.keys.KeyMetrics;
 import io.pawl.app.server.service.keys.KeyService;
 import io.pawl.app.server.service.keys.RetirementService;
 import io.pawl.app.server.service.keys.WriterService;
+import io.pawl.app.server.service.restore.RestoreJob;
+import io.pawl.app.server.service.restore.RestoreService;
 import io.pawl.app.server.spi.Feature;
 import io.pawl.app.server.spi.Host;
 import io.pawl.app.server.state.access.AccessSlice;
 import io.pawl.app.server.state.mount.Mountable;
+import io.pawl.app.server.state.restore.RestoreSlice;
 import io.pawl.app.server.state.succession.SuccessionSlice;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Slice;
@@ -98,8 +100,7 @@ public final class Server implements Host, AutoCloseable {
       DiskReserve disk,
       Supplier<Optional<String>> certificateProblem,
       BackupService.Spool backups,
-      InitService init,
-      RestoreService.Stage restores) {}
+      InitService init) {}
 
   /** Work that the caller must run periodically. */
   public record Task(Duration interval, Runnable action) {}
@@ -107,7 +108,9 @@ public final class Server implements Host, AutoCloseable {
   /** The state machine of a server with these features. */
   public static Catalog catalogOf(List<Feature> features) {
     List<Slice> slices =
-        new ArrayList<>(List.of(new RegistrySlice(), new AccessSlice(), new SuccessionSlice()));
+        new ArrayList<>(
+            List.of(
+                new RegistrySlice(), new AccessSlice(), new SuccessionSlice(), new RestoreSlice()));
     features.forEach(feature -> slices.add(feature.slice()));
     return new Catalog(slices);
   }
@@ -133,6 +136,7 @@ public final class Server implements Host, AutoCloseable {
     installMonitors(cluster, platform);
     installAccess();
     installKeys(cluster);
+    installRestores(cluster);
     try {
       features.forEach(feature -> feature.install(this));
     } catch (RuntimeException | Error e) {
@@ -164,7 +168,6 @@ public final class Server implements Host, AutoCloseable {
             new BackupService(replica.log(), platform.backups()))
         .addTo(nativeRoutes);
     new InitRoutes(platform.init()).addTo(nativeRoutes);
-    new RestoreRoutes(new RestoreService(platform.restores(), cluster)).addTo(nativeRoutes);
   }
 
   private void installMonitors(ClusterView cluster, Platform platform) {
@@ -199,6 +202,13 @@ public final class Server implements Host, AutoCloseable {
     onLeader(JOB_INTERVAL, new Reencryption(cipher));
   }
 
+  private void installRestores(ClusterView cluster) {
+    RestoreService restores = closeables.add(new RestoreService(cluster, cipher));
+    new RestoreRoutes(restores).addTo(nativeRoutes);
+    monitors.add(new Task(JOB_INTERVAL, () -> restores.releaseEndedUpload(replica.storedState())));
+    onLeader(JOB_INTERVAL, new RestoreJob(environment.scheduler()::nanos));
+  }
+
   public Pipeline pipeline() {
     return pipeline;
   }
@@ -208,7 +218,7 @@ public final class Server implements Host, AutoCloseable {
     return List.copyOf(jobs);
   }
 
-  /** The tasks that watch the other members' clocks and disks. */
+  /** The tasks of every member, such as watching the others' clocks and disks. */
   public List<Task> monitors() {
     return List.copyOf(monitors);
   }

@@ -26,7 +26,6 @@ import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.service.cluster.BackupService;
 import io.pawl.app.server.service.cluster.DiskReserve;
 import io.pawl.app.server.service.cluster.InitService;
-import io.pawl.app.server.service.cluster.RestoreService;
 import io.pawl.app.server.service.keys.KeyService;
 import io.pawl.app.server.spi.Feature;
 import io.pawl.app.server.state.token.Token;
@@ -117,8 +116,7 @@ public final class InMemoryMember {
             new DiskReserve(self.node(), () -> new DiskSpace(Long.MAX_VALUE, 0)),
             Optional::empty,
             unavailable(BackupService.Spool.class),
-            new InitService(unavailable(InitService.Initializer.class)),
-            unavailable(RestoreService.Stage.class));
+            new InitService(unavailable(InitService.Initializer.class)));
     server = new Server(features, replica, node, platform);
     keys = server.require(KeyService.class);
     tokens = server.require(TokenService.class);
@@ -149,7 +147,7 @@ public final class InMemoryMember {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        new DiskSpace(Long.MAX_VALUE, 0),
+        new DiskSpace(1L << 40, 0),
         Optional.empty(),
         Optional.empty());
   }

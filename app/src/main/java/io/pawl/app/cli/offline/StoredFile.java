@@ -93,6 +93,7 @@ final class StoredFile {
   /** Decodes a row with the table that claims it. */
   static Part row(Bytes key, Bytes row) {
     return Features.CATALOG
+        .slices()
         .tableOf(key)
         .map(table -> Part.of(table.name(), table.decode(key, row), envelopesIn(key, row)))
         .orElseGet(() -> Part.of("unknown table", row, List.of()));

@@ -74,7 +74,7 @@ public final class AcknowledgedWrites implements Workload {
   @Override
   public void verify(List<TestHttpClient> members) {
     for (TestHttpClient member : members) {
-      Map<String, Long> versions = versions(member);
+      Map<String, Long> versions = versions(member, PREFIX);
       assertThat(Sets.difference(acknowledged, versions.keySet()))
           .as("Acknowledged writes that %s has lost", member)
           .isEmpty();
@@ -89,12 +89,12 @@ public final class AcknowledgedWrites implements Workload {
     }
   }
 
-  private static Map<String, Long> versions(TestHttpClient member) {
+  static Map<String, Long> versions(TestHttpClient member, String prefix) {
     Map<String, Long> versions = new HashMap<>();
     Optional<String> after = Optional.of("");
     while (after.isPresent()) {
       String target =
-          "/v1/values?prefix=%s&after=%s".formatted(PREFIX, URLEncoder.encode(after.get(), UTF_8));
+          "/v1/values?prefix=%s&after=%s".formatted(prefix, URLEncoder.encode(after.get(), UTF_8));
       ValueApi.Page page = member.sendUntilServed("GET", target, "").as(ValueApi.Page.class);
       page.values().forEach(value -> versions.put(value.name(), value.version()));
       after = page.next();

@@ -2,6 +2,7 @@
 package io.pawl.app.campaign.transition;
 
 import io.pawl.app.campaign.check.OneSwitch;
+import io.pawl.app.campaign.check.UndoableWrites;
 import io.pawl.app.campaign.check.Workload;
 import io.pawl.app.campaign.cluster.Machine;
 import io.pawl.app.campaign.cluster.Operator;
@@ -13,13 +14,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** A backup replaces the state. The usual workloads pause, so the backup has all their writes. */
+/**
+ * A backup replaces the state. The usual workloads pause, so that the backup has all their writes,
+ * and two that know about restores take their place.
+ */
 public final class Restore implements Transition {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private final Testbed cluster;
   private final Machine coordinator;
   private final OneSwitch readers = new OneSwitch();
+  private final UndoableWrites writers;
   private Path backup = Path.of("");
   private String lastFailure = "";
 
@@ -29,6 +34,7 @@ public final class Restore implements Transition {
   public Restore(Testbed cluster, List<Machine> members) {
     this.cluster = cluster;
     this.coordinator = members.get(members.size() > 1 ? 1 : 0);
+    this.writers = new UndoableWrites(cluster.kek());
   }
 
   @Override
@@ -40,7 +46,7 @@ public final class Restore implements Transition {
 
   @Override
   public List<Workload> load(List<Workload> usual) {
-    return List.of(readers);
+    return List.of(readers, writers);
   }
 
   /**
@@ -49,7 +55,7 @@ public final class Restore implements Transition {
    */
   @Override
   public void perform(Trigger trigger) {
-    trigger.fireWithin(Duration.ofSeconds(6));
+    trigger.fireWithin(Duration.ofSeconds(3));
     Operator.retry(
         () -> "the backup is restored: " + lastFailure, () -> isRestored() || tryRestore());
   }
@@ -63,18 +69,22 @@ public final class Restore implements Transition {
   }
 
   private boolean tryRestore() {
+    Path undo = cluster.newFile();
     try (PawlClient pawl = coordinator.http().withTimeout(TIMEOUT).pawlClient()) {
-      pawl.cluster().commitRestore(pawl.cluster().prepareRestore(backup, /* keepTokens= */ true));
+      pawl.cluster().restore(backup, undo, /* keepTokens= */ true, (step, bytes, total) -> {});
       return true;
     } catch (Fault | IOException interrupted) {
       lastFailure = interrupted.toString();
       return false;
+    } finally {
+      writers.addUndoFile(undo);
     }
   }
 
   @Override
   public void conclude() {
     readers.verify(cluster.clients());
+    writers.verify(cluster.clients());
     cluster.members().forEach(Machine::awaitReady);
   }
 }

@@ -39,9 +39,11 @@ final class OpenApiResponsesTest {
           "POST /v1/backup",
           "GET /v1/backup",
           "POST /v1/cluster",
-          "PUT /v1/cluster/restore",
-          "POST /v1/cluster/restore",
-          "POST /v1/cluster/restore/{id}",
+          "POST /v1/cluster/restores",
+          "PUT /v1/cluster/restores/{id}",
+          "DELETE /v1/cluster/restores/{id}",
+          "POST /v1/cluster/restores/{id}",
+          "POST /v1/cluster/backup",
           "PUT /v1/cluster/backup");
 
   private final OpenApi description = new OpenApi();

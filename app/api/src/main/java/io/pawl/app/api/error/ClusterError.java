@@ -38,17 +38,17 @@ public enum ClusterError implements Sentinel {
       Kind.CONFLICT,
       "Recovering from this node could lose acknowledged writes.",
       "Start every node that still has its data, and recover from the one that `pawl"
-          + " recover` names. A forced recovery accepts the loss. Never force one after an interrupted restore."),
+          + " recover` names. A forced recovery accepts the loss."),
   MEMBER_UNKNOWN(
       Kind.NOT_FOUND, "There is no such member.", "List the members with `pawl members`."),
   MEMBER_SUSPENDED(
       Kind.NOT_SERVING,
-      "This member has stopped serving, because its data is damaged, is a copy, or was replaced by a restore.",
+      "This member has stopped serving, because its data is damaged or is a copy.",
       "Send requests to another member. `pawl members` shows the state of each."),
   RESTORE_IN_PROGRESS(
       Kind.NOT_SERVING,
       "A restore is replacing the cluster's state.",
-      "Retry. If this persists, see the log of the member that runs the restore. If it cannot run with its original data and address, empty all data directories and run `pawl init --from`."),
+      "Retry. The restore ends by itself, as long as the cluster has a leader."),
   RESTORE_INTERRUPTED(
       Kind.CONFLICT,
       "The restore was interrupted before it changed anything.",

@@ -48,7 +48,7 @@ public final class RowCodecs {
 
   /** Decodes {@code row} as if it were stored under {@code key}, and encodes the result. */
   public static Bytes reencode(Bytes key, Bytes row) {
-    Table table = CATALOG.tableOf(key).orElseThrow();
+    Table table = CATALOG.slices().tableOf(key).orElseThrow();
     Object decoded = table.decode(key, row);
     ByteWriter out = new ByteWriter();
     return switch (table.name()) {

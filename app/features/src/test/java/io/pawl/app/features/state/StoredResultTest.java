@@ -21,6 +21,7 @@ import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.features.kv.state.KvMounts;
 import io.pawl.app.features.kv.state.ValueChange;
 import io.pawl.app.features.kv.state.ValueChange.Condition;
@@ -37,6 +38,8 @@ import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.mount.ValueSettings;
 import io.pawl.app.server.state.policy.Policy;
 import io.pawl.app.server.state.policy.PolicyChange;
+import io.pawl.app.server.state.restore.RestoreChange;
+import io.pawl.app.server.state.restore.RestoreSlice;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
@@ -54,6 +57,7 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.KeyChange.Bootstrap;
@@ -82,6 +86,9 @@ class StoredResultTest {
   private static final DekId NEXT = new DekId(9);
   private static final Mount MOUNT = new Mount("a/", 0, KvMounts.V2, Mount.Settings.UNSET);
   private static final Token TOKEN = TestState.token(0, 0, Optional.empty());
+  private static final Command V3 = new Command.Upgrade(ClusterVersion.V3, List.of());
+  private static final Command BEGIN = new RestoreChange.Begin();
+  private static final Command COMMIT = new RestoreChange.Step(3, RestoreChange.Action.COMMIT);
 
   /** Commands of which the last is refused, and the expected encoding of that refusal. */
   private record Sample(TestState state, List<Command> commands, Bytes bytes) {}
@@ -229,6 +236,16 @@ class StoredResultTest {
       case "FLOW_COMPLETED" ->
           empty("0096", SignOnFixtures.UPGRADE, completeFlow(), completeFlow());
       case "FLOWS_FULL" -> sample(withFull("!oidc-bytes"), "0097 0000000004000000", completeFlow());
+      case "RESTORE_UNDER_WAY" -> bootstrapped("00a0 0000000000000003", V3, BEGIN, BEGIN);
+      case "RESTORE_ABANDONED" -> bootstrapped("00a1 0000000000000003", V3, COMMIT);
+      case "RESTORE_STEP_UNEXPECTED" -> bootstrapped("00a2 0000000000000003", V3, BEGIN, COMMIT);
+      case "RESTORE_KEY_ROTATED" ->
+          bootstrapped(
+              "00a3",
+              V3,
+              BEGIN,
+              rotation(Purpose.STORAGE, NEXT),
+              new RestoreChange.Stage(3, 0, Optional.empty(), List.of(), List.of()));
       default -> throw new AssertionError("Add a sample for " + code + ".");
     };
   }
@@ -241,8 +258,13 @@ class StoredResultTest {
     sample.commands().subList(0, last).forEach(sample.state()::execute);
 
     sample.state().skipTo(999);
+    State state = sample.state().view();
+    Command command = sample.commands().get(last);
     StoredResult refusal =
-        StateMachine.dryRun(sample.state().view(), sample.commands().get(last)).result();
+        new RestoreSlice()
+            .refusal(state, command)
+            .map(StoredResult.class::cast)
+            .orElseGet(() -> StateMachine.dryRun(state, command).result());
 
     assertThat(refusal.encode()).isEqualTo(sample.bytes());
     assertThat(sample.bytes().toHex())
@@ -264,12 +286,12 @@ class StoredResultTest {
     assertThat(code.format().message(arguments.toArray())).endsWith(".").doesNotContain("%", "{");
   }
 
-  /** A retry would only find the stored refusal again. {@code KEY_REPLACED} is never stored. */
+  /** A retry would only find the stored refusal again. These two are never stored. */
   @Test
   void no_stored_refusal_invites_a_retry() {
     assertThat(codes().map(code -> code.format().sentinel()))
         .filteredOn(sentinel -> sentinel.kind().retry() != Kind.Retry.NEVER)
-        .containsOnly(CoreError.KEY_REPLACED);
+        .containsOnly(CoreError.KEY_REPLACED, ClusterError.RESTORE_IN_PROGRESS);
   }
 
   private static Sample bootstrapped(String refusal, Command... commands) {

@@ -8,8 +8,8 @@ import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.api.error.RequestError;
 import io.pawl.app.server.pipeline.OperationSpec.Trait;
 import io.pawl.app.server.pipeline.clock.ClockReading;
-import io.pawl.app.server.state.succession.SuccessionSlice;
-import io.pawl.app.server.state.succession.Successor;
+import io.pawl.app.server.state.restore.RestoreTable;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
@@ -41,6 +41,9 @@ final class Execution {
 
   /** The mounts that the operation was selected for. */
   private Optional<MountLookup> route = Optional.empty();
+
+  /** The last restore that had been committed when the request was first authorized. */
+  private Optional<Long> lastRestore = Optional.empty();
 
   Execution(
       Environment environment,
@@ -151,13 +154,26 @@ final class Execution {
     route.ifPresent(mounts -> mounts.premises().forEach(authorization::relyOn));
   }
 
-  /** Throws if a restore has replaced the cluster. */
+  /** Throws if a restore is replacing the data. */
   private void requireServing(State state) {
     if (!isLocal()) {
-      Optional<Successor> successor = SuccessionSlice.successor(state);
-      if (successor.isPresent()) {
-        throw successor.get().refusal();
+      requireNoRestoreSinceStart();
+      lastRestore = lastRestore.or(() -> Optional.of(RestoreTable.lastCommitted(state)));
+      Optional<Fault> outage = RestoreTable.outage(state);
+      if (outage.isPresent()) {
+        throw outage.get();
       }
+    }
+  }
+
+  /**
+   * Throws if the request may have read partly restored tables, even though the restore may have
+   * finished by now. The outcome of a proposal stands.
+   */
+  void requireNoRestoreSinceStart() {
+    if (!attempts.mayHaveTakenEffect()
+        && lastRestore.filter(id -> id != RestoreTable.lastCommitted(state())).isPresent()) {
+      throw RestoreTable.replacing();
     }
   }
 

@@ -176,6 +176,8 @@ public final class Pipeline {
       execution.authorize();
     } else if (!execution.attempts().isConfirmed()) {
       return execution.barrier().thenApply(confirmed -> value);
+    } else {
+      execution.requireNoRestoreSinceStart();
     }
     return completedFuture(value);
   }
@@ -210,10 +212,13 @@ public final class Pipeline {
               ? retryLater(execution, operation)
               : failedFuture(fault);
       case ELSEWHERE -> failedFuture(fault);
-      case NEVER, ONCE_RESOLVED ->
-          execution.attempts().isConfirmed()
-              ? failedFuture(fault)
-              : attempt(execution, operation, true);
+      case NEVER, ONCE_RESOLVED -> {
+        if (!execution.attempts().isConfirmed()) {
+          yield attempt(execution, operation, true);
+        }
+        execution.requireNoRestoreSinceStart();
+        yield failedFuture(fault);
+      }
     };
   }
 

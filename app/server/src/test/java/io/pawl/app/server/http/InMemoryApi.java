@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
-import com.google.common.collect.Maps;
 import com.google.common.reflect.Reflection;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
@@ -24,7 +23,6 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Entropy;
@@ -62,6 +60,7 @@ public final class InMemoryApi {
   private final VirtualTime time = new VirtualTime();
   private final List<Node> nodes = new ArrayList<>();
   private final InMemoryCluster cluster = new InMemoryCluster(time, new Random(1), MEMBERS);
+  private final List<Feature> features;
   private final List<Routes> otherRoutes;
   private int requests;
   private boolean allClaimToLead;
@@ -130,6 +129,11 @@ public final class InMemoryApi {
       return time.await(start(method, path, body));
     }
 
+    /** Sends a request to one particular member. */
+    public Reply sendTo(int member, String method, String path, Bytes body) {
+      return replyOf(time.await(serve(nodes.get(member), method, "/v1/" + path, body)));
+    }
+
     /** Sends the same request to every member at once. */
     public List<Reply> race(String method, String path, String body) {
       List<CompletableFuture<Reply>> started =
@@ -138,9 +142,11 @@ public final class InMemoryApi {
     }
 
     private CompletableFuture<Reply> start(String method, String path, String body) {
-      return serve(method, "/v1/" + path, body)
-          .thenApply(
-              response -> new Reply(response.status(), response.body().decodeUtf8().orElseThrow()));
+      return serve(method, "/v1/" + path, body).thenApply(Client::replyOf);
+    }
+
+    private static Reply replyOf(Response response) {
+      return new Reply(response.status(), response.body().decodeUtf8().orElseThrow());
     }
 
     /** Sends a request to any path. The body of a stream is its first chunk. */
@@ -151,8 +157,11 @@ public final class InMemoryApi {
     }
 
     private CompletableFuture<Response> serve(String method, String target, String body) {
-      Node node = nodes.get(requests++ % nodes.size());
-      Call call = new Call(method, target, headers, Bytes.utf8(body), node.member().lease(caller));
+      return serve(nodes.get(requests++ % nodes.size()), method, target, Bytes.utf8(body));
+    }
+
+    private CompletableFuture<Response> serve(Node node, String method, String target, Bytes body) {
+      Call call = new Call(method, target, headers, body, node.member().lease(caller));
       return node.router().serve(call, caller, Runnable::run);
     }
   }
@@ -167,8 +176,9 @@ public final class InMemoryApi {
 
   /** Starts a cluster that also serves other routes, which take precedence over the APIs. */
   public InMemoryApi(List<Feature> features, ClusterVersion version, List<Routes> otherRoutes) {
+    this.features = features;
     this.otherRoutes = otherRoutes;
-    MEMBERS.forEach(member -> nodes.add(start(features, member)));
+    MEMBERS.forEach(member -> nodes.add(start(member, new InMemoryStore())));
     time.runUntil(() -> nodes.get(0).log().leader().isPresent());
     KeyChange.Bootstrap keys = nodes.get(0).member().firstKeys();
     commit(
@@ -181,8 +191,7 @@ public final class InMemoryApi {
     }
   }
 
-  private Node start(List<Feature> features, Member self) {
-    InMemoryStore store = new InMemoryStore();
+  private Node start(Member self, InMemoryStore store) {
     List<InMemoryLog> started = new ArrayList<>();
     InMemoryMember member =
         new InMemoryMember(
@@ -283,20 +292,17 @@ public final class InMemoryApi {
     }
   }
 
-  /**
-   * Changes the state as restoring a backup of it would. The log continues, and the members keep
-   * running with the epochs that they have registered.
-   */
-  public void restore() {
-    advance(Duration.ofSeconds(1));
-    KeyChange.Bootstrap keys = nodes.get(0).member().firstKeys();
-    for (Node node : nodes) {
-      StateMachine machine = new StateMachine(node.applier().readableState());
-      machine.restore(
-          tx -> keys.activateInBackup(tx, InMemoryMember.CLUSTER), /* keepCredentials= */ true, 0);
-      node.store()
-          .commit(Maps.filterKeys(machine.pendingWrites(), key -> !key.equals(State.APPLIED)));
-    }
+  /** Restarts a member, which replays the whole log if it has lost its store. */
+  public void restart(int member, boolean losesStore) {
+    Node old = nodes.get(member);
+    old.log().close();
+    nodes.set(member, start(MEMBERS.get(member), losesStore ? new InMemoryStore() : old.store()));
+  }
+
+  /** The first member's applier, once it has every acknowledged write. */
+  StoreApplier currentApplier() {
+    time.runUntil(() -> time.await(nodes.get(0).log().readBarrier()));
+    return nodes.get(0).applier();
   }
 
   public void advance(Duration duration) {

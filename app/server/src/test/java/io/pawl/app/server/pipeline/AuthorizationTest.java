@@ -6,13 +6,18 @@ import static io.pawl.app.server.InMemoryMember.certificate;
 import static io.pawl.app.server.InMemoryMember.resultOf;
 import static io.pawl.app.server.InMemoryMember.token;
 import static io.pawl.app.server.ScriptedFollower.assertFails;
+import static io.pawl.app.server.state.restore.RestoreChange.Action.ADVANCE;
+import static io.pawl.app.server.state.restore.RestoreChange.Action.COMMIT;
+import static io.pawl.app.server.state.restore.RestoreChange.Action.FREEZE;
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.server.AccessFixtures;
+import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.Notes;
 import io.pawl.app.server.NotesSlice;
 import io.pawl.app.server.ScriptedFollower;
@@ -26,6 +31,8 @@ import io.pawl.app.server.state.policy.PolicyChange;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.policy.PolicyTable;
 import io.pawl.app.server.state.policy.Rule;
+import io.pawl.app.server.state.restore.RestoreChange;
+import io.pawl.app.server.state.restore.RestoreTable;
 import io.pawl.app.server.state.succession.Succession;
 import io.pawl.app.server.state.succession.Successor;
 import io.pawl.domain.key.ClusterId;
@@ -36,7 +43,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each check that can deny a request. {@link PipelineTest} races them against revocations. */
 final class AuthorizationTest {
@@ -204,6 +214,33 @@ final class AuthorizationTest {
     follower.commitElsewhere(new Succession.HandOver(new Successor(new ClusterId(3, 4), "n1")));
 
     assertFails(follower.run(APP, read(GRANTED)), ClusterError.RESTORE_IN_PROGRESS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_read_that_overlaps_a_whole_restore_reports_neither_a_result_nor_a_refusal(boolean finds) {
+    Operation<Boolean> read =
+        Operation.read(
+            "test",
+            GRANTED,
+            context -> {
+              follower.commitElsewhere(new RestoreChange.Begin());
+              long id = follower.leader.revision();
+              follower.commitElsewhere(
+                  new RestoreChange.Stage(id, 0, Optional.of(0L), List.of(), List.of()));
+              Stream.of(FREEZE, COMMIT, ADVANCE, ADVANCE, ADVANCE)
+                  .forEach(action -> follower.commitElsewhere(new RestoreChange.Step(id, action)));
+              return follower
+                  .readBarrier()
+                  .thenCompose(
+                      applied ->
+                          finds
+                              ? completedFuture(true)
+                              : failedFuture(AccessError.MOUNT_UNKNOWN.fault("Not loaded yet.")));
+            });
+
+    assertFails(follower.run(InMemoryMember.OPERATOR, read), ClusterError.RESTORE_IN_PROGRESS);
+    assertThat(RestoreTable.current(follower.leader.readableState())).isEmpty();
   }
 
   private Operation<Boolean> read(Permission permission) {

@@ -9,6 +9,7 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteReader;
 import java.util.Optional;
 
@@ -25,20 +26,13 @@ public final class AppRoleSlice extends LoginMethod implements Sweepable {
   @Override
   public void declare(Schema schema) {
     schema.command(SecretIdChange.OPCODE, SecretIdChange::read);
-    schema.tables(SecretIdTable.tables());
+    schema.tables(Table.Content.CREDENTIALS, SecretIdTable.tables());
     schema.refusals(AppRoleRefusal.values());
   }
 
   @Override
   public void roleRemoved(Transaction tx, long mountId, RoleName role) {
     SecretIdTable.drop(tx, mountId, role);
-  }
-
-  @Override
-  public void restore(Transaction tx, boolean keepCredentials) {
-    if (!keepCredentials) {
-      SecretIdTable.removeCommitted(tx);
-    }
   }
 
   @Override

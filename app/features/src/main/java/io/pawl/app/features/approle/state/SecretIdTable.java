@@ -30,7 +30,6 @@ public final class SecretIdTable {
   /** About 200,000 secret IDs without metadata. */
   static final long MAX_BYTES_PER_ROLE = 16L << 20;
 
-  private static final Bytes ALL = Bytes.utf8("!secret-id");
   private static final Bytes SECRET_IDS = Bytes.utf8("!secret-id|");
   private static final Bytes SIZES = Bytes.utf8("!secret-id-bytes|");
   private static final Bytes DROPPED = Bytes.utf8("!secret-id-dropped|");
@@ -157,11 +156,6 @@ public final class SecretIdTable {
     if (bytesOf(tx, key.group()) == 0) {
       tx.remove(key(DROPPED, key.group()));
     }
-  }
-
-  /** Removes every secret ID, except those that are only in the pending writes. */
-  static void removeCommitted(Transaction tx) {
-    tx.removeCommitted(ALL);
   }
 
   private static Bytes rowKey(StorageKey key) {

@@ -14,11 +14,13 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
+import io.pawl.domain.row.Table;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -38,7 +40,7 @@ public final class KvSlice implements Slice, Mountable, MountData.Owner, Reencry
   public void declare(Schema schema) {
     schema.command(Write.OPCODE, Write::read);
     schema.tables(ValueTable.tables());
-    schema.tables(ChangeTable.tables());
+    schema.tables(Table.Content.DERIVED, ChangeTable.tables());
     schema.refusals(KvRefusal.values());
   }
 
@@ -49,7 +51,7 @@ public final class KvSlice implements Slice, Mountable, MountData.Owner, Reencry
   }
 
   @Override
-  public void restore(Transaction tx, boolean keepCredentials) {
+  public void restore(Transaction tx) {
     ChangeTable.remove(tx, tx.revision() - 2 * ChangeTable.RETENTION, tx.revision());
   }
 
@@ -78,6 +80,19 @@ public final class KvSlice implements Slice, Mountable, MountData.Owner, Reencry
   @Override
   public Optional<BoundEnvelope> envelopeIn(Bytes key, Bytes row) {
     return ValueTable.envelopeIn(key, row);
+  }
+
+  @Override
+  public Bytes reencrypt(
+      Bytes key, Bytes row, DekId target, Function<BoundEnvelope, Bytes> reseal) {
+    return key.startsWith(ValueTable.HISTORIES)
+        ? ValueCodec.encode(Rows.parse(row, ValueCodec::readHistory).encryptedUnder(target))
+        : envelopeIn(key, row).map(reseal).orElse(row);
+  }
+
+  @Override
+  public void countRestored(Transaction tx, Bytes key, Bytes row) {
+    envelopeIn(key, row).ifPresent(envelope -> ValueTable.count(tx, envelope.key()));
   }
 
   @Override

@@ -78,6 +78,11 @@ public record ValueHistory(ValueMetadata metadata, List<ValueVersion> versions) 
     return map(each -> each.equals(version) ? each.encryptedUnder(key) : each);
   }
 
+  /** Records that every version that still has a ciphertext has been re-encrypted. */
+  ValueHistory encryptedUnder(DekId key) {
+    return map(each -> each.destroyed() ? each : each.encryptedUnder(key));
+  }
+
   private ValueHistory map(UnaryOperator<ValueVersion> change) {
     return new ValueHistory(metadata, versions.stream().map(change).toList());
   }

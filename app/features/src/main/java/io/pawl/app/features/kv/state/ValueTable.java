@@ -165,7 +165,12 @@ public final class ValueTable {
 
   static void putEnvelope(Transaction tx, ValueName name, ValueVersion version, Bytes envelope) {
     tx.put(envelopeKey(name, version), envelope);
-    tx.add(countKey(version.key()), 1);
+    count(tx, version.key());
+  }
+
+  /** Counts one more envelope under a key. */
+  static void count(Transaction tx, DekId key) {
+    tx.add(countKey(key), 1);
   }
 
   static void removeEnvelopes(Transaction tx, ValueName name, List<ValueVersion> versions) {

@@ -19,6 +19,7 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.WriterKey;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -35,7 +36,12 @@ public final class TransitSlice
   }
 
   @Override
-  public void restore(Transaction tx, boolean keepCredentials) {
+  public void restore(Transaction tx) {
+    TransitTable.markRestored(tx);
+  }
+
+  @Override
+  public void finishRestore(Transaction tx) {
     TransitTable.markRestored(tx);
   }
 
@@ -76,6 +82,24 @@ public final class TransitSlice
     return key.startsWith(TransitTable.VERSIONS)
         ? Optional.of(Rows.parse(row, TransitCodec::readVersion).envelope())
         : Optional.empty();
+  }
+
+  @Override
+  public Bytes reencrypt(
+      Bytes key, Bytes row, DekId target, Function<BoundEnvelope, Bytes> reseal) {
+    if (!key.startsWith(TransitTable.VERSIONS)) {
+      return row;
+    }
+    TransitVersion old = Rows.parse(row, TransitCodec::readVersion);
+    KeyMaterial material =
+        new KeyMaterial(old.id(), old.material().createdAt(), reseal.apply(old.envelope()));
+    return TransitCodec.encode(
+        new TransitVersion(old.name(), old.number(), old.revision(), material));
+  }
+
+  @Override
+  public void countRestored(Transaction tx, Bytes key, Bytes row) {
+    envelopeIn(key, row).ifPresent(envelope -> TransitTable.count(tx, envelope.key()));
   }
 
   @Override

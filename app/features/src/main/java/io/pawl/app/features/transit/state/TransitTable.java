@@ -144,7 +144,12 @@ public final class TransitTable {
     TransitName name = version.name();
     tx.putCounted(
         versionKey(name, version.number()), TransitCodec.encode(version), sizeKey(name.mount()));
-    tx.add(withId(COUNTS, version.material().storageKey()), 1);
+    count(tx, version.material().storageKey());
+  }
+
+  /** Counts one more version under a storage key. */
+  static void count(Transaction tx, DekId storageKey) {
+    tx.add(withId(COUNTS, storageKey), 1);
   }
 
   /** Removes a key with all its versions. */

@@ -21,6 +21,8 @@ import io.pawl.app.server.state.access.AccessGuard;
 import io.pawl.app.server.state.access.Premise;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.policy.PolicyChange;
+import io.pawl.app.server.state.restore.RestoreChange;
+import io.pawl.app.server.state.restore.RestoreRefusal;
 import io.pawl.app.server.state.succession.Succession;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.domain.fault.CoreRefusal;
@@ -138,6 +140,9 @@ final class Coverage {
             AccessRefusal.POLICIES_FULL));
     // A handover would end the run. SuccessionTest covers it.
     required.remove(opcode(Succession.OPCODE));
+    // RestoreProperties covers the restore of a running cluster.
+    required.remove(opcode(RestoreChange.OPCODE));
+    required.removeAll(List.of(RestoreRefusal.values()));
     Stream.of(
             KeyChange.class,
             PolicyChange.class,

@@ -58,6 +58,7 @@ public final class RowCheck {
   private CheckedRow decode(Bytes key, Bytes row) {
     Table table =
         catalog
+            .slices()
             .tableOf(key)
             .orElseThrow(() -> new AssertionError("No table claims row " + key.toHex()));
     assertThat(table.decode(key, row)).isNotNull();

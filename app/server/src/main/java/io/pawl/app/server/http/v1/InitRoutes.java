@@ -6,6 +6,7 @@ import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
 import io.pawl.app.server.service.cluster.InitService;
 import io.pawl.domain.key.ClusterId;
+import java.util.List;
 
 /** {@code /v1/cluster}: starts a new cluster on this node. */
 public record InitRoutes(InitService init) {
@@ -14,7 +15,7 @@ public record InitRoutes(InitService init) {
     routes.post("/v1/cluster?from=new", call -> init.initialize().map(InitRoutes::started));
     routes.post(
         "/v1/cluster?from=backup",
-        call -> init.restore(call.isTrue("keep_tokens")).map(InitRoutes::started));
+        call -> init.restore(call.isTrue("keep_tokens"), List.of()).map(InitRoutes::started));
     routes.post(
         "/v1/cluster?from=data",
         call -> init.recover(call.isTrue("force")).map(InitRoutes::started));
@@ -23,6 +24,13 @@ public record InitRoutes(InitService init) {
         call ->
             init.uploadBackup(call.number("from").orElse(0L), call.body())
                 .map(stored -> Response.revision(0)));
+    // Not a parameter of ?from=backup, which Pawl 1.1 would ignore.
+    routes.post(
+        "/v1/cluster/backup",
+        call -> {
+          ClusterApi.InitRequest request = call.json(ClusterApi.InitRequest.class);
+          return init.restore(request.keepTokens(), request.deny()).map(InitRoutes::started);
+        });
   }
 
   private static Response started(ClusterId cluster) {

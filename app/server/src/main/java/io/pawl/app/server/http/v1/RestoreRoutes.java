@@ -1,44 +1,45 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.http.v1;
 
-import com.google.common.collect.Lists;
-import com.google.common.hash.HashCode;
+import com.google.common.primitives.Longs;
 import io.pawl.app.api.ClusterApi;
+import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
-import io.pawl.app.server.pipeline.Operation;
-import io.pawl.app.server.service.cluster.RestoreService;
-import io.pawl.app.server.state.succession.Predecessors;
-import io.pawl.domain.key.ClusterId;
+import io.pawl.app.server.service.restore.RestoreService;
+import io.pawl.app.server.state.restore.RestoreChange.Action;
+import io.pawl.domain.fault.CoreError;
 
-/** {@code /v1/cluster/restore}: replaces the state of a running cluster. */
+/** {@code /v1/cluster/restores}: replaces the state of a running cluster. */
 public record RestoreRoutes(RestoreService restores) {
   public void addTo(Routes routes) {
+    routes.post(
+        "/v1/cluster/restores",
+        call -> {
+          ClusterApi.RestoreRequest request = call.json(ClusterApi.RestoreRequest.class);
+          return restores.begin(request.length(), request.keepTokens()).map(Response::done);
+        });
     routes.put(
-        "/v1/cluster/restore",
+        "/v1/cluster/restores/*",
         call ->
             restores
-                .upload(call.number("from").orElse(0L), call.body())
-                .map(stored -> Response.revision(0)));
-    routes.post("/v1/cluster/restore", call -> prepare(call.json(ClusterApi.RestoreRequest.class)));
-    routes.post(
-        "/v1/cluster/restore/*",
-        call -> restores.commit(ClusterId.parse(call.wildcard())).map(Response::done));
-    routes.get(
-        "/v1/cluster/predecessors", call -> restores.predecessors().map(RestoreRoutes::describe));
+                .upload(id(call), call.number("from").orElse(0L), call.body())
+                .map(Response::done));
+    routes.post("/v1/cluster/restores/*?step=freeze", step(Action.FREEZE));
+    routes.post("/v1/cluster/restores/*?step=commit", step(Action.COMMIT));
+    routes.delete("/v1/cluster/restores/*", step(Action.ABANDON));
+    routes.get("/v1/cluster/restores/*", call -> restores.status(id(call)).map(Response::json));
   }
 
-  private static Response describe(Predecessors predecessors) {
-    return Response.json(
-        new ClusterApi.ClusterList(
-            Lists.transform(
-                predecessors.clusters(),
-                it -> new ClusterApi.Predecessor(it.id().toString(), it.nodes()))));
+  private Routes.Handler step(Action action) {
+    return call -> restores.step(id(call), action).map(Response::done);
   }
 
-  private Operation<Response> prepare(ClusterApi.RestoreRequest request) {
-    return restores
-        .prepare(HashCode.fromString(request.sha256()), request.length(), request.keepTokens())
-        .map(prepared -> Response.json(new ClusterApi.InitResponse(prepared.cluster().toString())));
+  private static long id(Call call) {
+    Long id = Longs.tryParse(call.wildcard());
+    if (id == null || id <= 0) {
+      throw CoreError.INPUT_MALFORMED.fault("The ID of a restore must be a positive number.");
+    }
+    return id;
   }
 }

@@ -68,25 +68,35 @@ public final class AccessService {
    *     mistake, or the name in a certificate
    */
   public Operation<Done> deny(String principal, boolean evenIfUnknown) {
-    String role = principal.substring(principal.lastIndexOf('/') + 1);
-    checkArgument(
-        !principal.startsWith(Principal.ASSIGNED) || role.equals(Ascii.toLowerCase(role)),
-        "No principal has this name. Write the name of the role in lower case.");
-    Command suspension = replace(PolicyName.ownedBy(principal), List.of(Policy.DENY_ALL));
+    Command suspension = suspension(principal);
     return Operation.write(
             "access.deny",
             Permission.OPERATOR,
             context -> {
-              checkArgument(
-                  !principal.equals(context.principal().name()),
-                  "%s would lock itself out. Ask another operator.",
-                  principal);
+              requireOther(principal, context);
               return evenIfUnknown || isKnown(principal, context)
                   ? context.propose(suspension).thenApply(Result::orThrow)
                   : refuseUnknown(principal, context);
             })
         .withResources(principal)
         .evenIfAuditFails();
+  }
+
+  /** The command that suspends a principal. It is never refused. */
+  public static Command suspension(String principal) {
+    String role = principal.substring(principal.lastIndexOf('/') + 1);
+    checkArgument(
+        !principal.startsWith(Principal.ASSIGNED) || role.equals(Ascii.toLowerCase(role)),
+        "No principal has this name. Write the name of the role in lower case.");
+    return replace(PolicyName.ownedBy(principal), List.of(Policy.DENY_ALL));
+  }
+
+  /** Keeps a caller from suspending itself. */
+  public static void requireOther(String principal, Context.Read context) {
+    checkArgument(
+        !principal.equals(context.principal().name()),
+        "%s would lock itself out. Ask another operator.",
+        principal);
   }
 
   /**

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.service.background;
 
+import io.pawl.app.server.pipeline.Environment;
+import io.pawl.app.server.state.restore.RestoreTable;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
@@ -17,6 +19,15 @@ public interface Job {
 
   /** Returns the steps that are due, lazily. Both planning and starting a step may block. */
   Stream<Step> plan(State state, long now);
+
+  /**
+   * By default, a job needs a trusted clock, and pauses during a restore, which would undo or
+   * refuse its work.
+   */
+  default boolean mayRunIn(Environment environment) {
+    return environment.clock().problem().isEmpty()
+        && RestoreTable.current(environment.state()).isEmpty();
+  }
 
   /** A bounded amount of work. If it fails, the rest of the plan is abandoned. */
   interface Step {

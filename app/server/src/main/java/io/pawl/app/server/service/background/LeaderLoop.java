@@ -14,6 +14,7 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.MemberRole;
 import io.pawl.ports.ReplicatedLog;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -21,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a job while this member is the leader and trusts its clock. Steps run one at a time, so a
- * client's write never queues behind more than one of them.
+ * Runs a job while this member is the leader. Steps run one at a time, so a client's write never
+ * queues behind more than one of them.
  */
 public final class LeaderLoop {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderLoop.class);
@@ -44,7 +45,7 @@ public final class LeaderLoop {
 
   /** Plans the job and runs it to completion, unless it is running. Call this periodically. */
   public void start() {
-    if (mayRun()) {
+    if (isLeader()) {
       var unused =
           running.run(
               () ->
@@ -57,7 +58,9 @@ public final class LeaderLoop {
   }
 
   private Iterator<Job.Step> plan() {
-    return job.plan(environment.state(), environment.clock().millis()).iterator();
+    return job.mayRunIn(environment)
+        ? job.plan(environment.state(), environment.clock().millis()).iterator()
+        : Collections.emptyIterator();
   }
 
   private CompletableFuture<Void> run(Iterator<Job.Step> steps) {
@@ -65,14 +68,14 @@ public final class LeaderLoop {
   }
 
   private CompletableFuture<Void> runNext(Iterator<Job.Step> steps) {
-    if (mayRun() && steps.hasNext()) {
+    if (isLeader() && job.mayRunIn(environment) && steps.hasNext()) {
       return steps.next().run(this::propose).thenCompose(done -> run(steps));
     }
     return completedFuture(null);
   }
 
-  private boolean mayRun() {
-    return log.status().role() == MemberRole.LEADER && environment.clock().problem().isEmpty();
+  private boolean isLeader() {
+    return log.status().role() == MemberRole.LEADER;
   }
 
   private CompletableFuture<Result> propose(Command command) {

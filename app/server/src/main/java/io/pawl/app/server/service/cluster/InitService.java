@@ -1,14 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.service.cluster;
 
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.service.access.AccessService;
 import io.pawl.app.server.state.policy.Permission;
+import io.pawl.app.server.state.succession.SuccessionSlice;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Starts a new cluster on this node. There is no quorum to ask whether a token has been revoked, so
@@ -24,8 +30,12 @@ public record InitService(Initializer node) {
     /** Stores a part of the backup for {@link #restore}. */
     void receiveBackup(long offset, Bytes part);
 
-    /** Starts a cluster from the backup that was received, with or without its tokens. */
-    ClusterId restore(boolean keepTokens);
+    /**
+     * Starts a cluster from the backup that was received, with or without its tokens.
+     *
+     * @param amendments take effect before the cluster serves
+     */
+    ClusterId restore(boolean keepTokens, List<Command> amendments);
 
     /**
      * Starts a cluster from this node's own data, unless its cluster can still elect a leader.
@@ -49,13 +59,32 @@ public record InitService(Initializer node) {
         });
   }
 
-  public Operation<ClusterId> restore(boolean keepTokens) {
-    return operation("cluster.restore", context -> node.restore(keepTokens))
-        .withResources(keepTokens ? "with tokens" : "without tokens");
+  /** Starts a cluster from the uploaded backup, in which these principals are suspended. */
+  public Operation<ClusterId> restore(boolean keepTokens, List<String> denied) {
+    List<Command> denials = denied.stream().map(AccessService::suspension).toList();
+    return operation(
+            "cluster.restore",
+            context -> {
+              denied.forEach(principal -> AccessService.requireOther(principal, context));
+              return node.restore(keepTokens, denials);
+            })
+        .withResources(
+            Stream.concat(Stream.of(keepTokens ? "with tokens" : "without tokens"), denied.stream())
+                .toArray(String[]::new));
   }
 
   public Operation<ClusterId> recover(boolean force) {
-    return operation("cluster.recover", context -> node.recover(force, context::authorize));
+    return operation(
+        "cluster.recover",
+        context -> node.recover(force, state -> requireRecoverable(state, context)));
+  }
+
+  private static void requireRecoverable(State state, Context.Local context) {
+    context.authorize(state);
+    if (SuccessionSlice.successor(state).isPresent()) {
+      throw ClusterError.ALREADY_RECOVERED.fault(
+          "A restore by Pawl 1.1 has replaced this cluster, and its successor may be running. If that is lost, use `pawl init --from`.");
+    }
   }
 
   private static <T> Operation<T> operation(String name, Function<Context.Local, T> work) {

@@ -13,7 +13,7 @@ import io.pawl.app.server.ports.Metrics.Gauge;
 import io.pawl.app.server.ports.Metrics.Sample;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.Principal;
-import io.pawl.app.server.state.succession.SuccessionSlice;
+import io.pawl.app.server.state.restore.RestoreTable;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.ports.Member;
@@ -144,7 +144,7 @@ public record StatusService(
     List<String> problems = new ArrayList<>();
     certificateProblem.get().ifPresent(problems::add);
     status.notReadyReason().ifPresent(problems::add);
-    SuccessionSlice.successor(state).ifPresent(next -> problems.add(next.refusal().detail()));
+    RestoreTable.outage(state).ifPresent(outage -> problems.add(outage.detail()));
     // Omit the fault's detail, because health checks are unauthenticated.
     auditLog.problem().ifPresent(fault -> problems.add(fault.sentinel().description()));
     if (status.leader().isEmpty()) {

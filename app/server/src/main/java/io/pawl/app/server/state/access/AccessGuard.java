@@ -2,7 +2,7 @@
 package io.pawl.app.server.state.access;
 
 import io.pawl.app.server.state.Rules;
-import io.pawl.app.server.state.succession.SuccessionSlice;
+import io.pawl.app.server.state.restore.RestoreTable;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenCodec;
 import io.pawl.app.server.state.token.TokenTable;
@@ -92,7 +92,7 @@ public sealed interface AccessGuard extends Guard {
 
     @Override
     public boolean holdsIn(State state) {
-      return SuccessionSlice.successor(state).isEmpty()
+      return RestoreTable.outage(state).isEmpty()
           && bearer.stream().allMatch(token -> token.isValidIn(state))
           && (acceptsRulesVersion(state, rulesVersion)
               || premises.stream().allMatch(premise -> premise.holdsIn(state)));

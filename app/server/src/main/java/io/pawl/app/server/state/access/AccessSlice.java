@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static io.pawl.domain.machine.CommandHeader.requireVersion2;
 
 import io.pawl.app.server.state.AccessRefusal;
+import io.pawl.app.server.state.Restorable;
 import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.Sweepable;
 import io.pawl.app.server.state.mount.MountChange;
@@ -23,6 +24,7 @@ import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.Bytes;
 import java.util.LinkedHashSet;
@@ -31,7 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Tokens, policies and mounts: the state by which the server routes and authorizes requests. */
-public final class AccessSlice implements Slice, Rules.Owner, Sweepable {
+public final class AccessSlice implements Slice, Rules.Owner, Sweepable, Restorable {
   @Override
   public void declare(Schema schema) {
     Slices all = schema.slices();
@@ -53,10 +55,10 @@ public final class AccessSlice implements Slice, Rules.Owner, Sweepable {
     schema.command(
         MountChange.Sweep.OPCODE, in -> MountChange.Sweep.read(requireVersion2(in), all));
     AccessGuard.declare(schema);
-    schema.tables(TokenTable.tables());
+    schema.tables(Table.Content.CREDENTIALS, TokenTable.tables());
     schema.tables(PolicyTable.tables());
     schema.tables(MountTable.tables(all));
-    schema.tables(List.of(Table.ofNumbers(Rules.VERSION)));
+    schema.tables(Table.Content.CLUSTER, List.of(Table.ofNumbers(Rules.VERSION)));
     schema.refusals(AccessRefusal.values());
     checkMountTypes(all);
   }
@@ -76,11 +78,21 @@ public final class AccessSlice implements Slice, Rules.Owner, Sweepable {
     }
   }
 
+  /** A restore must not let a principal back in that {@code pawl deny} has suspended. */
   @Override
-  public void restore(Transaction tx, boolean keepCredentials) {
-    if (!keepCredentials) {
-      TokenTable.removeCommitted(tx);
-    }
+  public boolean survivesRestore(Bytes key, Bytes row) {
+    return key.startsWith(PolicyTable.POLICIES)
+        && Rows.parse(row, PolicyCodec::read).suspendsOwner();
+  }
+
+  @Override
+  public void countRestored(Transaction tx, Bytes key, Bytes row) {
+    PolicyTable.count(tx, key, row);
+  }
+
+  @Override
+  public void finishRestore(Transaction tx) {
+    Rules.changed(tx);
   }
 
   @Override

@@ -30,7 +30,9 @@ public final class PolicyTable {
   private PolicyTable() {}
 
   public static List<Table> tables() {
-    return List.of(Table.of(POLICIES, PolicyCodec::read), Table.ofNumbers(SIZE));
+    return List.of(
+        Table.of(POLICIES, PolicyCodec::read),
+        Table.ofNumbers(SIZE).holding(Table.Content.DERIVED));
   }
 
   public static Optional<Policy> get(State state, PolicyName name) {
@@ -55,6 +57,13 @@ public final class PolicyTable {
 
   static long bytes(State state) {
     return state.counter(SIZE);
+  }
+
+  /** Adds a row to the size of all policies, if it is one. */
+  public static void count(Transaction tx, Bytes key, Bytes row) {
+    if (key.startsWith(POLICIES)) {
+      tx.add(SIZE, key.length() + row.length());
+    }
   }
 
   static void put(Transaction tx, Policy policy) {

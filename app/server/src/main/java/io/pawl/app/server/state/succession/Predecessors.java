@@ -4,18 +4,11 @@ package io.pawl.app.server.state.succession;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The clusters that a cluster has replaced, oldest first. It remembers the original one, by which
- * clients know it, and the latest ones, whose members may still be joining it.
- */
+/** The clusters that a cluster has replaced, oldest first. */
 public record Predecessors(List<Cluster> clusters) {
-  static final Predecessors NONE = new Predecessors(List.of());
-  static final int MAX_CLUSTERS = 64;
-
   /** A replaced cluster, and the names of the nodes that were its members at the end. */
   public record Cluster(ClusterId id, List<String> nodes) {
     public Cluster {
@@ -27,17 +20,8 @@ public record Predecessors(List<Cluster> clusters) {
     clusters = List.copyOf(clusters);
   }
 
-  public Optional<ClusterId> original() {
+  Optional<ClusterId> original() {
     return clusters.stream().findFirst().map(Cluster::id);
-  }
-
-  public Predecessors followedBy(ClusterId latest, List<String> nodes) {
-    List<Cluster> all = new ArrayList<>(clusters);
-    all.add(new Cluster(latest, nodes));
-    if (all.size() > MAX_CLUSTERS) {
-      all.remove(1);
-    }
-    return new Predecessors(all);
   }
 
   ByteWriter writeTo(ByteWriter out) {

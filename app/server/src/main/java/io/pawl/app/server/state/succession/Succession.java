@@ -7,14 +7,13 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
-import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 
 /**
- * A step in replacing a running cluster with a restored one.
+ * A step with which Pawl 1.1 replaced a running cluster with a restored one.
  *
  * <pre>
  * command   opcode u8 = 1a | version u8 = 2 | change
@@ -72,12 +71,6 @@ public sealed interface Succession extends Command {
       tx.put(SuccessionSlice.FENCE, Rows.u64(tx.newRevision()));
       Rules.changed(tx);
       return tx.done();
-    }
-
-    /** Admitted even when disk space is low, because abandoning a restore frees space. */
-    @Override
-    public Priority priority() {
-      return Priority.ESSENTIAL;
     }
 
     @Override

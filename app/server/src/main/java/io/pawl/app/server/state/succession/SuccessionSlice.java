@@ -2,6 +2,7 @@
 package io.pawl.app.server.state.succession;
 
 import io.pawl.app.server.state.Rules;
+import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
@@ -12,7 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which clusters this one has replaced, and which one replaces it.
+ * What Pawl 1.1 recorded when it restored a backup by handing over to a new cluster. This release
+ * proposes none of it, but must still apply such logs.
  *
  * <pre>
  * "!restore-fence" u64, the revision that last abandoned a restore
@@ -30,13 +32,9 @@ public final class SuccessionSlice implements Slice, Rules.Owner {
     return state.get(SUCCESSOR, Successor::read);
   }
 
-  public static Predecessors predecessors(State state) {
-    return state.get(PREDECESSORS, Predecessors::read).orElse(Predecessors.NONE);
-  }
-
-  /** Makes a request that is guarded by its lookups fail after a {@link Succession.Abandon}. */
-  public static void relyOnFence(State state) {
-    var unused = state.get(FENCE);
+  /** The id that the cluster had before its first handover, by which clients know it. */
+  public static Optional<ClusterId> originalCluster(State state) {
+    return state.get(PREDECESSORS, Predecessors::read).flatMap(Predecessors::original);
   }
 
   @Override
@@ -48,6 +46,7 @@ public final class SuccessionSlice implements Slice, Rules.Owner {
   public void declare(Schema schema) {
     schema.command(Succession.OPCODE, Succession::read);
     schema.tables(
+        Table.Content.CLUSTER,
         List.of(
             Table.ofNumbers(FENCE),
             Table.of(PREDECESSORS, Predecessors::read),
@@ -56,7 +55,7 @@ public final class SuccessionSlice implements Slice, Rules.Owner {
 
   /** Clears the succession, so that the original cluster's members do not join a restored copy. */
   @Override
-  public void restore(Transaction tx, boolean keepCredentials) {
+  public void restore(Transaction tx) {
     tx.removeCommitted(PREDECESSORS);
     tx.removeCommitted(SUCCESSOR);
   }

@@ -16,7 +16,8 @@ public record Successor(ClusterId cluster, String firstMember) {
   /** Why the old cluster refuses requests. Anyone may read it. */
   public Fault refusal() {
     return ClusterError.RESTORE_IN_PROGRESS.fault(
-        "Waiting for member %s to start the restored cluster.", firstMember);
+        "A restore by Pawl 1.1 has replaced this cluster. Start this node with an empty data directory, and let it join member %s.",
+        firstMember);
   }
 
   ByteWriter writeTo(ByteWriter out) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** How a restore replaces a running cluster with a new one (ADR 0081). */
+/** The commands and rows with which Pawl 1.1 restored a running cluster. */
 @NullMarked
 package io.pawl.app.server.state.succession;
 

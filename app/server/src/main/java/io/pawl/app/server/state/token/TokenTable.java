@@ -33,7 +33,6 @@ public final class TokenTable {
   /** About 250,000 typical tokens. */
   static final long MAX_BYTES_PER_PRINCIPAL = 64L << 20;
 
-  private static final Bytes ALL = Bytes.utf8("!token");
   private static final Bytes TOKENS = Bytes.utf8("!token|");
   private static final Bytes SIZES = Bytes.utf8("!token-bytes|");
   private static final Bytes CHILDREN = Bytes.utf8("!token-child|");
@@ -145,11 +144,6 @@ public final class TokenTable {
       tx.remove(CHILDREN.concat(parent).concat(token.digest()));
       tx.add(CHILD_COUNTS.concat(parent), -1);
     }
-  }
-
-  /** Removes every token, except those that are only in the pending writes. */
-  public static void removeCommitted(Transaction tx) {
-    tx.removeCommitted(ALL);
   }
 
   private static void write(Transaction tx, Token token) {

@@ -31,7 +31,8 @@ final class SuccessionTest {
   private static final String CLUSTER_HEX = "00000000000000010000000000000002";
   private static final Command HAND_OVER = new Succession.HandOver(new Successor(CLUSTER, "n1"));
   private static final Command TAKE_OVER =
-      new Succession.TakeOver(Predecessors.NONE.followedBy(CLUSTER, List.of("n1")));
+      new Succession.TakeOver(
+          new Predecessors(List.of(new Predecessors.Cluster(CLUSTER, List.of("n1")))));
 
   private final StateMachine machine = new StateMachine(CATALOG.state(OrderedBytes.EMPTY));
   private long requests;
@@ -71,7 +72,8 @@ final class SuccessionTest {
   @Test
   void a_delayed_handover_is_refused_once_its_restore_has_been_abandoned() {
     List<Premise> premises = new ArrayList<>();
-    SuccessionSlice.relyOnFence(Premise.recording(machine.state(), premises::add));
+    assertThat(Premise.recording(machine.state(), premises::add).get(SuccessionSlice.FENCE))
+        .isEmpty();
 
     apply(CATALOG.decodeCommand(Bytes.ofHex("1a0203")).orElseThrow(), Guard.NONE).orThrow();
 
@@ -84,28 +86,15 @@ final class SuccessionTest {
   void a_copy_neither_waits_for_a_successor_nor_replaces_another_cluster() {
     apply(TAKE_OVER, Guard.NONE).orThrow();
     apply(HAND_OVER, Guard.NONE).orThrow();
+    assertThat(SuccessionSlice.originalCluster(machine.state())).contains(CLUSTER);
     InMemoryStore backup = new InMemoryStore();
     backup.commit(machine.pendingWrites());
     StateMachine copy = new StateMachine(CATALOG.state(backup));
 
-    copy.restore(tx -> {}, true, 0);
+    copy.restore(tx -> {}, true);
 
     assertThat(SuccessionSlice.successor(copy.state())).isEmpty();
-    assertThat(SuccessionSlice.predecessors(copy.state()).clusters()).isEmpty();
-  }
-
-  @Test
-  void the_original_cluster_is_remembered_after_any_number_of_restores() {
-    Predecessors predecessors = Predecessors.NONE.followedBy(CLUSTER, List.of("n1"));
-    for (int i = 1; i <= 300; i++) {
-      predecessors = predecessors.followedBy(new ClusterId(0, i), List.of());
-    }
-
-    assertThat(predecessors.clusters())
-        .hasSize(Predecessors.MAX_CLUSTERS)
-        .map(Predecessors.Cluster::id)
-        .startsWith(CLUSTER)
-        .endsWith(new ClusterId(0, 300));
+    assertThat(SuccessionSlice.originalCluster(copy.state())).isEmpty();
   }
 
   private Result apply(Command command, Guard guard) {

@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.service.restore;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static com.google.common.math.LongMath.saturatedAdd;
+import static com.google.common.math.LongMath.saturatedMultiply;
+
+import com.google.common.base.Ascii;
+import io.pawl.app.api.ClusterApi.RestoreStatus;
+import io.pawl.app.api.ClusterApi.RestoreStatus.Outcome;
+import io.pawl.app.api.DiskSpace;
+import io.pawl.app.api.MemberStatus;
+import io.pawl.app.api.error.ClusterError;
+import io.pawl.app.replica.StorageCipher;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.service.cluster.ClusterView;
+import io.pawl.app.server.state.policy.Permission;
+import io.pawl.app.server.state.restore.Restore;
+import io.pawl.app.server.state.restore.RestoreChange;
+import io.pawl.app.server.state.restore.RestoreChange.Action;
+import io.pawl.app.server.state.restore.RestoreTable;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.error.LogError;
+import io.pawl.ports.error.StoreError;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests that restore a backup on a running cluster (ADR 0090). The member that begins a
+ * restore must also receive the backup, and any member serves the other requests. All require an
+ * operator's certificate, because the caller's token would not survive the restore.
+ */
+public final class RestoreService implements AutoCloseable {
+  /** Room for the log entries, the staged rows, the restored rows and a snapshot. */
+  private static final int DISK_SPACE_FACTOR = 4;
+
+  private final ClusterView cluster;
+  private final StorageCipher cipher;
+  private final AtomicReference<@Nullable Upload> upload = new AtomicReference<>();
+
+  public RestoreService(ClusterView cluster, StorageCipher cipher) {
+    this.cluster = cluster;
+    this.cipher = cipher;
+  }
+
+  /** Begins to restore a backup of this length. The revision of the result is the restore's id. */
+  public Operation<Done> begin(long length, boolean keepTokens) {
+    checkArgument(length > 0, "The backup must not be empty.");
+    return Operation.readThenWrite(
+            "restore.begin",
+            Permission.OPERATOR,
+            context ->
+                context
+                    .resume(cluster.memberStatuses())
+                    .thenAccept(reports -> requireDiskSpace(reports, length))
+                    .thenCompose(enough -> context.propose(new RestoreChange.Begin()))
+                    .thenApply(Result::orThrow)
+                    .thenCompose(done -> context.blocking(() -> expect(done, length, keepTokens))))
+        .withResources(keepTokens ? "with tokens" : "without tokens")
+        .ignoringIdempotencyKey()
+        .certificateOnly();
+  }
+
+  private static void requireDiskSpace(List<ClusterView.Report> reports, long length) {
+    for (MemberStatus member : reports.stream().flatMap(it -> it.status().stream()).toList()) {
+      DiskSpace disk = member.disk();
+      long needed = saturatedAdd(disk.reserve(), saturatedMultiply(DISK_SPACE_FACTOR, length));
+      if (disk.free() < needed) {
+        throw StoreError.DISK_SPACE_LOW.fault(
+            "%s needs %s free bytes for the restore, but has %s. If its backups share that disk, move some.",
+            member.member().node(), needed, disk.free());
+      }
+    }
+  }
+
+  private Done expect(Done begun, long length, boolean keepTokens) {
+    Upload next = new Upload(begun.revision(), length, keepTokens, cipher.keys(), cipher.state());
+    Optional.ofNullable(upload.getAndSet(next)).ifPresent(Upload::close);
+    return begun;
+  }
+
+  /** Verifies and stages the next part of the backup. */
+  public Operation<Done> upload(long id, long offset, Bytes part) {
+    return Operation.readThenWrite(
+            "restore.upload",
+            Permission.OPERATOR,
+            context -> {
+              Upload current = upload.get();
+              if (current == null || current.id() != id) {
+                throw ClusterError.RESTORE_INTERRUPTED.fault(
+                    "Restore %s has ended or began on another member, or this one has restarted.",
+                    id);
+              }
+              return cipher
+                  .sealer(context)
+                  .thenCompose(
+                      sealer -> context.blocking(() -> current.stage(offset, part, sealer)))
+                  .thenCompose(context::propose)
+                  .thenApply(Result::orThrow);
+            })
+        .withResources(Long.toString(id))
+        .ignoringIdempotencyKey()
+        .certificateOnly();
+  }
+
+  public Operation<Done> step(long id, Action action) {
+    return Operation.proposing(
+            "restore." + Ascii.toLowerCase(action.name()),
+            Permission.OPERATOR,
+            new RestoreChange.Step(id, action))
+        .withResources(Long.toString(id))
+        .certificateOnly();
+  }
+
+  /** Reports on a restore. It passes its own barrier, because no ordinary read is served then. */
+  public Operation<RestoreStatus> status(long id) {
+    return Operation.localRead(
+            "restore.status",
+            Permission.OPERATOR,
+            context ->
+                context
+                    .resume(cluster.log().readBarrier())
+                    .thenApply(
+                        isCurrent -> {
+                          if (!isCurrent) {
+                            throw LogError.NO_LEADER.fault(
+                                "This member cannot catch up with a quorum.");
+                          }
+                          return statusOf(id, context.state());
+                        }))
+        .auditOnlyIfDenied()
+        .certificateOnly();
+  }
+
+  private static RestoreStatus statusOf(long id, State state) {
+    Optional<Restore> restore = RestoreTable.current(state).filter(it -> it.id() == id);
+    if (restore.isPresent() && restore.get().phase() != Restore.Phase.DISCARDING) {
+      return new RestoreStatus(
+          restore.get().phase().isCommitted() ? Outcome.COMMITTED : Outcome.UNDECIDED,
+          RestoreTable.batchesStaged(state),
+          RestoreTable.batchesTaken(state));
+    }
+    long committed = RestoreTable.lastCommitted(state);
+    Outcome ended = committed < id ? Outcome.ABANDONED : Outcome.SUPERSEDED;
+    return new RestoreStatus(committed == id ? Outcome.FINISHED : ended, 0, 0);
+  }
+
+  /** Forgets the keys of a backup that is no longer being uploaded. Call this periodically. */
+  public void releaseEndedUpload(State stored) {
+    Upload current = upload.get();
+    if (current != null
+        && stored.revision() >= current.id()
+        && RestoreTable.current(stored).filter(it -> it.id() == current.id()).isEmpty()
+        && upload.compareAndSet(current, null)) {
+      current.close();
+    }
+  }
+
+  @Override
+  public void close() {
+    Optional.ofNullable(upload.getAndSet(null)).ifPresent(Upload::close);
+  }
+}

@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.service.restore;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import io.pawl.app.api.error.ClusterError;
+import io.pawl.app.replica.BackupReader;
+import io.pawl.app.replica.UnwrappedKeys;
+import io.pawl.app.server.state.Reencryptable;
+import io.pawl.app.server.state.restore.RestoreChange.Stage;
+import io.pawl.app.server.state.restore.RestoreTable;
+import io.pawl.app.server.state.restore.Row;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.Slices;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.row.Rows;
+import io.pawl.domain.seal.Sealer;
+import io.pawl.domain.wire.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns each part of a backup into a batch of rows under this cluster's active storage key. The
+ * restored state thus needs none of the backup's keys, which may have been retired. Thread-safe.
+ */
+final class Upload implements AutoCloseable {
+  private final long id;
+  private final long length;
+  private final boolean keepCredentials;
+  private final UnwrappedKeys memberKeys;
+  private final Slices slices;
+  private final ClusterVersion clusterVersion;
+
+  private @Nullable BackupReader reader;
+  private boolean isUsable = true;
+  private long received;
+  private long backupRevision;
+
+  /** The latest batch and the offset of its part, for a request that is retried. */
+  private @Nullable Stage latest;
+
+  private long latestOffset;
+
+  Upload(long id, long length, boolean keepCredentials, UnwrappedKeys memberKeys, State state) {
+    this.id = id;
+    this.length = length;
+    this.keepCredentials = keepCredentials;
+    this.memberKeys = memberKeys;
+    this.slices = state.slices();
+    this.clusterVersion = state.clusterVersion();
+  }
+
+  long id() {
+    return id;
+  }
+
+  /** Returns the command that stages the next part. May block on the KEK. */
+  synchronized Stage stage(long offset, Bytes part, Sealer sealer) {
+    if (latest != null && offset == latestOffset) {
+      return latest;
+    }
+    if (!isUsable) {
+      throw ClusterError.RESTORE_INTERRUPTED.fault("The upload has failed or ended.");
+    }
+    checkArgument(
+        offset == received && !part.isEmpty() && offset + part.length() <= length,
+        "The next part starts at %s, and the backup ends at %s.",
+        received,
+        length);
+    isUsable = false; // If this part fails, the reader cannot continue.
+    BackupReader backup = reader == null ? new BackupReader(part, memberKeys) : reader;
+    reader = backup;
+    received += part.length();
+    boolean isLast = received == length;
+    List<Row> rows = new ArrayList<>();
+    backup.read(
+        part,
+        isLast,
+        (key, row) -> {
+          inspect(key, row);
+          if (RestoreTable.belongsInBackup(key, row) && isRestored(key)) {
+            rows.add(new Row(key, reencrypt(key, row, backup, sealer)));
+          }
+        });
+    long number = latest == null ? 0 : latest.number() + 1;
+    Optional<Long> revision = isLast ? Optional.of(backupRevision) : Optional.empty();
+    latest = Stage.of(id, number, revision, rows, slices);
+    latestOffset = offset;
+    isUsable = true;
+    return latest;
+  }
+
+  private void inspect(Bytes key, Bytes row) {
+    if (key.equals(State.REVISION)) {
+      backupRevision = Rows.number(row);
+    } else if (key.equals(State.CLUSTER_VERSION)) {
+      ClusterVersion version = State.readClusterVersion(row);
+      version.requireSupported("The backup");
+      if (version.isAfter(clusterVersion)) {
+        throw CoreError.UPGRADE_REQUIRED.fault("The backup needs cluster version %s.", version);
+      }
+    }
+  }
+
+  /** A row of an unknown table counts as restored, so that it is rejected rather than dropped. */
+  private boolean isRestored(Bytes key) {
+    return slices.tableOf(key).stream().allMatch(table -> Stage.isRestored(table, keepCredentials));
+  }
+
+  private Bytes reencrypt(Bytes key, Bytes row, BackupReader backup, Sealer sealer) {
+    Bytes result = row;
+    for (Reencryptable slice : slices.implementing(Reencryptable.class)) {
+      result = slice.reencrypt(key, result, sealer.key(), old -> backup.reseal(old, sealer));
+    }
+    return result;
+  }
+
+  /** Zeroes the backup's keys. */
+  @Override
+  public synchronized void close() {
+    isUsable = false;
+    if (reader != null) {
+      reader.close();
+    }
+  }
+}

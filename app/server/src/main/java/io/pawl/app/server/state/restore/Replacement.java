@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.state.restore;
+
+import com.google.common.collect.Comparators;
+import io.pawl.app.server.state.Restorable;
+import io.pawl.app.server.state.restore.Restore.Phase;
+import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.row.Page;
+import io.pawl.domain.row.Rows;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.wire.Bytes;
+import java.util.List;
+import java.util.Optional;
+
+/** Replaces the cluster's rows with the staged ones, or discards those, in bounded steps. */
+final class Replacement {
+  /** About the size of a batch, and of the rows that one step clears. */
+  static final int BYTES_PER_STEP = 1 << 20;
+
+  private Replacement() {}
+
+  static void advance(Transaction tx, Restore restore) {
+    if (restore.phase() == Phase.CLEARING) {
+      clear(tx, restore);
+    } else if (restore.phase() == Phase.LOADING) {
+      load(tx);
+    } else if (restore.phase() == Phase.DISCARDING && RestoreTable.takeBatch(tx).isEmpty()) {
+      RestoreTable.end(tx);
+    }
+  }
+
+  /**
+   * Unlike other decisions, this one may depend on a scan. The leader proposes it only after it has
+   * applied the commit, and since then nothing writes to these tables beyond the cursor.
+   */
+  private static void clear(Transaction tx, Restore restore) {
+    Optional<Bytes> cursor = Optional.of(tx.get(RestoreTable.CURSOR).orElse(Bytes.EMPTY));
+    for (int pages = 0; pages < BYTES_PER_STEP / Page.MAX_BYTES; pages++) {
+      cursor = cursor.flatMap(from -> clearPage(tx, from));
+    }
+    if (cursor.isPresent()) {
+      tx.put(RestoreTable.CURSOR, cursor.get());
+    } else {
+      RestoreTable.enter(tx, restore, Phase.LOADING);
+    }
+  }
+
+  /**
+   * Clears tables up to the end of the first full page, and returns where to continue, if at all.
+   */
+  private static Optional<Bytes> clearPage(Transaction tx, Bytes cursor) {
+    for (Table table : tx.slices().tables()) {
+      Bytes prefix = table.prefix();
+      Bytes from = Comparators.max(prefix, cursor);
+      if (table.content() != Table.Content.CLUSTER && from.startsWith(prefix)) {
+        Page<Row> page =
+            tx.page(prefix, from, Page.MAX_ITEMS, (rest, row) -> new Row(prefix.concat(rest), row));
+        page.items().forEach(row -> removeUnlessItSurvives(tx, row));
+        if (page.hasMore()) {
+          return page.next(last -> Rows.successor(last.key()));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static void removeUnlessItSurvives(Transaction tx, Row row) {
+    if (slices(tx).stream().anyMatch(slice -> slice.survivesRestore(row.key(), row.value()))) {
+      count(tx, row);
+    } else {
+      tx.remove(row.key());
+    }
+  }
+
+  private static void load(Transaction tx) {
+    Optional<List<Row>> batch = RestoreTable.takeBatch(tx);
+    if (batch.isEmpty()) {
+      slices(tx).forEach(slice -> slice.finishRestore(tx));
+      RestoreTable.end(tx);
+      return;
+    }
+    for (Row row : batch.get()) {
+      boolean hasSurvivor = tx.get(row.key()).isPresent();
+      if (!hasSurvivor) {
+        tx.put(row.key(), row.value());
+        count(tx, row);
+      }
+    }
+  }
+
+  private static void count(Transaction tx, Row row) {
+    slices(tx).forEach(slice -> slice.countRestored(tx, row.key(), row.value()));
+  }
+
+  private static List<Restorable> slices(Transaction tx) {
+    return tx.slices().implementing(Restorable.class);
+  }
+}

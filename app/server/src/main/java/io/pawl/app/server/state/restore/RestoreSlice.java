@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.state.restore;
+
+import io.pawl.app.server.state.restore.Restore.Phase;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.log.Refusal;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Gate;
+import io.pawl.domain.machine.Schema;
+import io.pawl.domain.machine.Slice;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.EnvelopeOwner;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.wire.Bytes;
+import java.util.Optional;
+
+/** Restores a backup on a running cluster, and holds back the writes that a restore would lose. */
+public final class RestoreSlice implements Slice, Gate, EnvelopeOwner {
+  @Override
+  public void declare(Schema schema) {
+    schema.command(RestoreChange.OPCODE, in -> RestoreChange.read(in, schema.slices()));
+    schema.tables(Table.Content.CLUSTER, RestoreTable.tables());
+    schema.refusals(RestoreRefusal.values());
+  }
+
+  @Override
+  public Optional<Refusal> refusal(State state, Command command) {
+    return RestoreTable.current(state)
+        .filter(restore -> !admits(restore.phase(), command, state))
+        .map(restore -> Refusal.of(RestoreRefusal.RESTORE_UNDER_WAY, restore.id()));
+  }
+
+  private static boolean admits(Phase phase, Command command, State state) {
+    boolean stopsWrites = phase == Phase.FROZEN || phase.isCommitted();
+    return !(command instanceof RestoreChange.Begin)
+        && (!stopsWrites || command.outlastsRestore(state));
+  }
+
+  @Override
+  public long envelopesUnder(State state, DekId key) {
+    return RestoreTable.current(state).filter(restore -> restore.key().equals(key)).isPresent()
+        ? state.counter(RestoreTable.ENVELOPES)
+        : 0;
+  }
+
+  /** Tools find a batch's envelopes in its log entry, and later in their own rows. */
+  @Override
+  public Optional<BoundEnvelope> envelopeIn(Bytes key, Bytes row) {
+    return Optional.empty();
+  }
+}
