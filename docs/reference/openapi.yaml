@@ -653,6 +653,25 @@ paths:
               schema: {$ref: '#/components/schemas/InitResponse'}
         '409': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Error'}
+  /v1/cluster/promise:
+    post:
+      tags: [internal]
+      operationId: requestPromise
+      summary: Stop this node's member for good, because the calling member is recovering their cluster
+      security: [{}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PromiseRequest'}
+      responses:
+        '200':
+          description: The member will never run again.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Promise'}
+        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Error'}
   /v1/cluster/upgrade:
     post:
       tags: [cluster]
@@ -1289,7 +1308,7 @@ components:
         detail: {type: string, description: Why the member is down.}
         role:
           type: string
-          description: '`leader`, `follower`, `candidate` or `joining`. If suspended, `copied`, `damaged` or `rejoining`.'
+          description: '`leader`, `follower`, `candidate` or `joining`. If suspended, `copied`, `damaged`, `rejoining` or `fenced`.'
         leader: {type: string, description: 'The leader''s name, or empty if the member knows of none.'}
         term: {type: integer, format: int64}
         applied:
@@ -1361,6 +1380,20 @@ components:
       properties:
         cluster: {type: string}
         last: {$ref: '#/components/schemas/LogPosition'}
+    PromiseRequest:
+      type: object
+      required: [cluster, recoverer]
+      properties:
+        cluster: {type: string}
+        recoverer: {type: string, description: The name of the calling node.}
+    Promise:
+      type: object
+      required: [id, last, complete_log, recoverers]
+      properties:
+        id: {type: string}
+        last: {$ref: '#/components/schemas/LogPosition'}
+        complete_log: {type: boolean, description: Whether the log has every entry that the member has acknowledged.}
+        recoverers: {type: array, items: {type: string}, description: Every node that has received the promise.}
     Upgraded:
       type: object
       required: [cluster_version, raised]

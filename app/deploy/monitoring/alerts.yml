@@ -29,6 +29,11 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} is not ready. Its /readyz lists the reasons."}
+      - alert: PawlForeignPeer
+        expr: pawl_foreign_peers > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} has met a node of another cluster, so clients may see two sets of secrets. Its log says what to do."}
       - alert: PawlDiskSpaceLow
         expr: pawl_disk_free_bytes < 2 * pawl_disk_reserve_bytes
         for: 10m

@@ -35,6 +35,11 @@ public record Member(String id, String address, String clientAddress) {
 
   /** Returns {@link #name} as a string, without the cost of validating it. */
   public String node() {
+    return nodeOf(id);
+  }
+
+  /** Returns the name of the node that a member id belongs to. */
+  public static String nodeOf(String id) {
     return id.substring(0, id.lastIndexOf(SEPARATOR));
   }
 }

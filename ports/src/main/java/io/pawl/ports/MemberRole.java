@@ -13,5 +13,12 @@ public enum MemberRole {
   /** Suspended: its data is damaged. */
   DAMAGED,
   /** Suspended: it was copied or damaged, and then restarted while it was being replaced. */
-  REJOINING
+  REJOINING,
+  /** Suspended: its log is intact, and it has promised to leave its cluster for a recovery. */
+  FENCED;
+
+  /** Whether the member's log can be relied on to contain every entry that it acknowledged. */
+  public boolean hasCompleteLog() {
+    return this != DAMAGED && this != REJOINING;
+  }
 }

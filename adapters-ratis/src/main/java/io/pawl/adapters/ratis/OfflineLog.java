@@ -3,12 +3,13 @@ package io.pawl.adapters.ratis;
 
 import com.google.common.io.MoreFiles;
 import io.pawl.adapters.ratis.stored.LogInspection;
-import io.pawl.adapters.ratis.stored.LogSummary;
+import io.pawl.adapters.ratis.stored.LogSummarizer;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.ports.Applier;
 import io.pawl.ports.LogCipher;
+import io.pawl.ports.LogSummary;
 import io.pawl.ports.error.LogError;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,7 +81,7 @@ public record OfflineLog(Path directory, ClusterId cluster) {
   /** Reads the whole log, without any key. */
   public LogSummary summarize() {
     try {
-      return LogSummary.read(
+      return LogSummarizer.read(
           new StoredLog(group()), latestSnapshot(group()).map(SnapshotDirectory::positionOf));
     } catch (IOException e) {
       throw failure("read the log", e);

@@ -369,7 +369,7 @@ final class MemberCommands {
       List<ClusterApi.Member> members = survey.members();
       ClusterApi.Member newest =
           withNewestLog(members).stream()
-              .min(Comparator.comparing(member -> !member.toStatus().hasCompleteLog()))
+              .min(Comparator.comparing(member -> !member.toStatus().log().role().hasCompleteLog()))
               .orElseThrow(() -> ClusterError.NOT_INITIALIZED.fault("No reachable node has data."));
       return Stream.of(
           new RecoveryPlan(

@@ -144,6 +144,16 @@ public final class HttpPeers implements Peers {
         ClusterApi.JoinResponse.class);
   }
 
+  /** Waits until the other node has stopped its member, and has read its log. */
+  public CompletableFuture<ClusterApi.Promise> requestPromise(
+      Member member, ClusterApi.PromiseRequest request) {
+    return send(
+        () ->
+            to(member.clientAddress(), "/v1/cluster/promise", LOG_SCAN_TIMEOUT)
+                .POST(BodyPublishers.ofString(Json.write(request))),
+        ClusterApi.Promise.class);
+  }
+
   @Override
   public String url(Member member) {
     return scheme + "://" + member.clientAddress();

@@ -26,6 +26,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.function.IntSupplier;
 
 /** The metrics of a node and its JVM, kept by the Prometheus client. */
 public final class PrometheusMetrics implements Metrics {
@@ -100,6 +101,15 @@ public final class PrometheusMetrics implements Metrics {
               gauge.call((double) members.caExpiry().getEpochSecond(), "members");
               gauge.call((double) clients.caExpiry().getEpochSecond(), "clients");
             })
+        .register(registry);
+  }
+
+  /** Exports how many of the nodes that this one knows run in another cluster. */
+  public void watchForeignPeers(IntSupplier count) {
+    GaugeWithCallback.builder()
+        .name("pawl_foreign_peers")
+        .help("Members and --join nodes that run in another cluster than this node.")
+        .callback(gauge -> gauge.call(count.getAsInt()))
         .register(registry);
   }
 

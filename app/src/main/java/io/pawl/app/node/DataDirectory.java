@@ -6,11 +6,11 @@ import static io.pawl.app.node.MemberFiles.deleteTree;
 import com.google.common.io.MoreFiles;
 import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.app.api.error.RequestError;
-import io.pawl.app.api.json.Json;
 import io.pawl.app.infra.CopyMarker;
 import io.pawl.app.infra.DiskFaults;
 import io.pawl.app.infra.FileSystemChecks;
 import io.pawl.app.infra.VersionMarker;
+import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
@@ -19,7 +19,6 @@ import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.DirectoryLock;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -32,7 +31,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * ID/                         the {@link MemberFiles} of member ID
- * pawl.internal/node          the current member, see {@link MemberIdentity}
+ * pawl.internal/node          the {@link NodeManifest}, which names the current member
  * pawl.internal/version       the cluster version, see {@link VersionMarker}
  * pawl.internal/created/ID    a {@link CopyMarker} for each member directory that Pawl created
  * pawl.internal/scratch/      temporary files, while a marker is being created
@@ -68,7 +67,8 @@ final class DataDirectory implements AutoCloseable {
   private final Path root;
   private final DirectoryLock lock;
   private final VersionMarker version;
-  private volatile Optional<MemberIdentity> identity = Optional.empty();
+  private Optional<MemberIdentity> identity = Optional.empty();
+  private Bytes manifest = Bytes.EMPTY;
 
   private DataDirectory(
       NodeSettings settings, Path root, VersionMarker version, DirectoryLock lock) {
@@ -128,14 +128,15 @@ final class DataDirectory implements AutoCloseable {
     identity = Optional.of(stored);
   }
 
-  /** Trusts the identity file only if it names a log that exists, or if no other member has one. */
+  /** Trusts the manifest only if it names a log that exists, or if no other member has one. */
   private Optional<MemberIdentity> findIdentity() throws IOException {
     Path file = root.resolve(NODE);
     Optional<MemberIdentity> stored = Optional.empty();
     Optional<Fault> malformed = Optional.empty();
     try {
       if (Files.exists(file)) {
-        stored = Optional.of(Json.read(Files.readAllBytes(file), MemberIdentity.class));
+        manifest = Bytes.wrap(Files.readAllBytes(file));
+        stored = Optional.of(NodeManifest.decode(manifest));
       }
     } catch (Fault fault) {
       malformed = Optional.of(fault);
@@ -206,57 +207,41 @@ final class DataDirectory implements AutoCloseable {
     } catch (IOException e) {
       throw DiskFaults.unavailable(root, e);
     }
-    return newIdentity(id, cluster, isFirstMember, fingerprint);
+    return MemberIdentity.of(
+        id, cluster, isFirstMember, settings.listen().advertised().toString(), fingerprint);
   }
 
-  private MemberIdentity newIdentity(
-      String id, ClusterId cluster, boolean isFirstMember, String fingerprint) {
-    return new MemberIdentity(
-        id,
-        cluster.toString(),
-        isFirstMember,
-        false,
-        settings.listen().advertised().toString(),
-        fingerprint,
-        Optional.empty(),
-        Optional.empty());
-  }
-
-  /** Durably makes this the directory's current member. */
+  /** Durably makes this the directory's current member. Does nothing if it is already. */
   void adopt(MemberIdentity member) {
+    Bytes content = NodeManifest.encode(member, version.get());
+    if (content.equals(manifest)) {
+      return;
+    }
     try {
-      DurableFile.replace(
-          root.resolve(NODE), Bytes.wrap(Json.write(member).getBytes(StandardCharsets.UTF_8)));
+      DurableFile.replace(root.resolve(NODE), content);
+      manifest = content;
       identity = Optional.of(member);
     } catch (IOException e) {
-      throw DiskFaults.unavailable(root, e);
+      if (!identity.equals(Optional.of(member))) {
+        throw DiskFaults.unavailable(root, e);
+      }
+      LOG.warn("Cannot add a checksum to {}. The node will retry. {}", NODE, e.toString());
     }
   }
 
-  /** Deletes the current member, so that the directory counts as empty. */
+  /** Deletes the manifest, so that the directory counts as empty. */
   void clear() {
     try {
       Files.delete(root.resolve(NODE));
-      deleteMember(identity.orElseThrow().id());
+      manifest = Bytes.EMPTY;
       identity = Optional.empty();
     } catch (IOException e) {
       throw DiskFaults.unavailable(root, e);
     }
   }
 
-  /** Records that the cluster has accepted this member, and deletes its predecessors' data. */
-  void markAccepted(MemberIdentity member) {
-    if (!member.accepted()) {
-      deleteOtherMembers(member);
-      filesOf(member).deleteSeed();
-    }
-    if (!member.accepted() || !member.listen().equals(settings.listen().advertised().toString())) {
-
-      adopt(member.acceptedAt(settings.listen().advertised().toString()));
-    }
-  }
-
-  private void deleteOtherMembers(MemberIdentity kept) {
+  /** Deletes the members that were replaced, and those that were never adopted. */
+  void deleteOtherMembers(MemberIdentity kept) {
     try {
       for (Path entry : MoreFiles.listFiles(root.resolve(CREATED))) {
         String id = String.valueOf(entry.getFileName());
@@ -269,7 +254,7 @@ final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /** Deletes a member from {@link #allocateMember} that was never adopted. */
+  /** Deletes a member that is not in the manifest. */
   void discard(MemberIdentity unadopted) {
     try {
       deleteMember(unadopted.id());

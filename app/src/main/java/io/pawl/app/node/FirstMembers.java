@@ -6,8 +6,14 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.pawl.app.Features;
 import io.pawl.app.api.DiskSpace;
 import io.pawl.app.infra.DiskFaults;
+import io.pawl.app.node.lifecycle.MemberIdentity;
+import io.pawl.app.node.lifecycle.Platform;
+import io.pawl.app.repair.Damage;
+import io.pawl.app.replica.RaftCipher;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.replica.UnwrappedKeys;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
@@ -15,6 +21,8 @@ import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.error.KekError;
+import io.pawl.ports.error.LogError;
 import io.pawl.ports.error.StoreError;
 import io.pawl.ports.support.OwnerOnly;
 import java.io.IOException;
@@ -25,16 +33,49 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/**
- * Creates the files of a new cluster's first member: from a backup to a seed, and from that to a
- * store and a log.
- */
+/** Creates the store and the log of a new cluster's first member. */
 record FirstMembers(NodeResources node) {
+  private static final Logger LOG = LoggerFactory.getLogger(FirstMembers.class);
+
+  /** Errors for which a recovery ignores the store. A wrong KEK still fails the log replay. */
+  private static final Set<Sentinel> UNUSABLE_STORE =
+      Set.of(LogError.SNAPSHOT_EMPTY, StoreError.STORE_UNSUPPORTED, KekError.KEK_MISMATCH);
+
   /** Binds the key of a scratch store to an id that no cluster has. */
   private static final ClusterId NO_CLUSTER = new ClusterId(0, 0);
 
-  MemberIdentity allocate() {
+  MemberIdentity empty() {
+    MemberIdentity first = allocate();
+    node.directory().logOf(first).create();
+    return first;
+  }
+
+  /** Builds a member from the backup that was uploaded. */
+  MemberIdentity fromBackup(Platform.Backup options) {
+    MemberIdentity first = allocate();
+    try {
+      convertBackup(first.clusterId(), options);
+      build(first);
+    } catch (RuntimeException e) {
+      node.directory().discard(first);
+      throw e;
+    } finally {
+      node.directory().deleteSource();
+    }
+    return first;
+  }
+
+  /** Implements {@link Platform#replay}. */
+  MemberIdentity fromMember(MemberIdentity stopped, boolean force, Consumer<State> authorization) {
+    writeBackup(stopped, force, authorization);
+    return fromBackup(new Platform.Backup(/* keepTokens= */ true, List.of()));
+  }
+
+  private MemberIdentity allocate() {
     long random = node.environment().entropy().nextBytes(Long.BYTES).getLong();
     return node.directory()
         .allocateMember(ClusterId.initializedBy(node.settings().name().value(), random), true);
@@ -70,38 +111,93 @@ record FirstMembers(NodeResources node) {
    * Turns the uploaded or locally written backup into the first snapshot of a new cluster. This
    * uses a scratch store: if the dropped tokens had ever been rows of the member's own, someone
    * with access to the disk could put them back.
-   *
-   * @param amendments see {@link StoreApplier#restore}
    */
-  void writeSeed(MemberIdentity first, boolean keepTokens, List<Command> amendments) {
-    ClusterId cluster = first.clusterId();
+  private void convertBackup(ClusterId cluster, Platform.Backup options) {
     Path file = node.directory().source();
     MemberIdentity scratch = node.directory().allocateMember(NO_CLUSTER, false);
     try (WriterRegistryStore store = node.openStore(scratch);
         UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(cluster))) {
       State state = Features.CATALOG.state(store);
       StoreApplier applier = new StoreApplier(Features.CATALOG, cluster, store, keys::find);
-      applier.restore(file, keepTokens, amendments, () -> node.keyGenerator(keys).bootstrap(state));
+      applier.restore(file, options.keepTokens(), options.amendments(), () -> node.keyGenerator(keys).bootstrap(state));
       keys.load(KeyTable.ring(state).orElseThrow());
       var unused = applier.writeSnapshot(file);
     } finally {
       node.directory().discard(scratch);
     }
-    node.directory().filesOf(first).moveToSeed(file);
   }
 
-  /**
-   * Builds a member's store and log from its seed, which stays unchanged so that this can be
-   * repeated.
-   */
-  void build(MemberIdentity first) {
-    MemberFiles files = node.directory().filesOf(first);
-    files.resetToSeed(node.engine());
+  /** Builds a member's store and log from the converted backup. */
+  private void build(MemberIdentity first) {
     try (WriterRegistryStore store = node.openStore(first)) {
       StoreApplier applier =
           new StoreApplier(Features.CATALOG, first.clusterId(), store, node.kek()::unwrap);
-      applier.readSnapshot(files.seed());
+      applier.readSnapshot(node.directory().source());
       node.directory().logOf(first).createAfter(applier);
+    }
+  }
+
+  /**
+   * Writes a backup of a stopped member, including the entries that are only in its log. They are
+   * replayed into a scratch store: some may be uncommitted, and must not reach the member's own
+   * store in case the recovery does not go ahead.
+   *
+   * @param force whether to keep the entries before any damage in the log, instead of failing
+   * @param authorization checks the caller against the replayed state. After a crash, the store
+   *     alone may be missing a revocation
+   */
+  private void writeBackup(MemberIdentity member, boolean force, Consumer<State> authorization) {
+    DataDirectory directory = node.directory();
+    MemberIdentity scratch = directory.allocateMember(member.clusterId(), false);
+    try (WriterRegistryStore replayed = node.openStore(scratch);
+        UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(member.clusterId()))) {
+      StoreApplier replay =
+          new StoreApplier(Features.CATALOG, member.clusterId(), replayed, node.kek()::unwrap);
+      if (exportStore(member)) {
+        replay.readSnapshot(directory.source());
+      }
+      directory.deleteSource();
+      boolean isComplete = true;
+      RaftCipher cipher = RaftCipher.of(Features.CATALOG, keys, Features.CATALOG.state(replayed));
+      try {
+        directory.logOf(member).replay(replay, cipher);
+      } catch (Fault fault) {
+        if (!force || !Damage.isDamage(fault) || replay.applied().index() == 0) {
+          throw fault;
+        }
+        LOG.warn("Recovering only up to entry {}. {}", replay.applied().index(), fault.detail());
+        isComplete = false;
+      }
+      new MemberStore(node, member).requireNotAheadOf(replay.applied().index());
+      State state = Features.CATALOG.state(replayed);
+      authorization.accept(state);
+      var unused = replay.writeSnapshot(directory.source());
+      if (!isComplete) {
+        directory.disown(member);
+        LOG.warn(
+            "The entries that were not recovered remain in {}. Delete that directory when you no longer need them.",
+            directory.filesOf(member).home());
+      }
+    } finally {
+      directory.discard(scratch);
+    }
+  }
+
+  /**
+   * Writes a stopped member's store to the backup file. Returns false if the store is empty or
+   * unusable, in which case the state has to come from the member's snapshot and log.
+   */
+  private boolean exportStore(MemberIdentity member) {
+    try (WriterRegistryStore store = node.openStore(member)) {
+      var unused =
+          new StoreApplier(Features.CATALOG, member.clusterId(), store, node.kek()::unwrap)
+              .writeSnapshot(node.directory().source());
+      return true;
+    } catch (Fault fault) {
+      if (UNUSABLE_STORE.contains(fault.sentinel()) || Damage.isDamage(fault)) {
+        return false;
+      }
+      throw fault;
     }
   }
 }

@@ -6,11 +6,12 @@ import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.MemberStatus;
 import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.api.error.RequestError;
+import io.pawl.app.node.lifecycle.MemberIdentity;
+import io.pawl.app.node.lifecycle.Survey;
 import io.pawl.app.replica.UnwrappedKeys;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind.Retry;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.Member;
@@ -19,14 +20,13 @@ import java.net.ConnectException;
 import java.net.http.HttpTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import javax.net.ssl.SSLException;
 
-/** The requests with which a node finds its cluster and joins it. All methods block. */
+/** The requests with which a node finds its cluster and joins it. Most methods block. */
 record JoinClient(NodeResources node) {
 
   /** Errors whose details are not relayed, because they would seem to describe this node. */
@@ -37,17 +37,23 @@ record JoinClient(NodeResources node) {
   private static final Set<Retry> UNDECIDED = Set.of(Retry.SHORTLY, Retry.WITH_BACKOFF);
 
   /**
-   * Returns the status of the reachable {@code --join} nodes and former peers.
+   * Returns the status of some members and of the {@code --join} nodes, as far as they respond.
    *
    * @param onFailure receives the address of each other node, and why it has reported no status
    */
-  List<MemberStatus> findPeers(
-      Optional<SuspendedMember> suspended, BiConsumer<String, String> onFailure) {
+  List<MemberStatus> findPeers(List<Member> members, BiConsumer<String, String> onFailure) {
     return node.peers()
         .statuses(
-            node.addressesOf(formerPeers(suspended)),
+            node.addressesOf(members),
             (address, failure) -> onFailure.accept(address, describe(failure)))
         .join();
+  }
+
+  /** Asks the members, and also the {@code --join} nodes in case members have moved. */
+  CompletableFuture<Survey> survey(MemberStatus self, List<Member> members) {
+    return node.peers()
+        .statuses(node.addressesOf(members))
+        .thenApply(all -> Survey.of(self, members, all));
   }
 
   /** Describes a failure without quoting the other node, because the description is public. */
@@ -66,39 +72,6 @@ record JoinClient(NodeResources node) {
     return "no valid response";
   }
 
-  /**
-   * Returns a member of a cluster that this node can join. The cluster must have a leader, because
-   * one without may be lost for good.
-   *
-   * @param suspended restricts the choice to clusters that have everything it acknowledged: its
-   *     own, or one that was recovered from a log at least as recent.
-   * @throws Fault if this release is too old for that cluster, or this node cannot unwrap its keys,
-   *     and would be a useless member
-   */
-  Optional<MemberStatus> chooseCluster(
-      List<MemberStatus> peers, Optional<SuspendedMember> suspended) {
-    Optional<MemberStatus> self = suspended.map(SuspendedMember::status);
-    return peers.stream()
-        .filter(peer -> peer.leader().isPresent())
-        .filter(peer -> self.map(it -> canReplace(peer, it)).orElse(true))
-        .filter(this::verify)
-        .findFirst();
-  }
-
-  private boolean canReplace(MemberStatus peer, MemberStatus suspended) {
-    return peer.cluster().equals(suspended.cluster()) || Survey.supersedes(peer, suspended);
-  }
-
-  /** Returns the status of the known nodes that are in another cluster, which has a leader. */
-  List<MemberStatus> findOtherClusters(RunningMember replica, Optional<SuspendedMember> suspended) {
-    List<Member> known = new ArrayList<>(replica.log().members());
-    known.addAll(formerPeers(suspended));
-    ClusterId own = replica.status().cluster();
-    return node.peers().statuses(node.addressesOf(known)).join().stream()
-        .filter(peer -> !peer.cluster().equals(own) && peer.leader().isPresent())
-        .toList();
-  }
-
   /** Whether a peer's cluster has a quorum. */
   boolean isServing(MemberStatus peer) {
     return node.peers()
@@ -107,15 +80,13 @@ record JoinClient(NodeResources node) {
         .join();
   }
 
-  private static List<Member> formerPeers(Optional<SuspendedMember> suspended) {
-    return suspended.map(member -> member.log().members()).orElse(List.of());
-  }
-
   /**
    * Checks that this node supports a peer's cluster version and can unwrap its keys. Returns false
    * if the peer is not serving.
+   *
+   * @throws Fault if this node would be a useless member
    */
-  private boolean verify(MemberStatus peer) {
+  boolean verify(MemberStatus peer) {
     peer.versions().cluster().requireSupported("The cluster at " + peer.member().clientAddress());
     try (UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(peer.cluster()))) {
       node.peers().keyRing(peer.member().clientAddress()).join().ifPresent(keys::load);
@@ -132,8 +103,7 @@ record JoinClient(NodeResources node) {
    * @return the index of the last log entry that the replica has acknowledged
    * @throws Fault until it is a member
    */
-  long requestJoin(
-      RunningMember replica, MemberIdentity identity, Optional<SuspendedMember> suspended) {
+  long requestJoin(RunningMember replica, MemberIdentity identity, List<Member> formerPeers) {
     Member self = replica.self();
     ClusterApi.JoinRequest request =
         new ClusterApi.JoinRequest(
@@ -147,7 +117,7 @@ record JoinClient(NodeResources node) {
     // Try the leader first. If that is this node, use its current address, which may have changed.
     replica.log().leader().ifPresent(it -> members.add(it.id().equals(self.id()) ? self : it));
     members.addAll(replica.log().members());
-    members.addAll(formerPeers(suspended));
+    members.addAll(formerPeers);
     Set<String> addresses = node.addressesOf(members);
     Fault last = LogError.NO_LEADER.fault("No leader is reachable through %s.", addresses);
     for (String address : addresses) {

@@ -3,13 +3,14 @@ package io.pawl.app.node;
 
 import com.google.common.io.MoreFiles;
 import io.pawl.adapters.ratis.OfflineLog;
+import io.pawl.app.node.lifecycle.MemberIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the member of a data directory whose identity file is damaged or missing. */
+/** Finds the member of a data directory whose manifest is damaged or missing. */
 final class LostIdentity {
   private LostIdentity() {}
 
@@ -38,6 +39,7 @@ final class LostIdentity {
                 /* accepted= */ true,
                 /* listen= */ "",
                 /* fingerprint= */ "",
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty()));
       }

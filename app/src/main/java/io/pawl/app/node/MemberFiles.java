@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * log/              the Raft log, votes and snapshots
  * store-ENGINE/     the storage engine's files
  * corrupt-store/    the previous store, while it is being rebuilt
- * seed              the state of a restored cluster, until its first member has started
+ * seed              what an interrupted restore by Pawl 1.1 may have left
  * </pre>
  *
  * <p>The store can be rebuilt from the latest snapshot and the log. This is how a node replaces a
@@ -40,7 +40,7 @@ record MemberFiles(Path home) {
     return home.resolve("log");
   }
 
-  Path seed() {
+  private Path seed() {
     return home.resolve("seed");
   }
 
@@ -64,27 +64,6 @@ record MemberFiles(Path home) {
     for (Path path : ownedPaths()) {
       FileSystemChecks.requireNoLinks(path);
     }
-  }
-
-  /** Durably makes a file the seed. */
-  void moveToSeed(Path file) {
-    try {
-      DurableFile.createDirectories(home);
-      Files.move(file, seed(), StandardCopyOption.ATOMIC_MOVE);
-      DurableFile.sync(home);
-    } catch (IOException e) {
-      throw DiskFaults.unavailable(home, e);
-    }
-  }
-
-  /**
-   * Deletes what an interrupted attempt has built from the seed. The member must never have been
-   * adopted.
-   */
-  void resetToSeed(Engine engine) {
-    FileSystemChecks.requireNotLink(home);
-    deleteTree(log());
-    deleteTree(store(engine));
   }
 
   void deleteSeed() {

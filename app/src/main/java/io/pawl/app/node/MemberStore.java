@@ -5,6 +5,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.app.Features;
 import io.pawl.app.api.error.ClusterError;
+import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.app.repair.Damage;
 import io.pawl.app.replica.EncryptedEngine;
 import io.pawl.app.replica.KeyGenerator;

@@ -4,12 +4,16 @@ package io.pawl.app.node;
 import static java.util.stream.Collectors.joining;
 
 import io.pawl.app.api.MemberStatus;
-import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.error.ClusterError;
-import io.pawl.app.server.http.Router;
-import io.pawl.domain.fault.CoreError;
+import io.pawl.app.node.lifecycle.Event;
+import io.pawl.app.node.lifecycle.Interpreter;
+import io.pawl.app.node.lifecycle.Lifecycle;
+import io.pawl.app.node.lifecycle.NodeState;
+import io.pawl.app.node.lifecycle.Survey;
+import io.pawl.app.node.lifecycle.Suspension;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.Member;
+import io.pawl.ports.MemberRole;
 import io.pawl.ports.error.KekError;
 import io.pawl.ports.error.LogError;
 import java.time.Duration;
@@ -17,60 +21,40 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this node in its cluster. While no member is running, it looks for a cluster to join. After
- * that, it checks every few seconds that the member still belongs to the cluster, has lost no
- * entries, and has not diverged from the others.
- *
- * <p>This class decides what to do from the responses that {@link JoinClient} gets, and {@link
- * Supervisor} carries it out.
+ * Polls the peers, and reports to the {@link Lifecycle} what it finds. While no member is running,
+ * it looks for a cluster to join. After that, it checks every few seconds that the member still
+ * belongs to the cluster, has lost no entries, and has not diverged from the others.
  */
 final class Membership implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
   private static final Duration SETTLED_POLL_INTERVAL = Duration.ofSeconds(2);
   private static final Duration KEK_RETRY_INTERVAL = Duration.ofSeconds(1);
-
-  /** How many times to retry a name conflict. The other member may be shutting down. */
-  private static final int MAX_NAME_ATTEMPTS = 25;
+  private static final Duration SURVEY_INTERVAL = Duration.ofSeconds(10);
 
   private final NodeResources node;
-  private final Consumer<Fault> halt;
-  private final JoinClient client;
   private final Supervisor supervisor;
+  private final JoinClient client;
   private final Thread thread = new Thread(this::run, "pawl-membership");
-  private final AtomicBoolean stopped = new AtomicBoolean();
+
+  private volatile boolean isClosed;
+  private volatile int foreignPeers;
 
   // Confined to the polling thread.
-  private int nameAttempts;
+  private long nextSurveyNanos;
+  private Optional<String> loggedAdvice = Optional.empty();
 
-  Membership(NodeResources node, Consumer<Fault> halt) {
+  Membership(NodeResources node, Supervisor supervisor) {
     this.node = node;
-    this.halt = halt;
+    this.supervisor = supervisor;
     this.client = new JoinClient(node);
-    this.supervisor = new Supervisor(node, this::halt);
+    this.nextSurveyNanos = node.scheduler().nanos();
     thread.setDaemon(true);
-  }
-
-  /** Returns the current routes, which change when the member starts or stops. */
-  Router router() {
-    return supervisor.router();
-  }
-
-  NodeObserver.Observation observe() {
-    return supervisor.observe();
-  }
-
-  /** Starts the member stored in the data directory, if there is one and it may run. */
-  void open() {
-    supervisor.open();
-  }
-
-  /** Transfers leadership, if this member has it. */
-  void transferLeadership() {
-    supervisor.replica().ifPresent(RunningMember::transferLeadership);
   }
 
   /** Starts polling. The node must accept HTTP requests by now. */
@@ -78,137 +62,140 @@ final class Membership implements AutoCloseable {
     thread.start();
   }
 
+  /** How many of the known nodes ran in another cluster, when they were last asked. */
+  int foreignPeers() {
+    return foreignPeers;
+  }
+
   private void run() {
-    while (!stopped.get()) {
-      Optional<RunningMember> replica = supervisor.replica();
-      try {
-        boolean isSettled = false;
-        if (replica.isPresent()) {
-          isSettled = confirmMembership(replica.get());
-        } else if (supervisor.retryStart()) {
-          Thread.sleep(KEK_RETRY_INTERVAL.toMillis());
-          continue;
-        } else if (!supervisor.hasGivenUp()) {
-          findCluster();
-        }
-        Thread.sleep((isSettled ? SETTLED_POLL_INTERVAL : POLL_INTERVAL).toMillis());
-      } catch (InterruptedException e) {
-        return;
-      } catch (RuntimeException e) {
-        // Halt, unless the replica has failed or stopped meanwhile, which can cause any exception.
-        if (replica.equals(supervisor.replica())
-            && replica.filter(it -> it.failure().isDone()).isEmpty()) {
-          halt(e);
-        }
+    try {
+      while (!isClosed) {
+        Thread.sleep(poll().toMillis());
       }
+    } catch (InterruptedException | Fault closed) {
+      // Only a supervisor that has been closed refuses a report.
     }
   }
 
-  private void findCluster() {
-    Optional<SuspendedMember> suspended = supervisor.suspended();
-    Map<String, String> failures = new ConcurrentSkipListMap<>();
-    List<MemberStatus> peers = client.findPeers(suspended, failures::put);
-    Optional<MemberStatus> peer;
+  /** Makes one observation, and returns how long to wait before the next. */
+  private Duration poll() {
+    Lifecycle lifecycle = supervisor.lifecycle();
+    NodeState state = lifecycle.state();
+    Optional<RunningMember> replica =
+        supervisor.replica().filter(any -> state instanceof NodeState.Running);
     try {
-      peer = client.chooseCluster(peers, suspended);
+      if (state instanceof NodeState.Running running && replica.isPresent()) {
+        return confirmMembership(lifecycle, running, replica.get());
+      } else if (state instanceof NodeState.AwaitingKek) {
+        supervisor.report(lifecycle, new Event.Retry());
+        return KEK_RETRY_INTERVAL;
+      } else if (state instanceof NodeState.Empty || state instanceof NodeState.Suspended) {
+        supervisor.report(lifecycle, findCluster(lifecycle));
+      }
+    } catch (RuntimeException e) {
+      // A member that has failed or stopped can cause any exception. Its first failure counts.
+      Fault fault = Interpreter.asFault(e);
+      replica.ifPresentOrElse(
+          it -> it.failure().complete(fault),
+          () -> supervisor.report(lifecycle, new Event.Failed(fault)));
+    }
+    return POLL_INTERVAL;
+  }
+
+  private Event findCluster(Lifecycle lifecycle) {
+    Optional<Suspension> suspended = lifecycle.state().suspended();
+    List<Member> formerPeers = formerPeers(lifecycle.state());
+    Map<String, String> failures = new ConcurrentSkipListMap<>();
+    List<MemberStatus> peers = client.findPeers(formerPeers, failures::put);
+    try {
+      Optional<MemberStatus> peer =
+          peers.stream().filter(lifecycle::mayJoin).filter(client::verify).findFirst();
+      if (peer.isPresent()) {
+        return new Event.Found(peer.get());
+      }
     } catch (Fault fault) {
       if (fault.sentinel() != KekError.KEK_UNAVAILABLE) {
         throw fault;
       }
-      supervisor.setJoinProgress("Waiting for the KEK. " + fault.detail());
-      return;
+      return new Event.NotFound("Waiting for the KEK. " + fault.detail());
     }
-    if (peer.isPresent()) {
-      supervisor.join(peer.get(), suspended);
-    } else if (suspended.isPresent()) {
-      supervisor.setJoinProgress("");
-      Survey.earlierRecovery(suspended.get().status(), peers)
-          .ifPresent(reason -> supervisor.updateReason(suspended.get(), reason));
-    } else {
-      peers.stream()
-          .filter(it -> it.leader().isEmpty())
-          .forEach(it -> failures.put(it.member().clientAddress(), "no leader"));
-      supervisor.setJoinProgress(
-          node.settings().otherNodes().isEmpty()
-              ? "Started without --join. To initialize a new cluster, run `pawl init`."
-              : "None of the --join nodes is in a cluster with a leader. Check that --join"
-                  + " lists the --http addresses of members."
-                  + failures.entrySet().stream()
-                      .map(failure -> " %s: %s.".formatted(failure.getKey(), failure.getValue()))
-                      .collect(joining()));
+    if (suspended.isPresent()) {
+      Survey survey = Survey.of(node.status(suspended.get()), formerPeers, peers);
+      watchLineage(survey);
+      return new Event.NotFound(survey.advice().orElse(""));
     }
+    peers.stream()
+        .filter(it -> it.leader().isEmpty())
+        .forEach(it -> failures.put(it.member().clientAddress(), "no leader"));
+    return new Event.NotFound(
+        node.settings().otherNodes().isEmpty()
+            ? "Started without --join. To initialize a new cluster, run `pawl init`."
+            : "None of the --join nodes is in a cluster with a leader. Check that --join"
+                + " lists the --http addresses of members."
+                + failures.entrySet().stream()
+                    .map(failure -> " %s: %s.".formatted(failure.getKey(), failure.getValue()))
+                    .collect(joining()));
   }
 
-  /**
-   * Advances the join, or confirms that this node is still a member. Returns whether its membership
-   * is settled, so that it can poll less often.
-   */
-  private boolean confirmMembership(RunningMember replica) {
-    MemberIdentity self = node.directory().identity().orElseThrow();
+  /** Advances the join, or confirms that this node is still a member. */
+  private Duration confirmMembership(
+      Lifecycle lifecycle, NodeState.Running running, RunningMember replica) {
     long acknowledged;
     try {
-      acknowledged = client.requestJoin(replica, self, supervisor.suspended());
+      acknowledged = client.requestJoin(replica, running.self(), formerPeers(running));
     } catch (Fault refusal) {
-      onRefusal(replica, self, refusal);
+      boolean isOrphan =
+          refusal.sentinel() == LogError.STATE_MISMATCH
+              && survey(running, replica).foreigners().stream().anyMatch(client::isServing)
+              && replica.log().status().role() == MemberRole.JOINING;
+      supervisor.report(lifecycle, new Event.Refused(refusal, isOrphan));
+      surveyIfDue(running, replica);
       // During a membership change, the leader is waiting to hear from the others. Poll again soon.
-      return self.accepted() && refusal.sentinel() != LogError.MEMBERS_CHANGING;
+      return running.self().accepted() && refusal.sentinel() != LogError.MEMBERS_CHANGING
+          ? SETTLED_POLL_INTERVAL
+          : POLL_INTERVAL;
     }
-    nameAttempts = 0;
     if (replica.log().status().last().index() < acknowledged) {
-      String detail = "The log ends before acknowledged entry %s.".formatted(acknowledged);
-      replica.failure().complete(ClusterError.MEMBER_LOST_DATA.fault(detail));
-      return false;
+      throw ClusterError.MEMBER_LOST_DATA.fault(
+          "The log ends before acknowledged entry %s.", acknowledged);
     }
-    supervisor.onAccepted(replica);
-
+    supervisor.report(lifecycle, new Event.Confirmed(node.scheduler().nanos()));
     replica.checkDivergence().ifPresent(replica.failure()::complete);
-    return true;
+    surveyIfDue(running, replica);
+    return SETTLED_POLL_INTERVAL;
   }
 
-  /** Rethrows a refusal that no retry can overcome. */
-  private void onRefusal(RunningMember replica, MemberIdentity self, Fault refusal) {
-    supervisor.setJoinProgress(
-        refusal.sentinel() == LogError.MEMBERS_CHANGING
-            ? "Waiting for the leader to add this node."
-            : String.valueOf(refusal.getMessage()));
-    Sentinel reason = refusal.sentinel();
-    if (reason.isAnyOf(
-        LogError.MEMBER_REMOVED,
-        CoreError.RELEASE_TOO_OLD,
-        CoreError.SLOT_TAKEN,
-        AccessError.NOT_PERMITTED)) {
-      throw refusal;
-    }
-    if (reason == LogError.NAME_IN_USE && ++nameAttempts > MAX_NAME_ATTEMPTS) {
-      throw refusal;
-    }
-    if (reason == LogError.STATE_MISMATCH) {
-      leaveIfReplaced(replica, self);
+  private void surveyIfDue(NodeState.Running running, RunningMember replica) {
+    if (node.scheduler().nanos() - nextSurveyNanos >= 0) {
+      var unused = survey(running, replica);
     }
   }
 
-  /** Leaves a cluster only for another one that is serving, because its own may still need it. */
-  private void leaveIfReplaced(RunningMember replica, MemberIdentity self) {
-    List<MemberStatus> others = client.findOtherClusters(replica, supervisor.suspended());
-    if (!self.accepted() && !self.bootstrapper() && others.stream().anyMatch(client::isServing)) {
-      // The cluster was lost before this node had joined, and was recovered under a new id.
-      supervisor.abandonJoin(replica);
-    }
+  private Survey survey(NodeState.Running running, RunningMember replica) {
+    List<Member> known =
+        Stream.concat(replica.log().members().stream(), formerPeers(running).stream()).toList();
+    Survey survey = client.survey(replica.status(), known).join();
+    nextSurveyNanos = node.scheduler().nanos() + SURVEY_INTERVAL.toNanos();
+    watchLineage(survey);
+    return survey;
   }
 
-  private void halt(RuntimeException reason) {
-    if (stopped.compareAndSet(false, true)) {
-      halt.accept(
-          reason instanceof Fault fault
-              ? fault
-              : new Fault(CoreError.INTERNAL_ERROR, reason.toString(), reason));
+  private void watchLineage(Survey survey) {
+    foreignPeers = survey.foreigners().size();
+    Optional<String> advice = survey.advice().filter(any -> foreignPeers > 0);
+    if (advice.isPresent() && !advice.equals(loggedAdvice)) {
+      LOG.error("A peer belongs to another cluster. {}", advice.get());
     }
+    loggedAdvice = advice;
+  }
+
+  private static List<Member> formerPeers(NodeState state) {
+    return state.suspended().map(member -> member.log().members()).orElse(List.of());
   }
 
   @Override
   public void close() {
-    stopped.set(true);
+    isClosed = true;
     thread.interrupt();
-    supervisor.close();
   }
 }

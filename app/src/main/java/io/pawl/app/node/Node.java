@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A running node. It accepts HTTP requests immediately, and becomes a member once it has joined or
- * initialized a cluster. See {@link Membership}.
+ * initialized a cluster. See {@link Supervisor}.
  */
 public final class Node implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
@@ -129,25 +129,28 @@ public final class Node implements AutoCloseable {
                             directory.backupLedger(),
                             scheduler)),
             () -> shutdownNotice);
-    Membership membership = closeables.add(new Membership(resources, halt));
-    membership.open();
+    Supervisor supervisor = closeables.add(new Supervisor(resources));
+    supervisor.open();
+    Membership membership = closeables.add(new Membership(resources, supervisor));
+    metrics.watchForeignPeers(membership::foreignPeers);
     HttpServer.Tls tls = null;
     if (memberCredentials != null) {
       tls = new HttpServer.Tls(memberCredentials.everyone(), memberCredentials.members());
       metrics.watchAuthorities(memberCredentials.members(), memberCredentials.clients());
     }
     HttpServer server =
-        closeables.add(HttpServer.start(settings.http().socket(), tls, membership::router));
-    listenForProxy(server, membership);
+        closeables.add(HttpServer.start(settings.http().socket(), tls, supervisor::router));
+    listenForProxy(server, supervisor);
+    supervisor.onHalt(halt);
     membership.start();
-    closeables.add(new NodeObserver(membership::observe)).start();
-    closeables.add(() -> withdraw(server, membership));
+    closeables.add(new NodeObserver(supervisor::observe)).start();
+    closeables.add(() -> withdraw(server, supervisor));
   }
 
-  private void listenForProxy(HttpServer server, Membership membership) {
+  private void listenForProxy(HttpServer server, Supervisor supervisor) {
     InetSocketAddress address = settings.security().plainHttp();
     if (address != null) {
-      server.listen(address, /* tls= */ null, () -> membership.router().withoutDiscovery());
+      server.listen(address, /* tls= */ null, () -> supervisor.router().withoutDiscovery());
       LOG.info(
           "Listening on port {} without TLS. Only a proxy should be able to reach it.",
           address.getPort());
@@ -157,10 +160,10 @@ public final class Node implements AutoCloseable {
   /**
    * Steers clients and leadership away from this node, which keeps serving meanwhile (ADR 0066).
    */
-  private void withdraw(HttpServer server, Membership membership) {
+  private void withdraw(HttpServer server, Supervisor supervisor) {
     LOG.info("Shutting down.");
     shutdownNotice = Optional.of("This member is shutting down.");
-    membership.transferLeadership();
+    supervisor.replica().ifPresent(RunningMember::transferLeadership);
     server.disableKeepAlive();
     Uninterruptibles.sleepUninterruptibly(shutdownDelay);
   }

@@ -11,6 +11,8 @@ import io.pawl.app.infra.CachingKek;
 import io.pawl.app.infra.HttpPeers;
 import io.pawl.app.infra.PrometheusMetrics;
 import io.pawl.app.infra.SystemScheduler;
+import io.pawl.app.node.lifecycle.MemberIdentity;
+import io.pawl.app.node.lifecycle.Suspension;
 import io.pawl.app.replica.EncryptedEngine;
 import io.pawl.app.replica.KeyGenerator;
 import io.pawl.app.replica.UnwrappedKeys;
@@ -18,6 +20,7 @@ import io.pawl.app.server.pipeline.Environment;
 import io.pawl.app.server.service.cluster.DiskReserve;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.Kek;
 import io.pawl.ports.Member;
 import io.pawl.ports.ReplicatedLog;
@@ -89,6 +92,17 @@ record NodeResources(
     members.forEach(member -> addresses.add(member.clientAddress()));
     addresses.addAll(settings.otherNodes());
     return addresses;
+  }
+
+  MemberStatus status(Suspension member) {
+    LogPosition last = member.log().last();
+    return status(
+        member.identity(),
+        new ReplicatedLog.Status(member.role(), last.term(), 0, 0, last),
+        /* leader= */ Optional.empty(),
+        /* revision= */ 0,
+        directory.version().get(),
+        Optional.of(member.reason()));
   }
 
   /** Returns the status that this node reports for a member, running or suspended. */

@@ -12,6 +12,7 @@ import io.pawl.app.api.MemberStatus;
 import io.pawl.app.backup.ScheduledBackups;
 import io.pawl.app.console.ConsoleFiles;
 import io.pawl.app.infra.BackupSpool;
+import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.app.repair.Scrubber;
 import io.pawl.app.replica.CachedStore;
 import io.pawl.app.replica.MonitoredStore;
@@ -64,6 +65,7 @@ final class RunningMember implements AutoCloseable {
   private final Replica replica;
   private final ReplicatedLog log;
   private final Server server;
+  private final Router router;
   private volatile Optional<ClusterId> originalCluster = Optional.empty();
 
   /**
@@ -112,6 +114,7 @@ final class RunningMember implements AutoCloseable {
         new Server.Platform(
             self, node.peers(), this::status, disk, node::certificateProblem, openSpool(), init);
     server = closeables.add(new Server(Features.ALL, replica, node.environment(), platform));
+    router = createRouter();
     closeables.add(node.scheduler().repeat(replica::maintainKeys, Replica.KEY_CHECK_INTERVAL));
     closeables.add(node.scheduler().repeat(this::clearKekCache, KEK_CACHE_INTERVAL));
     for (Server.Task task : Iterables.concat(server.monitors(), server.jobs())) {
@@ -148,7 +151,7 @@ final class RunningMember implements AutoCloseable {
   }
 
   private Replica.Settings replicaSettings() {
-    // Check the flag against the cluster id, because the identity file is not authenticated.
+    // Check the flag against the cluster id, because the manifest is not authenticated.
     boolean isFirstMember =
         identity.bootstrapper()
             && identity.clusterId().isInitializedBy(node.settings().name().value());
@@ -186,6 +189,10 @@ final class RunningMember implements AutoCloseable {
 
   /** Returns the routes that this member serves. */
   Router router() {
+    return router;
+  }
+
+  private Router createRouter() {
     Supplier<String> addresses =
         Suppliers.memoizeWithExpiration(this::addresses, ADDRESS_CHECK_INTERVAL);
     return new Router(

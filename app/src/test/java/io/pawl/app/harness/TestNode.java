@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -176,6 +177,12 @@ public final class TestNode implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Edits the JSON in a stopped node's manifest, and drops the checksum. */
+  public void editManifest(UnaryOperator<String> edit) throws IOException {
+    Path manifest = data.resolve("pawl.internal/node");
+    Files.writeString(manifest, edit.apply(Files.readAllLines(manifest).get(0)));
   }
 
   private boolean isAccepted() {

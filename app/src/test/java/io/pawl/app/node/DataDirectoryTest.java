@@ -9,6 +9,7 @@ import io.pawl.app.infra.Engines;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.node.NodeSettings.Limits;
 import io.pawl.app.node.NodeSettings.Security;
+import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.writer.NodeName;
@@ -48,7 +49,7 @@ final class DataDirectoryTest {
 
     try (DataDirectory directory = open()) {
       Files.writeString(directory.backup(), "uploaded");
-      directory.markAccepted(createMember(directory));
+      directory.deleteOtherMembers(createMember(directory));
       Files.delete(directory.backup());
     }
     open().close();
@@ -60,7 +61,7 @@ final class DataDirectoryTest {
   void joining_deletes_the_previous_member_but_not_copies_of_it() throws IOException {
     try (DataDirectory directory = open()) {
       MemberIdentity previous = createMember(directory);
-      directory.markAccepted(previous);
+      directory.deleteOtherMembers(previous);
       List<Path> copies =
           List.of(data.resolve("n1-deadbeef"), data.resolve(previous.id() + ".bak"));
       for (Path copy : copies) {
@@ -71,7 +72,7 @@ final class DataDirectoryTest {
       assertThat(directory.filesOf(previous).log())
           .as("until the cluster accepts its successor")
           .exists();
-      directory.markAccepted(current);
+      directory.deleteOtherMembers(current);
 
       assertThat(directoryOf(previous)).doesNotExist();
       assertThat(directory.filesOf(current).log()).isNotEmptyDirectory();
@@ -87,7 +88,7 @@ final class DataDirectoryTest {
 
       directory.filesOf(previous).deleteOtherStores(Engines.named("rocksdb"));
       assertThat(directoryOf(previous).resolve("store-mvstore")).doesNotExist();
-      directory.markAccepted(createMember(directory));
+      directory.deleteOtherMembers(createMember(directory));
 
       assertThat(directory.filesOf(previous).log()).doesNotExist();
       assertThat(copy).hasContent(CONTENT);
@@ -120,7 +121,7 @@ final class DataDirectoryTest {
       Files.createSymbolicLink(
           directoryOf(directory.allocateMember(CLUSTER, false)), data.resolve("elsewhere"));
 
-      directory.markAccepted(createMember(directory));
+      directory.deleteOtherMembers(createMember(directory));
     }
 
     assertThat(victim).hasContent(CONTENT);
@@ -140,7 +141,7 @@ final class DataDirectoryTest {
     }
 
     try (DataDirectory directory = open()) {
-      directory.markAccepted(createMember(directory));
+      directory.deleteOtherMembers(createMember(directory));
 
       assertThat(directoryOf(failedJoin)).doesNotExist();
       assertThat(directoryOf(failedRestore)).doesNotExist();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.app.fuzz.Errors;
 import io.pawl.app.fuzz.FuzzTarget;
 import io.pawl.app.fuzz.Samples;
+import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import io.pawl.app.cli.Shell;
 import io.pawl.app.infra.Engines;
+import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.domain.key.ClusterId;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -87,7 +88,7 @@ final class VolumeTest {
       MemberIdentity member = directory.allocateMember(new ClusterId(1, 2), true);
       directory.adopt(member);
       directory.filesOf(member).openStore(Engines.named("mvstore")).close();
-      directory.markAccepted(member);
+      directory.adopt(member.acceptedAt(member.listen()));
     }
   }
 

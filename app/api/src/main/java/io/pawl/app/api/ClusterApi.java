@@ -56,8 +56,8 @@ public final class ClusterApi {
    * @param state {@code up} or {@code down}
    * @param detail why the member is down
    * @param role {@code leader}, {@code follower} or {@code candidate}, or {@code joining} if the
-   *     node is not a member yet. A suspended member is {@code copied}, {@code damaged} or {@code
-   *     rejoining}
+   *     node is not a member yet. A suspended member is {@code copied}, {@code damaged}, {@code
+   *     rejoining} or {@code fenced}
    * @param leader the name of the leader; an empty string if the member knows of none
    * @param version the release of Pawl that it runs
    * @param supportedVersion the highest cluster version that its release supports
@@ -209,6 +209,26 @@ public final class ClusterApi {
    *     leader
    */
   public record JoinResponse(long acknowledged) {}
+
+  /**
+   * Asks a member to leave its cluster for good.
+   *
+   * @param recoverer the name of the node that is recovering the cluster
+   */
+  public record PromiseRequest(String cluster, String recoverer) {}
+
+  /**
+   * A member's durable promise never to run again.
+   *
+   * @param last the end of its log, which no longer changes
+   * @param completeLog whether that log has every entry that the member has acknowledged
+   * @param recoverers the name of every node that has received the promise
+   */
+  public record Promise(String id, LogPosition last, boolean completeLog, List<String> recoverers) {
+    public String node() {
+      return io.pawl.ports.Member.nodeOf(id);
+    }
+  }
 
   /** A member's state digest at a log index; empty if the member has no digest for that index. */
   public record Digest(Optional<Long> digest) {}

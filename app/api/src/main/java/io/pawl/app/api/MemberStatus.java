@@ -5,7 +5,6 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.Member;
-import io.pawl.ports.MemberRole;
 import io.pawl.ports.ReplicatedLog;
 import java.time.Instant;
 import java.util.List;
@@ -84,13 +83,8 @@ public record MemberStatus(
   /** Whether the member only reports on its stored data, and takes no part in Raft. */
   public boolean isSuspended() {
     return switch (log.role()) {
-      case COPIED, DAMAGED, REJOINING -> true;
+      case COPIED, DAMAGED, REJOINING, FENCED -> true;
       case LEADER, FOLLOWER, CANDIDATE, JOINING -> false;
     };
-  }
-
-  /** Whether the member's log can be relied on to contain every entry that it acknowledged. */
-  public boolean hasCompleteLog() {
-    return !isSuspended() || log.role() == MemberRole.COPIED;
   }
 }

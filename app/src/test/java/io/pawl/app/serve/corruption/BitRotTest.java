@@ -161,8 +161,7 @@ final class BitRotTest {
       cluster.node(0).awaitAccepted();
       String id = cluster.node(0).clusterId().toString();
       cluster.stop(0);
-      Path identity = cluster.node(0).data.resolve("pawl.internal/node");
-      Files.writeString(identity, Files.readString(identity).replace(id, Ascii.toUpperCase(id)));
+      cluster.node(0).editManifest(json -> json.replace(id, Ascii.toUpperCase(id)));
       Files.createDirectory(cluster.node(0).memberDirectory().resolve("corrupt-store"));
 
       cluster.start(0);

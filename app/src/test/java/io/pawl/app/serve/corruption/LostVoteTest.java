@@ -63,10 +63,7 @@ final class LostVoteTest {
     try (TestNode node = new TestNode(directory).start()) {
       node.awaitAccepted();
       node.stop();
-      Path identity = node.data.resolve("pawl.internal/node");
-      Files.writeString(
-          identity,
-          Files.readString(identity).replace("\"accepted\":true", "\"accepted\":" + accepted));
+      node.editManifest(json -> json.replace("\"accepted\":true", "\"accepted\":" + accepted));
       for (Path logOrStore : MoreFiles.listFiles(node.memberDirectory())) {
         MoreFiles.deleteDirectoryContents(logOrStore, RecursiveDeleteOption.ALLOW_INSECURE);
       }

@@ -117,6 +117,7 @@ final class MonitoringTest {
     expect(() -> cluster.memberCa().reissue(Duration.ofDays(5)), "PawlCertificateExpiringSoon");
     expect(this::guessTokens, "PawlHighDenialRate");
     expect(this::floodAuditLog, "PawlAuditLogOverrun");
+    splitOffNode();
     expect(this::corruptSnapshot, "PawlDiskCorruption");
     expect(this::stopMajority, "PawlMemberDown", "PawlMemberNotReady", "PawlNoLeader");
     expect(
@@ -229,6 +230,24 @@ final class MonitoringTest {
     TestDirectories.corrupt(
         TestDirectories.largestFile(cluster.node(2).data, "snapshot\\.[0-9_]+"));
     prometheus.awaitMatch("pawl_scrubs_total{outcome='damaged'} == 1");
+  }
+
+  /** Initializes another cluster at a member's address, and then brings the member back. */
+  private void splitOffNode() throws IOException {
+    TestNode node = cluster.node(2);
+    Path data = node.data;
+    expect(
+        () -> {
+          node.stop();
+          node.data = directory.resolve("other");
+          node.join = List.of();
+          node.start();
+        },
+        "PawlForeignPeer");
+    node.stop();
+    node.data = data;
+    cluster.start(2);
+    cluster.awaitReady();
   }
 
   private void stopMajority() {

@@ -103,10 +103,12 @@ final class MovedDataTest {
       String forced = stale.keys().cluster();
       assertThat(stale.get("late")).isEmpty();
 
-      assertThat(newer.cluster().recover().cluster()).isNotEqualTo(forced);
+      assertThat(newer.cluster().status().role()).contains("fenced");
+      assertThatThrownBy(newer.cluster()::recover)
+          .hasMessageContaining("n3 has started a recovery too");
+      assertThat(newer.cluster().forceRecovery().cluster()).isNotEqualTo(forced);
 
       assertThat(newer.get("late").orElseThrow().text()).isEqualTo(SECRET);
-      cluster.awaitMembers(0, 1);
     }
   }
 }

@@ -414,10 +414,7 @@ final class ForgedConfigurationTest {
         TestDirectories.delete(log);
         // Without a vote, the log would count as erased whatever the flag says.
         Files.writeString(Files.createDirectory(log).resolve("raft-meta"), "term=0\nvotedFor=\n");
-        Path identity = node.data.resolve("pawl.internal/node");
-        Files.writeString(
-            identity,
-            Files.readString(identity)
+        node.editManifest(json -> json
                 .replaceAll("(\"bootstrapper\" *: *)false", "$1true")
                 .replaceAll("(\"accepted\" *: *)true", "$1false"));
       }

@@ -49,11 +49,8 @@ final class StoreConversionTest {
     // The directory must not count as a copy.
     Path marker =
         node.data.resolve("pawl.internal/created").resolve(node.memberDirectory().getFileName());
-    Path identity = node.data.resolve("pawl.internal/node");
-    Files.writeString(
-        identity,
-        Files.readString(identity)
-            .replaceFirst("\\d+ at [^\"]+", new CopyMarker(marker).fingerprint()));
+    String fingerprint = new CopyMarker(marker).fingerprint();
+    node.editManifest(json -> json.replaceFirst("\\d+ at [^\"]+", fingerprint));
     assertThat(TestDirectories.filesContaining(METADATA, node.data)).isNotEmpty();
   }
 

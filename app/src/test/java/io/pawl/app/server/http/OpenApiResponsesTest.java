@@ -44,6 +44,7 @@ final class OpenApiResponsesTest {
           "DELETE /v1/cluster/restores/{id}",
           "POST /v1/cluster/restores/{id}",
           "POST /v1/cluster/backup",
+          "POST /v1/cluster/promise",
           "PUT /v1/cluster/backup");
 
   private final OpenApi description = new OpenApi();

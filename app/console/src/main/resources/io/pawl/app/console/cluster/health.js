@@ -9,6 +9,8 @@ const SUSPENDED = {
   damaged:
     "Its data is damaged. It repairs itself once there is a leader; otherwise run `pawl recover`.",
   rejoining: "It is rejoining with a new identity. Check its log if this takes long.",
+  fenced:
+    "It has left its cluster for a recovery. If that has failed, run `pawl recover` again.",
 };
 
 /** Returns the leader that a majority follows, each member's lag, and the warnings. */

@@ -2,10 +2,13 @@
 package io.pawl.app.server.http.v1;
 
 import io.pawl.app.api.ClusterApi;
+import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
+import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.cluster.InitService;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.writer.NodeName;
 import java.util.List;
 
 /** {@code /v1/cluster}: starts a new cluster on this node. */
@@ -19,6 +22,7 @@ public record InitRoutes(InitService init) {
     routes.post(
         "/v1/cluster?from=data",
         call -> init.recover(call.isTrue("force")).map(InitRoutes::started));
+    routes.post("/v1/cluster/promise", this::promise);
     routes.put(
         "/v1/cluster/backup",
         call ->
@@ -31,6 +35,12 @@ public record InitRoutes(InitService init) {
           ClusterApi.InitRequest request = call.json(ClusterApi.InitRequest.class);
           return init.restore(request.keepTokens(), request.deny()).map(InitRoutes::started);
         });
+  }
+
+  private Operation<Response> promise(Call call) {
+    ClusterApi.PromiseRequest request = call.json(ClusterApi.PromiseRequest.class);
+    return init.leave(ClusterId.parse(request.cluster()), new NodeName(request.recoverer()))
+        .map(Response::json);
   }
 
   private static Response started(ClusterId cluster) {

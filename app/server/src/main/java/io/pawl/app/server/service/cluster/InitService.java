@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.service.cluster;
 
+import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
@@ -11,6 +12,7 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.writer.NodeName;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -18,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * Starts a new cluster on this node. There is no quorum to ask whether a token has been revoked, so
- * these operations require an operator's certificate.
+ * these operations require a certificate.
  */
 public record InitService(Initializer node) {
 
@@ -44,6 +46,9 @@ public record InitService(Initializer node) {
      * @param authorization must accept the state that would be recovered
      */
     ClusterId recover(boolean force, Consumer<State> authorization);
+
+    /** Stops this node's member for good, unless its cluster has a quorum. */
+    ClusterApi.Promise leave(ClusterId cluster, NodeName recoverer);
   }
 
   public Operation<ClusterId> initialize() {
@@ -85,6 +90,16 @@ public record InitService(Initializer node) {
       throw ClusterError.ALREADY_RECOVERED.fault(
           "A restore by Pawl 1.1 has replaced this cluster, and its successor may be running. If that is lost, use `pawl init --from`.");
     }
+  }
+
+  /** Fences this node's member, for the member that is recovering their cluster. */
+  public Operation<ClusterApi.Promise> leave(ClusterId cluster, NodeName recoverer) {
+    return Operation.localWrite(
+            "member.fence",
+            new Permission.Join(recoverer),
+            context -> context.blocking(() -> node.leave(cluster, recoverer)))
+        .withResources(recoverer.value())
+        .certificateOnly();
   }
 
   private static <T> Operation<T> operation(String name, Function<Context.Local, T> work) {

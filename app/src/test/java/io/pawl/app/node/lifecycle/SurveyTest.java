@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.node;
+package io.pawl.app.node.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -45,33 +45,33 @@ final class SurveyTest {
     "skewed skewed down, true",
   })
   void recovery_is_refused_while_a_majority_can_elect_a_leader(String members, boolean isRefused) {
-    Fault refusal =
-        catchThrowableOfType(Fault.class, () -> Survey.requireMajorityLost(statuses(members)));
-
-    assertThat(refusal != null).isEqualTo(isRefused);
+    assertThat(Survey.runningMajority(statuses(members)).isPresent()).isEqualTo(isRefused);
   }
 
   /** The recovery starts from the first member. */
   @ParameterizedTest
   @CsvSource({
     "copied,",
-    "up down,",
+    "up damaged,",
+    "up down, could be recovered separately: n1",
     "copied copied down,",
     "copied:2:5 copied:1:9 copied:2:4,",
     "copied copied foreign:9:9,",
-    "copied:1:9 copied:2:5 down, n1 at a:1 has a newer one",
-    "copied:2:4 up:2:4 damaged:2:5, n2 at a:2 has a newer one",
+    "copied:1:9 copied:2:5 down, n1 has a newer one",
+    "copied:2:4 up:2:4 damaged:2:5, n2 has a newer one",
     "copied down down, 'later writes: n1, n2'",
     "copied damaged foreign, 'later writes: n1, n2'",
     "damaged, later writes: n0",
   })
   void recovery_needs_the_newest_log_and_no_majority_left_out(String members, String refusal) {
-    Fault fault = catchThrowableOfType(Fault.class, survey(members)::requireLossless);
+    Survey survey = survey(members);
+
+    Optional<String> risk = Recovery.findRisk(survey.members(), survey.expectedPromises());
 
     if (refusal == null) {
-      assertThat(fault).isNull();
+      assertThat(risk).isEmpty();
     } else {
-      assertThat(fault).hasMessageStartingWith("RECOVERY_UNSAFE").hasMessageContaining(refusal);
+      assertThat(risk.orElseThrow()).contains(refusal);
     }
   }
 

@@ -1,0 +1,331 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.node.lifecycle;
+
+import io.pawl.app.api.ClusterApi.Promise;
+import io.pawl.app.api.MemberStatus;
+import io.pawl.app.api.error.AccessError;
+import io.pawl.app.api.error.ClusterError;
+import io.pawl.app.node.lifecycle.Effect.Allocate;
+import io.pawl.app.node.lifecycle.Effect.CleanUp;
+import io.pawl.app.node.lifecycle.Effect.Create;
+import io.pawl.app.node.lifecycle.Effect.Discard;
+import io.pawl.app.node.lifecycle.Effect.Inspect;
+import io.pawl.app.node.lifecycle.Effect.Log;
+import io.pawl.app.node.lifecycle.Effect.QuarantineStore;
+import io.pawl.app.node.lifecycle.Effect.Stop;
+import io.pawl.app.node.lifecycle.Effect.WriteManifest;
+import io.pawl.app.node.lifecycle.NodeState.Active;
+import io.pawl.app.node.lifecycle.NodeState.AwaitingKek;
+import io.pawl.app.node.lifecycle.NodeState.Empty;
+import io.pawl.app.node.lifecycle.NodeState.Fencing;
+import io.pawl.app.node.lifecycle.NodeState.Halted;
+import io.pawl.app.node.lifecycle.NodeState.Initializing;
+import io.pawl.app.node.lifecycle.NodeState.Inspecting;
+import io.pawl.app.node.lifecycle.NodeState.Joining;
+import io.pawl.app.node.lifecycle.NodeState.Repairing;
+import io.pawl.app.node.lifecycle.NodeState.Replaying;
+import io.pawl.app.node.lifecycle.NodeState.Running;
+import io.pawl.app.node.lifecycle.NodeState.Starting;
+import io.pawl.app.node.lifecycle.NodeState.Suspended;
+import io.pawl.app.repair.Damage;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.ports.error.KekError;
+import io.pawl.ports.error.LogError;
+import io.pawl.ports.error.StoreError;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.event.Level;
+
+/**
+ * A node's lifecycle, as a value. {@link #next} is a pure function from a state and an event to the
+ * next state and its effects. ADR 0089 has the diagram.
+ */
+public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
+  /** How many times to retry a name conflict. The other member may be shutting down. */
+  private static final int MAX_NAME_CONFLICTS = 25;
+
+  /** The refusals of a member that no retry can overcome. */
+  private static final Set<Sentinel> FINAL_REFUSALS =
+      Set.of(
+          LogError.MEMBER_REMOVED,
+          CoreError.RELEASE_TOO_OLD,
+          CoreError.SLOT_TAKEN,
+          AccessError.NOT_PERMITTED);
+
+  /**
+   * The part of a node's configuration that its lifecycle depends on.
+   *
+   * @param listen the advertised Raft address
+   * @param probation how long a member must stay healthy until its repairs are forgotten
+   */
+  public record Settings(String listen, boolean hasJoinAddresses, Duration probation) {}
+
+  /** The lifecycle after an event, and the transition that led there. */
+  public record Step(Lifecycle next, Transition transition) {}
+
+  /** Returns the lifecycle of a node that has just been launched. */
+  public static Lifecycle of(Settings settings) {
+    return new Lifecycle(settings, new Empty(""), Repairs.NONE);
+  }
+
+  /**
+   * Handles an event.
+   *
+   * @throws IllegalStateException if the event cannot occur in this state
+   */
+  public Step next(Event event) {
+    Transition transition = transitionFor(event);
+    return new Step(
+        new Lifecycle(settings, transition.next(), repairsAfter(event, transition)), transition);
+  }
+
+  private Transition transitionFor(Event event) {
+    if (state instanceof Halted) {
+      return Transition.to(state);
+    } else if (event instanceof Event.Failed failed) {
+      return onFailure(failed.fault());
+    } else if (event instanceof Event.Initialize request) {
+      return initialize(request);
+    } else if (event instanceof Event.Recover request) {
+      return Recovery.begin(state, request);
+    } else if (event instanceof Event.Leave request) {
+      return Recovery.leave(state, request);
+    } else if (state instanceof Empty && event instanceof Event.Opened opened) {
+      return open(opened.self(), opened.isCopy());
+    } else if (state instanceof Empty && event instanceof Event.NotFound none) {
+      return Transition.to(new Empty(none.reason()));
+    } else if (state instanceof Suspended suspended && event instanceof Event.NotFound none) {
+      return Transition.to(new Suspended(suspended.member(), none.reason()));
+    } else if (event instanceof Event.Found found && mayJoin(found.peer())) {
+      MemberStatus peer = found.peer();
+      return Transition.to(
+          new Joining(peer.origin(), state.suspended()), new Allocate(peer.cluster()));
+    } else if (state instanceof Joining joining && event instanceof Event.Prepared prepared) {
+      return join(joining, prepared.member());
+    } else if (state instanceof Initializing && event instanceof Event.Prepared prepared) {
+      return Transition.adopt(prepared.member(), Optional.empty());
+    } else if (state instanceof Inspecting inspecting && event instanceof Event.Inspected files) {
+      return suspend(inspecting, files);
+    } else if (state instanceof AwaitingKek waiting && event instanceof Event.Retry) {
+      return Transition.to(waiting, new Effect.Start(waiting.self()));
+    } else if (state instanceof Active active && event instanceof Event.Started) {
+      MemberIdentity self = active.self();
+      return Transition.to(new Running(self, active.suspended(), progressOf(self), 0));
+    } else if (state instanceof Running running && event instanceof Event.Confirmed) {
+      return onConfirmed(running);
+    } else if (state instanceof Running running && event instanceof Event.Refused refused) {
+      return onRefused(running, refused);
+    } else if (state instanceof Repairing repairing && event instanceof Event.Inspected files) {
+      return repair(repairing, files);
+    } else if (state instanceof Replaying replaying && event instanceof Event.Replayed replayed) {
+      return Recovery.onReplayed(replaying, replayed);
+    } else if (state instanceof Fencing fencing && event instanceof Event.Promised response) {
+      return Recovery.onPromised(fencing, response);
+    }
+    throw new IllegalStateException(
+        "%s cannot occur while %s."
+            .formatted(event.getClass().getSimpleName(), state.getClass().getSimpleName()));
+  }
+
+  private Repairs repairsAfter(Event event, Transition transition) {
+    if (event instanceof Event.Confirmed confirmed) {
+      return repairs.healthyAt(confirmed.nanos(), settings.probation());
+    } else if (state instanceof Repairing) {
+      return transition.next() instanceof Starting
+          ? repairs.plusLocalRepair()
+          : repairs.plusSuspension();
+    }
+    return repairs;
+  }
+
+  private static Transition open(MemberIdentity self, boolean isCopy) {
+    return isCopy || self.predecessor().isPresent() || self.fence().isPresent()
+        ? Transition.to(new Inspecting(self, isCopy), new Inspect(self.original()))
+        : Transition.start(self, Optional.empty());
+  }
+
+  private Transition suspend(Inspecting inspecting, Event.Inspected files) {
+    MemberIdentity self = inspecting.self();
+    Suspension member = Suspension.of(self, files.log(), settings.hasJoinAddresses());
+    return self.predecessor().isPresent() && !inspecting.isCopy()
+        ? Transition.start(self, Optional.of(member))
+        : Transition.to(new Suspended(member, ""));
+  }
+
+  private Transition initialize(Event.Initialize request) {
+    Optional<Fault> refusal =
+        existingCluster()
+            .or(() -> request.others().stream().findFirst().map(Lifecycle::alreadyInitialized));
+    return refusal.isPresent()
+        ? Transition.to(state).refusing(refusal.get())
+        : Transition.to(new Initializing(), new Create(request.backup()));
+  }
+
+  private static Fault alreadyInitialized(MemberStatus other) {
+    return ClusterError.ALREADY_INITIALIZED.fault(
+        "%s belongs to cluster %s.", other.member().clientAddress(), other.cluster());
+  }
+
+  /** Refuses to initialize a node that has a member. */
+  public Optional<Fault> existingCluster() {
+    return cluster()
+        .map(id -> ClusterError.ALREADY_INITIALIZED.fault("This node belongs to cluster %s.", id));
+  }
+
+  /** The cluster of this node's member, while the node rests. */
+  public Optional<ClusterId> cluster() {
+    return state instanceof Active active
+        ? Optional.of(active.self().clusterId())
+        : state.suspended().map(member -> member.identity().clusterId());
+  }
+
+  /**
+   * Whether this node may join a peer's cluster now. That must have a leader, because one without
+   * may be lost for good. It must also have everything that a suspended member has acknowledged: it
+   * is the member's own, or was recovered from a log at least as recent.
+   */
+  public boolean mayJoin(MemberStatus peer) {
+    if (state instanceof Suspended suspended) {
+      Suspension member = suspended.member();
+      return peer.leader().isPresent()
+          && repairs.allowsRejoin()
+          && (peer.cluster().equals(member.identity().clusterId())
+              || Survey.supersedes(peer, member.end()));
+    }
+    return state instanceof Empty && peer.leader().isPresent();
+  }
+
+  private static Transition join(Joining joining, MemberIdentity allocated) {
+    Optional<MemberIdentity> predecessor = joining.suspended().map(Suspension::identity);
+    return Transition.adopt(
+        allocated.withOrigin(joining.origin()).succeeding(predecessor), joining.suspended());
+  }
+
+  private static String progressOf(MemberIdentity self) {
+    return self.isJoining() ? "Joining cluster %s.".formatted(self.cluster()) : "";
+  }
+
+  /** Records the acceptance first, so that the manifest never names a deleted predecessor. */
+  private Transition onConfirmed(Running running) {
+    MemberIdentity self = running.self().acceptedAt(settings.listen());
+    Transition serve =
+        Transition.to(
+            new Running(self, Optional.empty(), "", 0), new WriteManifest(self), new CleanUp(self));
+    return running.suspended().isEmpty()
+        ? serve
+        : serve.after(new Log(Level.INFO, "This node has rejoined as %s.".formatted(self.id())));
+  }
+
+  private static Transition onRefused(Running running, Event.Refused refused) {
+    MemberIdentity self = running.self();
+    Sentinel reason = refused.refusal().sentinel();
+    int conflicts = running.nameConflicts() + (reason == LogError.NAME_IN_USE ? 1 : 0);
+    if (FINAL_REFUSALS.contains(reason) || conflicts > MAX_NAME_CONFLICTS) {
+      return Transition.to(new Halted(refused.refusal()));
+    }
+    if (refused.isOrphan() && self.isJoining()) {
+      // The cluster was lost before this node had joined, and was recovered under a new id.
+      return running.suspended().isPresent()
+          ? Transition.to(new Suspended(running.suspended().get(), ""), new Stop())
+          : Transition.to(
+              new Empty(""), new Stop(), new WriteManifest(Optional.empty()), new Discard(self));
+    }
+    String progress =
+        reason == LogError.MEMBERS_CHANGING
+            ? "Waiting for the leader to add this node."
+            : String.valueOf(refused.refusal().getMessage());
+    return Transition.to(new Running(self, running.suspended(), progress, conflicts));
+  }
+
+  private Transition onFailure(Fault fault) {
+    if (state instanceof Initializing) {
+      return Transition.to(new Empty("")).refusing(fault);
+    } else if (state instanceof Replaying replaying) {
+      return Recovery.onReplayFailed(replaying, fault);
+    } else if (state instanceof Repairing || !(state instanceof Active active)) {
+      return Transition.to(new Halted(fault));
+    } else if (fault.sentinel() == KekError.KEK_UNAVAILABLE) {
+      // A running member needs the KEK too, if it is sent a snapshot under a new key.
+      return Transition.to(new AwaitingKek(active.self(), active.suspended(), fault), new Stop());
+    } else if (Damage.isDamage(fault)) {
+      // A start that has failed to repair the snapshot or the log would only fail again.
+      boolean mayRestart =
+          state instanceof Running
+              ? Damage.isCheckedAtStartup(fault)
+              : fault.sentinel() == StoreError.STORE_CORRUPTED;
+      return Transition.to(
+          new Repairing(active.self(), active.suspended(), fault, mayRestart),
+          new Stop(),
+          new Inspect(active.self()));
+    }
+    return Transition.to(new Halted(fault));
+  }
+
+  /**
+   * Restarts a damaged member, which rebuilds a missing store from the snapshot and the log, and
+   * replaces a corrupt snapshot or corrupt entries with a snapshot of the store. If that is not
+   * possible, suspends it (ADR 0056).
+   */
+  private Transition repair(Repairing repairing, Event.Inspected files) {
+    MemberIdentity self = repairing.self();
+    Sentinel damage = repairing.damage().sentinel();
+    // The detail is for the server log only, because it may name a value.
+    String cause = damage + ": " + repairing.damage().detail();
+    boolean isStore = damage == StoreError.STORE_CORRUPTED;
+    if (repairing.mayRestart()
+        && (!isStore || files.canRebuildStore())
+        && repairs.allowsLocalRepair()) {
+      Transition restart = Transition.start(self, repairing.suspended());
+      return (isStore ? restart.after(new QuarantineStore(self)) : restart)
+          .after(new Log(Level.WARN, "Repairing this member from its own files. " + cause));
+    }
+    Suspension member =
+        repairing
+            .suspended()
+            .orElse(Suspension.damaged(self, files.log(), damage, settings.hasJoinAddresses()));
+    Lifecycle next = new Lifecycle(settings, new Suspended(member, ""), repairs.plusSuspension());
+    return Transition.to(next.state(), new Log(Level.ERROR, cause + " " + next.refusal().detail()));
+  }
+
+  /** Whether the running member's routes are served. Otherwise, {@link #refusal} says why not. */
+  public boolean isServing() {
+    return state instanceof Running running && running.suspended().isEmpty();
+  }
+
+  /** Returns why the cluster has not confirmed the running member, or an empty string. */
+  public String joinProgress() {
+    return state instanceof Running running ? running.progress() : "";
+  }
+
+  /** Returns why this node does not serve requests. Anyone may read it. */
+  public Fault refusal() {
+    if (state instanceof AwaitingKek waiting) {
+      return KekError.KEK_UNAVAILABLE.fault("Waiting for the KEK. " + waiting.outage().detail());
+    } else if (state instanceof Empty empty) {
+      return ClusterError.NOT_INITIALIZED.fault(empty.progress());
+    } else if (state instanceof Halted) {
+      return ClusterError.MEMBER_SUSPENDED.fault("This node is stopping. Its log says why.");
+    } else if (state instanceof Suspended && !repairs.allowsRejoin()) {
+      return ClusterError.MEMBER_SUSPENDED.fault(
+          "This member's data keeps being damaged. Replace its disk, and restart the node.");
+    } else if (state.suspended().isPresent()) {
+      String more = state instanceof Suspended suspended ? suspended.obstacle() : joinProgress();
+      return ClusterError.MEMBER_SUSPENDED.fault(
+          (state.suspended().get().reason() + " " + more).strip());
+    } else if (state instanceof Initializing || state instanceof Joining) {
+      return ClusterError.NOT_INITIALIZED.fault("This node is creating its member.");
+    } else if (state instanceof Active active && active.self().isJoining()) {
+      return ClusterError.NOT_INITIALIZED.fault(progressOf(active.self()));
+    }
+    return ClusterError.MEMBER_SUSPENDED.fault("This member is restarting.");
+  }
+
+  /** Returns the response to an {@link Event.Leave} that was not refused. */
+  public Promise promise() {
+    return state.suspended().orElseThrow().promise();
+  }
+}

@@ -1,0 +1,241 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.node.lifecycle;
+
+import static java.util.stream.Collectors.joining;
+
+import com.google.common.collect.ImmutableList;
+import io.pawl.app.api.ClusterApi.Promise;
+import io.pawl.app.api.MemberStatus;
+import io.pawl.app.api.error.ClusterError;
+import io.pawl.app.node.lifecycle.Effect.Discard;
+import io.pawl.app.node.lifecycle.Effect.Inspect;
+import io.pawl.app.node.lifecycle.Effect.Log;
+import io.pawl.app.node.lifecycle.Effect.Replay;
+import io.pawl.app.node.lifecycle.Effect.RequestPromise;
+import io.pawl.app.node.lifecycle.Effect.Stop;
+import io.pawl.app.node.lifecycle.Effect.WriteManifest;
+import io.pawl.app.node.lifecycle.MemberIdentity.Fence;
+import io.pawl.app.node.lifecycle.NodeState.Active;
+import io.pawl.app.node.lifecycle.NodeState.Fencing;
+import io.pawl.app.node.lifecycle.NodeState.Inspecting;
+import io.pawl.app.node.lifecycle.NodeState.Replaying;
+import io.pawl.app.node.lifecycle.NodeState.Running;
+import io.pawl.app.node.lifecycle.NodeState.Suspended;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.ports.Member;
+import io.pawl.ports.error.LogError;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.slf4j.event.Level;
+
+/**
+ * The transitions of {@code pawl recover}, which replaces a cluster that has lost its quorum with a
+ * new one that starts from one member's data (ADR 0055).
+ *
+ * <p>A recovery is an election that the old cluster never returns from. A member votes by stopping,
+ * and recording that it will never run again. Only then does it report the end of its log.
+ */
+final class Recovery {
+  /** Limits the size of the manifest. */
+  private static final int MAX_RECOVERERS = 32;
+
+  private Recovery() {}
+
+  /** Starts a recovery, unless the survey shows that it would fail. Nobody is fenced yet. */
+  static Transition begin(NodeState state, Event.Recover request) {
+    Survey survey = request.survey();
+    Optional<MemberIdentity> member =
+        memberOf(state).filter(it -> it.id().equals(survey.self().member().id()));
+    if (member.isEmpty()) {
+      return Transition.to(state)
+          .refusing(ClusterError.RECOVERY_REFUSED.fault("This node's member has just changed."));
+    }
+    Optional<Fault> refusal = survey.earlierRecovery();
+    if (refusal.isEmpty() && !request.force()) {
+      refusal =
+          isOnlyIn(survey.self().cluster(), state)
+              ? findRisk(survey.members(), survey.expectedPromises()).map(Recovery::unsafe)
+              : Optional.of(unsafe("This node is joining a cluster that was recovered already."));
+    }
+    return refusal.isPresent()
+        ? Transition.to(state).refusing(refusal.get())
+        : Transition.to(
+            new Replaying(state, request), new Stop(), new Replay(member.get(), request));
+  }
+
+  /** Fences this node's own member, now that the caller is authorized and the data is usable. */
+  static Transition onReplayed(Replaying state, Event.Replayed replayed) {
+    Survey survey = state.request().survey();
+    MemberIdentity member = fence(state.before(), survey.self().member().node());
+    Suspension fenced = Suspension.fenced(member, replayed.log());
+    List<Member> peers = survey.reachable().skip(1).map(MemberStatus::member).toList();
+    boolean force = state.request().force();
+    return proceed(new Fencing(replayed.first(), fenced, force, peers, List.of(fenced.promise())))
+        .after(new WriteManifest(member));
+  }
+
+  /** Resumes the member after a recovery that failed before it had fenced anybody. */
+  static Transition onReplayFailed(Replaying state, Fault fault) {
+    Transition back =
+        state.before() instanceof Running running
+            ? Transition.start(running.self(), running.suspended())
+            : Transition.to(state.before());
+    return back.refusing(fault);
+  }
+
+  static Transition onPromised(Fencing state, Event.Promised response) {
+    List<Promise> promises =
+        Stream.concat(state.promises().stream(), response.promise().stream()).toList();
+    return proceed(
+        new Fencing(state.first(), state.fenced(), state.force(), state.unasked(), promises));
+  }
+
+  /** Asks the next peer. After the last, starts the new cluster if the promises suffice. */
+  private static Transition proceed(Fencing state) {
+    Suspension fenced = state.fenced();
+    if (!state.unasked().isEmpty()) {
+      List<Member> rest = state.unasked().stream().skip(1).toList();
+      return Transition.to(
+          new Fencing(state.first(), fenced, state.force(), rest, state.promises()),
+          new RequestPromise(state.unasked().get(0), fenced.identity().clusterId()));
+    }
+    Optional<String> risk = findRisk(fenced.log().members(), state.promises());
+    if (risk.isPresent() && !state.force()) {
+      return Transition.to(
+              new Suspended(fenced, ""),
+              new Log(Level.WARN, "The recovery was abandoned. " + risk.get()),
+              new Discard(state.first()))
+          .refusing(unsafe(risk.get()));
+    }
+    // Without an origin, no member discards its data for the new cluster.
+    MemberIdentity first =
+        state.force() ? state.first() : state.first().withOrigin(Optional.of(fenced.end()));
+    String message =
+        "Recovering cluster %s as %s, up to %s. These members have left it: %s."
+            .formatted(
+                fenced.identity().cluster(),
+                first.cluster(),
+                fenced.log().last().toShortString(),
+                state.promises().stream().map(Promise::id).collect(joining(", ")));
+    return Transition.adopt(first, Optional.empty()).after(new Log(Level.WARN, message));
+  }
+
+  /** Fences this node's member for another node's recovery. */
+  static Transition leave(NodeState state, Event.Leave request) {
+    if (!isOnlyIn(request.cluster(), state)) {
+      return Transition.to(state)
+          .refusing(
+              LogError.STATE_MISMATCH.fault("This node is not in cluster %s.", request.cluster()));
+    }
+    if (request.hasQuorum()) {
+      return Transition.to(state)
+          .refusing(ClusterError.RECOVERY_REFUSED.fault("A quorum has just confirmed the leader."));
+    }
+    MemberIdentity member = fence(state, request.recoverer());
+    if (member.fence().orElseThrow().recoverers().size() > MAX_RECOVERERS) {
+      return Transition.to(state)
+          .refusing(unsafe("Too many nodes have tried to recover this cluster."));
+    }
+    String message = "Leaving cluster %s, because %s is recovering it.";
+    return Transition.to(
+        new Inspecting(member, /* isCopy= */ false),
+        new Log(Level.WARN, message.formatted(member.cluster(), request.recoverer())),
+        new Stop(),
+        new WriteManifest(member),
+        new Inspect(member));
+  }
+
+  /** The member whose data a recovery would use or count. */
+  private static Optional<MemberIdentity> memberOf(NodeState state) {
+    return state instanceof Running running
+        ? Optional.of(running.self().original())
+        : state.suspended().map(Suspension::identity);
+  }
+
+  /** Whether this node has a member in a cluster, and is not replacing it in another. */
+  private static boolean isOnlyIn(ClusterId cluster, NodeState state) {
+    return memberOf(state).filter(it -> it.clusterId().equals(cluster)).isPresent()
+        && !(state instanceof Active active && !active.self().clusterId().equals(cluster));
+  }
+
+  /** Returns this node's member, with a promise to one more recoverer. */
+  private static MemberIdentity fence(NodeState state, String recoverer) {
+    MemberIdentity member = memberOf(state).orElseThrow();
+    List<String> earlier = member.fence().map(Fence::recoverers).orElse(List.of());
+    List<String> recoverers =
+        earlier.contains(recoverer)
+            ? earlier
+            : ImmutableList.<String>builder().addAll(earlier).add(recoverer).build();
+    boolean isComplete = state.suspended().map(it -> it.role().hasCompleteLog()).orElse(true);
+    return member.fencedBy(new Fence(recoverers, isComplete));
+  }
+
+  /**
+   * Returns why a recovery could lose an acknowledged write, or leave two clusters.
+   *
+   * <ul>
+   *   <li>A committed entry is in a majority of the logs. So the newest log has it, unless a
+   *       majority is left out of the comparison. This is Raft's election restriction.
+   *   <li>Once a majority has left, the old cluster commits nothing more.
+   *   <li>Any two majorities overlap, so of two recoveries, one learns of the other. It goes ahead
+   *       only if the other's node promises too, which that does only if its own attempt is over
+   *       and has failed.
+   * </ul>
+   *
+   * @param members the latest configuration in the recoverer's log
+   * @param promises the recoverer's own comes first
+   */
+  static Optional<String> findRisk(List<Member> members, List<Promise> promises) {
+    Promise own = promises.get(0);
+    Promise newest =
+        promises.stream()
+            .max(Comparator.comparing(Promise::last, LogPosition.BY_RECENCY))
+            .orElseThrow();
+    if (!newest.last().equals(own.last())) {
+      return Optional.of(
+          "The log of %s ends at %s, but %s has a newer one, which ends at %s."
+              .formatted(own.node(), own.last(), newest.node(), newest.last()));
+    }
+    if (members.isEmpty()) {
+      return Optional.of("The log of %s does not list the members.".formatted(own.node()));
+    }
+    List<String> leftOut = membersWithout(members, promises, Promise::completeLog);
+    if (2 * leftOut.size() > members.size()) {
+      return Optional.of(
+          "A majority of the members is unreachable or damaged, and may have had later writes: %s."
+              .formatted(String.join(", ", leftOut)));
+    }
+    List<String> unfenced = membersWithout(members, promises, any -> true);
+    if (2 * unfenced.size() >= members.size()) {
+      return Optional.of(
+          "Half of the members cannot be reached, and could be recovered separately: %s."
+              .formatted(String.join(", ", unfenced)));
+    }
+    return promises.stream()
+        .flatMap(promise -> promise.recoverers().stream())
+        .filter(recoverer -> promises.stream().noneMatch(it -> it.node().equals(recoverer)))
+        .findFirst()
+        .map("%s has started a recovery too, and may have completed it."::formatted);
+  }
+
+  /** Returns the names of the members that have made no promise that meets a condition. */
+  private static List<String> membersWithout(
+      List<Member> members, List<Promise> promises, Predicate<Promise> condition) {
+    return members.stream()
+        .filter(
+            member ->
+                promises.stream().filter(condition).noneMatch(it -> it.id().equals(member.id())))
+        .map(Member::node)
+        .sorted()
+        .toList();
+  }
+
+  private static Fault unsafe(String risk) {
+    return ClusterError.RECOVERY_UNSAFE.fault(risk);
+  }
+}

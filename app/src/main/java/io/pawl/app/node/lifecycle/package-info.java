@@ -1,0 +1,9 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * Decides what a node does next, without performing any I/O (ADR 0089). Start with {@link
+ * io.pawl.app.node.lifecycle.Lifecycle}.
+ */
+@NullMarked
+package io.pawl.app.node.lifecycle;
+
+import org.jspecify.annotations.NullMarked;

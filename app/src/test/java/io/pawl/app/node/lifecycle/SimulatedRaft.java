@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.node.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.node.lifecycle.SimulatedLog.Entry;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.ports.Member;
+import io.pawl.ports.error.LogError;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Raft with joint consensus, in which an election or a round of replication is one step. It checks
+ * that every leader that commits has all the writes that any cluster has acknowledged before. Two
+ * clusters that both serve break that as soon as each has committed a write.
+ *
+ * <p>The methods take the nodes that the candidate or the leader can reach.
+ */
+final class SimulatedRaft {
+  static final String SPLIT = "acknowledged writes";
+
+  private final Set<Integer> acknowledged = new TreeSet<>();
+  private int writes;
+
+  boolean hasAcknowledged() {
+    return !acknowledged.isEmpty();
+  }
+
+  /** Forgets the acknowledged writes, when an operator accepts their loss. */
+  void acceptLoss() {
+    acknowledged.clear();
+  }
+
+  void elect(SimulatedNode candidate, List<SimulatedNode> reachable) {
+    if (candidate.running().isEmpty() || !candidate.log().last().includes(candidate.member())) {
+      return;
+    }
+    List<SimulatedNode> peers = peersOf(candidate, reachable);
+    long term = 1 + peers.stream().mapToLong(peer -> peer.log().term).max().orElseThrow();
+    List<Member> voters = new ArrayList<>();
+    for (SimulatedNode peer : peers) {
+      peer.log().term = term;
+      peer.isLeader = false;
+      if (LogPosition.BY_RECENCY.compare(peer.log().end(), candidate.log().end()) <= 0) {
+        voters.add(peer.member());
+      }
+    }
+    candidate.isLeader = candidate.log().last().isQuorum(voters);
+  }
+
+  /** Appends a write, and returns whether a quorum has stored it. */
+  boolean write(SimulatedNode leader, List<SimulatedNode> reachable) {
+    if (!leader.isLeader) {
+      return false;
+    }
+    SimulatedLog log = leader.log();
+    log.entries.add(log.last().plus(log.term, writes++));
+    List<SimulatedNode> followers = followersOf(leader, reachable);
+    for (SimulatedNode follower : followers) {
+      follower.log().entries = new ArrayList<>(log.entries);
+      follower.log().term = log.term;
+      follower.isLeader = follower.equals(leader);
+    }
+    if (!hasQuorum(leader, reachable)) {
+      return false;
+    }
+    assertThat(log.last().writes().containsAll(acknowledged))
+        .as("%s commits, and has all %s", leader.name, SPLIT)
+        .isTrue();
+    acknowledged.addAll(log.last().writes());
+    if (!log.last().oldMembers().isEmpty()) {
+      log.entries.add(new Entry(log.term, log.last().members(), List.of(), log.last().writes()));
+    }
+    return true;
+  }
+
+  boolean hasQuorum(SimulatedNode leader, List<SimulatedNode> reachable) {
+    return leader.isLeader
+        && leader
+            .log()
+            .last()
+            .isQuorum(followersOf(leader, reachable).stream().map(SimulatedNode::member).toList());
+  }
+
+  /**
+   * Adds a member in place of any other with its name. Returns the refusal until it is a member.
+   */
+  Optional<Sentinel> join(
+      SimulatedNode leader, List<SimulatedNode> reachable, Member member, boolean wasMember) {
+    if (!write(leader, reachable) || !write(leader, reachable)) {
+      return Optional.of(LogError.NO_LEADER);
+    }
+    List<Member> members = leader.log().last().members();
+    if (members.contains(member)) {
+      return Optional.empty();
+    }
+    if (wasMember) {
+      return Optional.of(LogError.MEMBER_REMOVED);
+    }
+    Stream<Member> others = members.stream().filter(it -> !it.node().equals(member.node()));
+    reconfigure(leader, Stream.concat(others, Stream.of(member)).toList());
+    return Optional.of(LogError.MEMBERS_CHANGING);
+  }
+
+  void remove(SimulatedNode leader, List<SimulatedNode> reachable, String name) {
+    if (!leader.name.equals(name) && write(leader, reachable) && write(leader, reachable)) {
+      List<Member> members = leader.log().last().members();
+      reconfigure(leader, members.stream().filter(it -> !it.node().equals(name)).toList());
+    }
+  }
+
+  private static void reconfigure(SimulatedNode leader, List<Member> members) {
+    SimulatedLog log = leader.log();
+    log.entries.add(new Entry(log.term, members, log.last().members(), log.last().writes()));
+  }
+
+  private static List<SimulatedNode> followersOf(SimulatedNode leader, List<SimulatedNode> nodes) {
+    return peersOf(leader, nodes).stream()
+        .filter(it -> it.log().term <= leader.log().term)
+        .toList();
+  }
+
+  /** The running members of a node's latest configuration, including itself. */
+  private static List<SimulatedNode> peersOf(SimulatedNode node, List<SimulatedNode> nodes) {
+    return Stream.concat(Stream.of(node), nodes.stream())
+        .distinct()
+        .filter(it -> it.running().isPresent() && node.log().last().includes(it.member()))
+        .toList();
+  }
+}
