@@ -32,6 +32,7 @@
     <module>app/console</module>
     <module>app/client</module>
     <module>app/kek</module>
+    <module>app/node</module>
     <module>app</module>
   </modules>
 
@@ -220,6 +221,11 @@
       <dependency>
         <groupId>io.pawl</groupId>
         <artifactId>pawl-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pawl</groupId>
+        <artifactId>pawl-node</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -64,6 +64,10 @@
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
+      <artifactId>pawl-node</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
       <artifactId>pawl-ports</artifactId>
     </dependency>
     <dependency>
@@ -77,18 +81,6 @@
     <dependency>
       <groupId>io.pawl</groupId>
       <artifactId>pawl-support</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
     </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>

@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app;
 
+import io.pawl.app.node.Build;
 import java.util.Optional;
 
 /** Identifies this release of Pawl. */
 public final class Release {
   private Release() {}
+
+  /** Returns the parts that this release assembles a node from. */
+  public static Build build() {
+    return new Build(version(), Features.ALL, Features.CATALOG, new RatisEngine());
+  }
 
   /** Returns the version in the jar's manifest, or {@code development} if not run from a jar. */
   public static String version() {

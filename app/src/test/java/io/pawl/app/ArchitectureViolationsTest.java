@@ -21,6 +21,7 @@ import io.pawl.app.features.kv.service.ValueReads;
 import io.pawl.app.features.kv.state.CommandViolations;
 import io.pawl.app.features.kv.state.FeatureViolations;
 import io.pawl.app.features.login.io.ProviderClient;
+import io.pawl.app.node.lifecycle.LifecycleViolations;
 import io.pawl.app.replica.CoreViolations;
 import io.pawl.app.server.http.StoreViolations;
 import io.pawl.app.server.http.v1.RouteViolations;
@@ -55,6 +56,7 @@ public final class ArchitectureViolationsTest {
           VaultApi.class,
           CoreViolations.class,
           ClientViolations.class,
+          LifecycleViolations.class,
           FeatureViolations.class,
           CommandViolations.class,
           TransactionViolations.class,

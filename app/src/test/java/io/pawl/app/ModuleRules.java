@@ -22,6 +22,14 @@ final class ModuleRules {
     "io.pawl.domain..", "io.pawl.ports..", "io.pawl.adapters..", "io.pawl.app.replica.."
   };
 
+  private static final String[] NODE = {
+    "io.pawl.app.node..",
+    "io.pawl.app.backup..",
+    "io.pawl.app.infra..",
+    "io.pawl.app.logging..",
+    "io.pawl.app.repair.."
+  };
+
   private static final String FEATURES = "io.pawl.app.features..";
 
   /** The rest of {@code app} is the top layer, so none of these may depend on it. */
@@ -51,6 +59,8 @@ final class ModuleRules {
           .definedBy("io.pawl.app.features..")
           .optionalLayer("console")
           .definedBy("io.pawl.app.console..")
+          .optionalLayer("node")
+          .definedBy(NODE)
           .whereLayer("domain")
           .mayNotAccessAnyLayer()
           .whereLayer("ports")
@@ -72,7 +82,10 @@ final class ModuleRules {
           .whereLayer("features")
           .mayOnlyAccessLayers("domain", "ports", "support", "api", "replica", "server")
           .whereLayer("console")
-          .mayOnlyAccessLayers("domain", "api", "server");
+          .mayOnlyAccessLayers("domain", "api", "server")
+          .whereLayer("node")
+          .mayOnlyAccessLayers(
+              "domain", "ports", "support", "api", "replica", "kek", "server", "console");
 
   @ArchTest
   static final ArchRule the_core_uses_no_http_library =
@@ -88,10 +101,29 @@ final class ModuleRules {
   static final ArchRule only_the_wiring_depends_on_adapters =
       noClasses()
           .that()
-          .resideOutsideOfPackages("io.pawl.adapters..", "io.pawl.app.node..", "io.pawl.app.cli..")
+          .resideOutsideOfPackages("io.pawl.adapters..", "io.pawl.app", "io.pawl.app.cli..")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("io.pawl.adapters..");
+
+  /**
+   * The simulation sees every effect of the lifecycle, because it has no other way to cause one.
+   */
+  @ArchTest
+  static final ArchRule the_lifecycle_performs_no_io =
+      noClasses()
+          .that()
+          .resideInAPackage("io.pawl.app.node.lifecycle")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "java.io..",
+              "java.nio..",
+              "java.net..",
+              "java.util.concurrent..",
+              "org.slf4j",
+              "io.pawl.app.node",
+              "io.pawl.app.infra");
 
   /** Nothing that a member runs depends on the client. */
   @ArchTest

@@ -9,6 +9,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.ports.Applier;
 import io.pawl.ports.LogCipher;
+import io.pawl.ports.LogFiles;
 import io.pawl.ports.LogSummary;
 import io.pawl.ports.error.LogError;
 import java.io.IOException;
@@ -20,12 +21,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * The log and the snapshots of a member that is not running. Its methods throw {@code LOG_FAILED}
- * if a file cannot be read or written.
+ * The files that Ratis keeps for a member, while that is not running.
  *
  * @param directory the directory given in the member's {@link RatisSettings}
  */
-public record OfflineLog(Path directory, ClusterId cluster) {
+public record OfflineLog(Path directory, ClusterId cluster) implements LogFiles {
   private static final String GROUP_NAME = "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
 
   /** Finds the log in a directory, of whichever cluster. */
@@ -47,7 +47,7 @@ public record OfflineLog(Path directory, ClusterId cluster) {
     return new SnapshotDirectory(groupDirectory).newest();
   }
 
-  /** Durably creates the empty log of a new member, which does not count as {@link #isErased}. */
+  @Override
   public void create() {
     try {
       files().prepareVote();
@@ -56,10 +56,7 @@ public record OfflineLog(Path directory, ClusterId cluster) {
     }
   }
 
-  /**
-   * Creates the log of a restored cluster's first member, which starts after a snapshot of its
-   * store. That snapshot is the only source from which the store could be rebuilt.
-   */
+  @Override
   public void createAfter(Applier restored) {
     create();
     Path file = directory.resolve("first-snapshot");
@@ -70,15 +67,12 @@ public record OfflineLog(Path directory, ClusterId cluster) {
     }
   }
 
-  /**
-   * Returns whether the member has neither entries nor a vote. A member of a cluster must not start
-   * like that, because it would vote as if it had never acknowledged anything.
-   */
+  @Override
   public boolean isErased() {
     return files().isLogEmpty() && !Files.exists(new StoredLog(group()).voteFile().file());
   }
 
-  /** Reads the whole log, without any key. */
+  @Override
   public LogSummary summarize() {
     try {
       return LogSummarizer.read(
@@ -88,20 +82,12 @@ public record OfflineLog(Path directory, ClusterId cluster) {
     }
   }
 
-  /** Returns whether the snapshot and the log cover every entry, judging by their file names. */
+  @Override
   public boolean canRebuildStore() {
     return files().canRebuildStore();
   }
 
-  /**
-   * Decrypts what a rebuild of the store would start from: the latest snapshot, or else the first
-   * entry. This shows whether the member has the right KEK, without changing anything.
-   *
-   * @param verifySnapshot has the contract of {@link Applier#verifySnapshot}
-   * @param cipher needs no keys beforehand
-   * @return false if there is nothing to decrypt
-   * @throws Fault {@code KEK_MISMATCH}, or a fault that names the damage
-   */
+  @Override
   public boolean verifyStart(Consumer<Path> verifySnapshot, LogCipher cipher) {
     try {
       Optional<Path> snapshot = latestSnapshot(group());
@@ -126,10 +112,7 @@ public record OfflineLog(Path directory, ClusterId cluster) {
     }
   }
 
-  /**
-   * Sets the sync mark to the applied index, for a log from Pawl 1.1, which does not maintain the
-   * mark.
-   */
+  @Override
   public void markSynced(long index) {
     try {
       new StoredLog(group()).syncMark().write(index);
@@ -138,13 +121,7 @@ public record OfflineLog(Path directory, ClusterId cluster) {
     }
   }
 
-  /**
-   * Authenticates the log, and applies the entries that the store is missing, committed or not.
-   *
-   * @param cipher takes its keys from the applier's state
-   * @throws Fault {@code LOG_DAMAGED} if the log is corrupt, after applying what precedes the
-   *     damage
-   */
+  @Override
   public void replay(Applier applier, LogCipher cipher) {
     files().replay(applier, cipher);
   }

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.google.common.base.Ascii;
 import com.google.common.net.HostAndPort;
+import io.pawl.app.Release;
 import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.backup.BackupSchedule;
 import io.pawl.app.cli.command.ConfigFile;
@@ -232,7 +233,7 @@ final class ServeCommand extends PawlCommand {
             ? new Console(console.in(), /* out= */ console.err(), console.err())
             : console;
     NodeCommands.openLog(isJson());
-    Node running = Node.start(settings, NodeCommands::halt);
+    Node running = Node.start(Release.build(), settings, NodeCommands::halt);
     NodeCommands.runUntilStopped(
         () -> running.stop(shutdownDelay),
         () ->

@@ -8,6 +8,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.net.HostAndPort;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.app.Release;
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.kek.KekSource;
@@ -122,7 +123,7 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   public void start(String name) {
-    running.put(name, Node.start(settings(name), halt));
+    running.put(name, Node.start(Release.build(), settings(name), halt));
   }
 
   /** Starts a node on another storage engine, which rebuilds its store from the log. */

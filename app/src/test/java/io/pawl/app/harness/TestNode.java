@@ -203,6 +203,7 @@ public final class TestNode implements AutoCloseable {
     }
     running =
         Node.start(
+            io.pawl.app.Release.build(),
             new NodeSettings(
                 new NodeName(name),
                 data,

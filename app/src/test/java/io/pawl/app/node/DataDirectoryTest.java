@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
 import com.google.common.net.HostAndPort;
+import io.pawl.app.Release;
 import io.pawl.app.infra.Engines;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.node.NodeSettings.Limits;
@@ -177,7 +178,11 @@ final class DataDirectoryTest {
   }
 
   private DataDirectory open() {
-    return DataDirectory.open(settings(data));
+    return open(data);
+  }
+
+  static DataDirectory open(Path data) {
+    return DataDirectory.open(settings(data), Release.build().log());
   }
 
   static NodeSettings settings(Path data) {

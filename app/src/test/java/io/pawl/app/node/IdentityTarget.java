@@ -23,7 +23,7 @@ public final class IdentityTarget implements FuzzTarget {
   public IdentityTarget(Path scratch) throws IOException {
     settings = DataDirectoryTest.settings(scratch);
     file = scratch.resolve("pawl.internal/node");
-    try (DataDirectory directory = DataDirectory.open(settings)) {
+    try (DataDirectory directory = DataDirectoryTest.open(settings.data())) {
       directory.adopt(directory.allocateMember(Samples.CLUSTER, true));
     }
     original = Bytes.wrap(Files.readAllBytes(file));
@@ -37,7 +37,8 @@ public final class IdentityTarget implements FuzzTarget {
   @Override
   public void test(Bytes input) throws IOException {
     Files.write(file, input.toArray());
-    Optional<DataDirectory> opened = Errors.unlessRejected(() -> DataDirectory.open(settings));
+    Optional<DataDirectory> opened =
+        Errors.unlessRejected(() -> DataDirectoryTest.open(settings.data()));
     if (opened.isEmpty()) {
       return;
     }

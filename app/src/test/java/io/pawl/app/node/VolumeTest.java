@@ -100,7 +100,7 @@ final class VolumeTest {
   }
 
   private DataDirectory open(String volume) {
-    return DataDirectory.open(DataDirectoryTest.settings(home.resolve(volume).resolve("data")));
+    return DataDirectoryTest.open(home.resolve(volume).resolve("data"));
   }
 
   private void run(String script) {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestCluster.Kind;
-import io.pawl.ports.testkit.Deadline;
 import io.pawl.app.replica.TestDirectories;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

@@ -414,9 +414,10 @@ final class ForgedConfigurationTest {
         TestDirectories.delete(log);
         // Without a vote, the log would count as erased whatever the flag says.
         Files.writeString(Files.createDirectory(log).resolve("raft-meta"), "term=0\nvotedFor=\n");
-        node.editManifest(json -> json
-                .replaceAll("(\"bootstrapper\" *: *)false", "$1true")
-                .replaceAll("(\"accepted\" *: *)true", "$1false"));
+        node.editManifest(
+            json ->
+                json.replaceAll("(\"bootstrapper\" *: *)false", "$1true")
+                    .replaceAll("(\"accepted\" *: *)true", "$1false"));
       }
     }
   }

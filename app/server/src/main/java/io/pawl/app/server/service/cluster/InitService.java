@@ -98,8 +98,7 @@ public record InitService(Initializer node) {
             "member.fence",
             new Permission.Join(recoverer),
             context -> context.blocking(() -> node.leave(cluster, recoverer)))
-        .withResources(recoverer.value())
-        .certificateOnly();
+        .withResources(recoverer.value());
   }
 
   private static <T> Operation<T> operation(String name, Function<Context.Local, T> work) {

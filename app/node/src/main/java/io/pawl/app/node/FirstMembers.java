@@ -3,7 +3,6 @@ package io.pawl.app.node;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.app.Features;
 import io.pawl.app.api.DiskSpace;
 import io.pawl.app.infra.DiskFaults;
 import io.pawl.app.node.lifecycle.MemberIdentity;
@@ -15,7 +14,6 @@ import io.pawl.app.replica.UnwrappedKeys;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.Keystore;
@@ -117,9 +115,13 @@ record FirstMembers(NodeResources node) {
     MemberIdentity scratch = node.directory().allocateMember(NO_CLUSTER, false);
     try (WriterRegistryStore store = node.openStore(scratch);
         UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(cluster))) {
-      State state = Features.CATALOG.state(store);
-      StoreApplier applier = new StoreApplier(Features.CATALOG, cluster, store, keys::find);
-      applier.restore(file, options.keepTokens(), options.amendments(), () -> node.keyGenerator(keys).bootstrap(state));
+      State state = node.catalog().state(store);
+      StoreApplier applier = new StoreApplier(node.catalog(), cluster, store, keys::find);
+      applier.restore(
+          file,
+          options.keepTokens(),
+          options.amendments(),
+          () -> node.keyGenerator(keys).bootstrap(state));
       keys.load(KeyTable.ring(state).orElseThrow());
       var unused = applier.writeSnapshot(file);
     } finally {
@@ -131,7 +133,7 @@ record FirstMembers(NodeResources node) {
   private void build(MemberIdentity first) {
     try (WriterRegistryStore store = node.openStore(first)) {
       StoreApplier applier =
-          new StoreApplier(Features.CATALOG, first.clusterId(), store, node.kek()::unwrap);
+          new StoreApplier(node.catalog(), first.clusterId(), store, node.kek()::unwrap);
       applier.readSnapshot(node.directory().source());
       node.directory().logOf(first).createAfter(applier);
     }
@@ -152,13 +154,13 @@ record FirstMembers(NodeResources node) {
     try (WriterRegistryStore replayed = node.openStore(scratch);
         UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(member.clusterId()))) {
       StoreApplier replay =
-          new StoreApplier(Features.CATALOG, member.clusterId(), replayed, node.kek()::unwrap);
+          new StoreApplier(node.catalog(), member.clusterId(), replayed, node.kek()::unwrap);
       if (exportStore(member)) {
         replay.readSnapshot(directory.source());
       }
       directory.deleteSource();
       boolean isComplete = true;
-      RaftCipher cipher = RaftCipher.of(Features.CATALOG, keys, Features.CATALOG.state(replayed));
+      RaftCipher cipher = RaftCipher.of(node.catalog(), keys, node.catalog().state(replayed));
       try {
         directory.logOf(member).replay(replay, cipher);
       } catch (Fault fault) {
@@ -169,7 +171,7 @@ record FirstMembers(NodeResources node) {
         isComplete = false;
       }
       new MemberStore(node, member).requireNotAheadOf(replay.applied().index());
-      State state = Features.CATALOG.state(replayed);
+      State state = node.catalog().state(replayed);
       authorization.accept(state);
       var unused = replay.writeSnapshot(directory.source());
       if (!isComplete) {
@@ -190,7 +192,7 @@ record FirstMembers(NodeResources node) {
   private boolean exportStore(MemberIdentity member) {
     try (WriterRegistryStore store = node.openStore(member)) {
       var unused =
-          new StoreApplier(Features.CATALOG, member.clusterId(), store, node.kek()::unwrap)
+          new StoreApplier(node.catalog(), member.clusterId(), store, node.kek()::unwrap)
               .writeSnapshot(node.directory().source());
       return true;
     } catch (Fault fault) {

@@ -2,8 +2,6 @@
 package io.pawl.app.node;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.adapters.ratis.RatisLog;
-import io.pawl.app.Features;
 import io.pawl.app.api.error.RequestError;
 import io.pawl.app.api.tls.MemberCredentials;
 import io.pawl.app.api.tls.TlsFiles;
@@ -62,15 +60,18 @@ public final class Node implements AutoCloseable {
    * @param halt called at most once, to exit the process if the node cannot continue
    * @throws Fault if the node cannot start
    */
-  public static Node start(NodeSettings settings, Consumer<Fault> halt) {
-    return start(settings, halt, InstantSource.system());
+  public static Node start(Build build, NodeSettings settings, Consumer<Fault> halt) {
+    return start(build, settings, halt, InstantSource.system());
   }
 
-  /** Like {@link #start(NodeSettings, Consumer)}, with another wall clock than the system's. */
-  public static Node start(NodeSettings settings, Consumer<Fault> halt, InstantSource wallClock) {
+  /**
+   * Like {@link #start(Build, NodeSettings, Consumer)}, with another wall clock than the system's.
+   */
+  public static Node start(
+      Build build, NodeSettings settings, Consumer<Fault> halt, InstantSource wallClock) {
     Node node = new Node(settings);
     try {
-      node.open(halt, wallClock);
+      node.open(build, halt, wallClock);
       return node;
     } catch (RuntimeException | Error e) {
       node.closeables.closeAfter(e);
@@ -78,8 +79,8 @@ public final class Node implements AutoCloseable {
     }
   }
 
-  private void open(Consumer<Fault> halt, InstantSource wallClock) {
-    RatisLog.checkRatis();
+  private void open(Build build, Consumer<Fault> halt, InstantSource wallClock) {
+    build.log().check();
     var engine = Engines.named(settings.engine());
     MemberCredentials memberCredentials = loadCredentials();
     if (memberCredentials == null
@@ -94,12 +95,12 @@ public final class Node implements AutoCloseable {
     }
     PrometheusMetrics metrics = new PrometheusMetrics();
     CachingKek kek = closeables.add(new CachingKek(metrics.meter(settings.kek().open())));
-    DataDirectory directory = closeables.add(DataDirectory.open(settings));
+    DataDirectory directory = closeables.add(DataDirectory.open(settings, build.log()));
     SystemScheduler scheduler = closeables.add(new SystemScheduler(wallClock));
     Environment environment =
         new Environment(
             Optional.empty(),
-            Features.CATALOG.state(OrderedBytes.EMPTY),
+            build.catalog().state(OrderedBytes.EMPTY),
             new Authenticator(memberCredentials != null, settings.security().operators()),
             openAuditLog(scheduler, metrics),
             metrics,
@@ -110,6 +111,7 @@ public final class Node implements AutoCloseable {
         new HttpPeers(memberCredentials == null ? null : memberCredentials.members().context());
     NodeResources resources =
         new NodeResources(
+            build,
             settings,
             directory,
             engine,

@@ -52,7 +52,10 @@ final class SimulatedNode implements Platform {
    * @param allocations numbers the members and clusters of all nodes
    * @param network delivers this node's requests for a promise
    */
-  SimulatedNode(String name, AtomicInteger allocations, BiFunction<Member, ClusterId, Optional<Promise>> network) {
+  SimulatedNode(
+      String name,
+      AtomicInteger allocations,
+      BiFunction<Member, ClusterId, Optional<Promise>> network) {
     this.name = name;
     this.allocations = allocations;
     this.network = network;

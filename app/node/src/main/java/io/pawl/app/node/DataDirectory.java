@@ -4,7 +4,6 @@ package io.pawl.app.node;
 import static io.pawl.app.node.MemberFiles.deleteTree;
 
 import com.google.common.io.MoreFiles;
-import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.app.api.error.RequestError;
 import io.pawl.app.infra.CopyMarker;
 import io.pawl.app.infra.DiskFaults;
@@ -14,6 +13,7 @@ import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.LogFiles;
 import io.pawl.ports.Member;
 import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.DirectoryLock;
@@ -64,6 +64,7 @@ final class DataDirectory implements AutoCloseable {
   private static final String PUBLISHED = INTERNAL + "/published";
 
   private final NodeSettings settings;
+  private final LogEngine logs;
   private final Path root;
   private final DirectoryLock lock;
   private final VersionMarker version;
@@ -71,9 +72,10 @@ final class DataDirectory implements AutoCloseable {
   private Bytes manifest = Bytes.EMPTY;
 
   private DataDirectory(
-      NodeSettings settings, Path root, VersionMarker version, DirectoryLock lock) {
+      NodeSettings settings, LogEngine logs, Path root, VersionMarker version, DirectoryLock lock) {
     this.version = version;
     this.settings = settings;
+    this.logs = logs;
     this.root = root;
     this.lock = lock;
   }
@@ -85,7 +87,7 @@ final class DataDirectory implements AutoCloseable {
    * @throws Fault {@code RELEASE_TOO_OLD}, {@code STORE_LOCKED}, {@code STATE_MISMATCH}, {@code
    *     SYMLINK_FOUND} or {@code FILESYSTEM_UNSUPPORTED}
    */
-  static DataDirectory open(NodeSettings settings) {
+  static DataDirectory open(NodeSettings settings, LogEngine logs) {
     Path root = settings.data();
     try {
       FileSystemChecks.requireNoLinks(root.resolve(INTERNAL));
@@ -97,7 +99,7 @@ final class DataDirectory implements AutoCloseable {
       Path real = root.toRealPath();
       DataDirectory opened =
           new DataDirectory(
-              settings, real, version, DirectoryLock.acquire(real.resolve(INTERNAL), "lock"));
+              settings, logs, real, version, DirectoryLock.acquire(real.resolve(INTERNAL), "lock"));
       try {
         opened.restrictToOwner();
         opened.readIdentity();
@@ -144,7 +146,7 @@ final class DataDirectory implements AutoCloseable {
     if (stored.isPresent() && !logOf(stored.get()).isErased()) {
       return stored;
     }
-    Optional<MemberIdentity> lost = LostIdentity.find(root, root.resolve(CREATED));
+    Optional<MemberIdentity> lost = LostIdentity.find(root, root.resolve(CREATED), logs);
     if (lost.isPresent()) {
       LOG.warn("{} is damaged or missing. The files here belong to {}.", file, lost.get().id());
       return lost;
@@ -282,8 +284,8 @@ final class DataDirectory implements AutoCloseable {
   }
 
   /** The log of a member that is not running. */
-  OfflineLog logOf(MemberIdentity member) {
-    return new OfflineLog(filesOf(member).log(), member.clusterId());
+  LogFiles logOf(MemberIdentity member) {
+    return logs.files(filesOf(member).log(), member.clusterId());
   }
 
   VersionMarker version() {

@@ -82,7 +82,8 @@ final class Simulation {
     for (int i = 0; i < size; i++) {
       int index = i;
       nodes.add(
-          new SimulatedNode("n" + i, allocations, (peer, id) -> requestPromise(nodes.get(index), peer, id)));
+          new SimulatedNode(
+              "n" + i, allocations, (peer, id) -> requestPromise(nodes.get(index), peer, id)));
     }
     settle();
   }

@@ -2,8 +2,6 @@
 package io.pawl.app.node;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.adapters.ratis.OfflineLog;
-import io.pawl.app.Features;
 import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.app.repair.Damage;
@@ -16,6 +14,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.seal.Keystore;
+import io.pawl.ports.LogFiles;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.error.KekError;
 import io.pawl.ports.error.LogError;
@@ -60,7 +59,7 @@ record MemberStore(NodeResources node, MemberIdentity member) {
    */
   private WriterRegistryStore convert(Fault unsupported) {
     long applied = unencryptedPosition().orElseThrow(() -> unsupported).index();
-    OfflineLog log = node.directory().logOf(member);
+    LogFiles log = node.directory().logOf(member);
     try {
       requireKekUnlessEmpty();
       log.markSynced(applied == 0 ? -1 : applied); // An empty store reports index 0.
@@ -118,7 +117,7 @@ record MemberStore(NodeResources node, MemberIdentity member) {
           .logOf(member)
           .verifyStart(
               file -> SnapshotFile.verify(file, node.kek()::unwrap),
-              RaftCipher.of(Features.CATALOG, keys, Features.CATALOG.state(OrderedBytes.EMPTY)));
+              RaftCipher.of(node.catalog(), keys, node.catalog().state(OrderedBytes.EMPTY)));
     }
   }
 }

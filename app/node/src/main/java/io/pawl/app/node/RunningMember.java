@@ -5,9 +5,6 @@ import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterables;
-import io.pawl.adapters.ratis.RatisLog;
-import io.pawl.adapters.ratis.RatisSettings;
-import io.pawl.app.Features;
 import io.pawl.app.api.MemberStatus;
 import io.pawl.app.backup.ScheduledBackups;
 import io.pawl.app.console.ConsoleFiles;
@@ -113,7 +110,8 @@ final class RunningMember implements AutoCloseable {
     Server.Platform platform =
         new Server.Platform(
             self, node.peers(), this::status, disk, node::certificateProblem, openSpool(), init);
-    server = closeables.add(new Server(Features.ALL, replica, node.environment(), platform));
+    server =
+        closeables.add(new Server(node.build().features(), replica, node.environment(), platform));
     router = createRouter();
     closeables.add(node.scheduler().repeat(replica::maintainKeys, Replica.KEY_CHECK_INTERVAL));
     closeables.add(node.scheduler().repeat(this::clearKekCache, KEK_CACHE_INTERVAL));
@@ -156,7 +154,7 @@ final class RunningMember implements AutoCloseable {
         identity.bootstrapper()
             && identity.clusterId().isInitializedBy(node.settings().name().value());
     return new Replica.Settings(
-        Features.CATALOG,
+        node.catalog(),
         identity.clusterId(),
         self.name(),
         isFirstMember,
@@ -168,23 +166,20 @@ final class RunningMember implements AutoCloseable {
   }
 
   private ReplicatedLog startLog(Replica.LogContext context) {
-    RatisSettings settings =
-        new RatisSettings(
+    LogEngine.Settings settings =
+        new LogEngine.Settings(
             self,
             node.settings().listen().bind(),
             context.bootstraps(),
-            node.directory().filesOf(identity).log(),
-            identity.clusterId(),
+            node.directory().logOf(identity),
             node.settings().limits().snapshotEvery(),
             () -> node.shutdownNotice().get().or(context.notReadyReason()),
             node.memberCredentials() == null ? null : node.memberCredentials().members().context(),
-            proposal -> disk.admit(proposal, context.stored()));
-    return RatisLog.start(
-        settings,
-        context.applier(),
-        context.cipher(),
-        failure::complete,
-        node.environment().clock()::instant);
+            proposal -> disk.admit(proposal, context.stored()),
+            node.environment().clock()::instant);
+    return node.build()
+        .log()
+        .start(settings, context.applier(), context.cipher(), failure::complete);
   }
 
   /** Returns the routes that this member serves. */

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node;
 
-import io.pawl.app.Features;
-import io.pawl.app.Release;
 import io.pawl.app.api.DiskSpace;
 import io.pawl.app.api.MemberStatus;
 import io.pawl.app.api.tls.MemberCredentials;
@@ -21,6 +19,7 @@ import io.pawl.app.server.service.cluster.DiskReserve;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.Catalog;
 import io.pawl.ports.Kek;
 import io.pawl.ports.Member;
 import io.pawl.ports.ReplicatedLog;
@@ -45,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  *     lead
  */
 record NodeResources(
+    Build build,
     NodeSettings settings,
     DataDirectory directory,
     Engine engine,
@@ -57,13 +57,16 @@ record NodeResources(
     Optional<ScheduledBackups> backups,
     Supplier<Optional<String>> shutdownNotice) {
 
+  Catalog catalog() {
+    return build.catalog();
+  }
+
   /** Opens a member's store, whose rows are encrypted. */
   WriterRegistryStore openStore(MemberIdentity member) {
     return directory
         .filesOf(member)
         .openStore(
-            new EncryptedEngine(
-                engine, Features.CATALOG, member.clusterId(), kek, environment.entropy()));
+            new EncryptedEngine(engine, catalog(), member.clusterId(), kek, environment.entropy()));
   }
 
   /** Measures the data disk. */
@@ -121,7 +124,7 @@ record NodeResources(
         leader,
         revision,
         engine.name(),
-        new MemberStatus.Versions(Release.version(), ClusterVersion.SUPPORTED, clusterVersion),
+        new MemberStatus.Versions(build.release(), ClusterVersion.SUPPORTED, clusterVersion),
         kek.kind(),
         kek.all().stream().map(Kek::id).toList(),
         shutdownNotice.get().or(() -> notReadyReason).or(() -> clockProblem),

@@ -2,8 +2,8 @@
 package io.pawl.app.node;
 
 import com.google.common.io.MoreFiles;
-import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.app.node.lifecycle.MemberIdentity;
+import io.pawl.ports.LogFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -20,15 +20,15 @@ final class LostIdentity {
    *
    * @param markers the directory that lists the members which Pawl has created in {@code root}
    */
-  static Optional<MemberIdentity> find(Path root, Path markers) throws IOException {
+  static Optional<MemberIdentity> find(Path root, Path markers, LogEngine logs) throws IOException {
     List<Path> newestFirst =
         MoreFiles.listFiles(markers).stream()
             .sorted(Comparator.comparingLong((Path it) -> it.toFile().lastModified()).reversed())
             .toList();
     for (Path marker : newestFirst) {
       String id = String.valueOf(marker.getFileName());
-      Optional<OfflineLog> log =
-          OfflineLog.findIn(new MemberFiles(root.resolve(id)).log())
+      Optional<? extends LogFiles> log =
+          logs.findIn(new MemberFiles(root.resolve(id)).log())
               .filter(it -> MemberIdentity.isValidId(id) && !it.summarize().members().isEmpty());
       if (log.isPresent()) {
         return Optional.of(
