@@ -55,7 +55,7 @@ final class FileStreamingTest {
             """
                 .formatted(SMALL_HEAP));
 
-    assertThat(output).containsOnlyOnce(": 1024 MiB").contains(" (50%)", ": 2048 MiB (100%)\n");
+    assertThat(output).containsOnlyOnce(": 1024 MiB (50%)").contains(": 2048 MiB (100%)\n");
   }
 
   @Test
