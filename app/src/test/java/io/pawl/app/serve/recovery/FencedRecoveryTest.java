@@ -42,7 +42,7 @@ final class FencedRecoveryTest {
       assertThat(cluster.member(1).get("/v1/values/a").body()).isEqualTo("acknowledged");
       Deadline.await(
           () -> "both sides count the nodes of the other",
-          () -> hasForeignPeers(cluster, 0, 1) && hasForeignPeers(cluster, 2, 2));
+          () -> hasForeignPeers(cluster, 1, 1) && hasForeignPeers(cluster, 2, 2));
       assertThat(cluster.member(2).notReadyReason()).contains("No leader is known");
     }
   }

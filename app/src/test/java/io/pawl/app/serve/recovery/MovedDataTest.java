@@ -103,7 +103,9 @@ final class MovedDataTest {
       String forced = stale.keys().cluster();
       assertThat(stale.get("late")).isEmpty();
 
-      assertThat(newer.cluster().status().role()).contains("fenced");
+      assertThat(cluster.member(0).members())
+          .extracting(ClusterApi.Member::role)
+          .contains(Optional.of("fenced"));
       assertThatThrownBy(newer.cluster()::recover)
           .hasMessageContaining("n3 has started a recovery too");
       assertThat(newer.cluster().forceRecovery().cluster()).isNotEqualTo(forced);
