@@ -227,6 +227,8 @@ final class Execution {
   }
 
   CompletableFuture<Result> submit(Proposal proposal) {
+    // The state machine refuses an id from before a restore, but this one may be from after it.
+    requireNoRestoreSinceStart();
     return inTurn(
         queues.proposals(), Queues.weight(request, proposal), () -> environment.propose(proposal));
   }

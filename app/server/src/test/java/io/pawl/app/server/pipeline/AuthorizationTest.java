@@ -223,24 +223,36 @@ final class AuthorizationTest {
         Operation.read(
             "test",
             GRANTED,
-            context -> {
-              follower.commitElsewhere(new RestoreChange.Begin());
-              long id = follower.leader.revision();
-              follower.commitElsewhere(
-                  new RestoreChange.Stage(id, 0, Optional.of(0L), List.of(), List.of()));
-              Stream.of(FREEZE, COMMIT, ADVANCE, ADVANCE, ADVANCE)
-                  .forEach(action -> follower.commitElsewhere(new RestoreChange.Step(id, action)));
-              return follower
-                  .readBarrier()
-                  .thenCompose(
-                      applied ->
-                          finds
-                              ? completedFuture(true)
-                              : failedFuture(AccessError.MOUNT_UNKNOWN.fault("Not loaded yet.")));
-            });
+            context ->
+                applyWholeRestore()
+                    .thenCompose(
+                        applied ->
+                            finds
+                                ? completedFuture(true)
+                                : failedFuture(AccessError.MOUNT_UNKNOWN.fault("Not loaded."))));
 
     assertFails(follower.run(InMemoryMember.OPERATOR, read), ClusterError.RESTORE_IN_PROGRESS);
     assertThat(RestoreTable.current(follower.leader.readableState())).isEmpty();
+  }
+
+  @Test
+  void a_write_that_was_prepared_before_a_restore_is_not_proposed_after_it() {
+    Operation<Boolean> write =
+        Operation.readThenWrite(
+            "test",
+            GRANTED,
+            context -> applyWholeRestore().thenCompose(applied -> propose(context, true)));
+
+    assertFails(follower.run(InMemoryMember.OPERATOR, write), ClusterError.RESTORE_IN_PROGRESS);
+  }
+
+  private CompletableFuture<Boolean> applyWholeRestore() {
+    follower.commitElsewhere(new RestoreChange.Begin());
+    long id = follower.leader.revision();
+    follower.commitElsewhere(new RestoreChange.Stage(id, 0, Optional.of(0L), List.of(), List.of()));
+    Stream.of(FREEZE, COMMIT, ADVANCE, ADVANCE, ADVANCE)
+        .forEach(action -> follower.commitElsewhere(new RestoreChange.Step(id, action)));
+    return follower.readBarrier();
   }
 
   private Operation<Boolean> read(Permission permission) {
