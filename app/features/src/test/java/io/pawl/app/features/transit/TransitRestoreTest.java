@@ -5,14 +5,28 @@ import static io.pawl.app.features.TestFeatures.TRANSIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.api.json.Json;
+import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.http.InMemoryApi;
 import io.pawl.app.server.http.InMemoryApi.Client;
 import io.pawl.app.server.http.InMemoryApi.Reply;
 import io.pawl.app.server.http.InMemoryRestore;
 import io.pawl.app.server.ports.AuditRecord;
+import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.registry.KeyChange.Rotate;
 import io.pawl.domain.seal.Envelope;
+import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.writer.Registration;
+import io.pawl.ports.Entropy;
+import io.pawl.ports.support.SystemEntropy;
+import io.pawl.ports.testkit.InMemoryKek;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -132,6 +146,37 @@ class TransitRestoreTest {
 
     register(keyOf(original), 1).expect(409, "KEY_UNKNOWN");
     register(keyOf(encrypt()), 1).expect(200);
+  }
+
+  /** Key ids are random, so one from a backup may have been given to another key. */
+  @Test
+  void deleting_a_restored_version_keeps_the_writers_of_a_storage_key_with_its_id() {
+    DekId id = keyOf(original);
+    operator.post("transit/keys/k/config", "deletion_allowed", true).expect(200);
+    register(id, 0).expect(200);
+    Bytes backup = InMemoryRestore.backUp(api);
+    operator.send("DELETE", "transit/keys/k", "").expect(204);
+    rotateStorageKeyTo(id);
+    register(id, 7).expect(200);
+    InMemoryRestore.run(api, backup, /* keepTokens= */ false);
+
+    operator.send("DELETE", "transit/keys/k", "").expect(204);
+
+    register(id, 0).expect(409, "EPOCH_ROLLBACK");
+  }
+
+  private void rotateStorageKeyTo(DekId id) {
+    Entropy entropy = new SystemEntropy();
+    KeyBinding binding = new KeyBinding(InMemoryMember.CLUSTER, id, Purpose.STORAGE);
+    WrappedKey key =
+        new WrappedKey(id, new InMemoryKek(1).wrap(binding, SecretBytes.filledBy(entropy::fill)));
+    Registration proposer =
+        new Registration(
+            id, NodeId.of(new NodeName("n1")), new LocalEpoch(0), entropy.incarnation());
+    api.commit(
+        List.of(
+            new Rotate(
+                new CreatedAt.Recorded(1), Rotate.Kind.ROTATE, Purpose.STORAGE, key, proposer)));
   }
 
   private Reply register(DekId key, int epoch) {

@@ -5,6 +5,7 @@ import io.pawl.app.server.state.Reencryptable;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.registry.WriterTable;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
@@ -168,10 +169,13 @@ public final class TransitTable {
   private static void remove(Transaction tx, TransitVersion version) {
     Bytes idKey = withId(IDS, version.id());
     Bytes slots = tx.get(idKey).orElseThrow().suffix(Long.BYTES);
-    WriterTable.remove(
-        tx,
-        version.id(),
-        Rows.parse(slots, in -> in.listToEnd(each -> new NodeSlot(each.u16("slot")))));
+    // Only a restored version can have the id of a key in the ring, whose writers must stay.
+    if (acceptsWriters(tx, version.id()) || KeyTable.get(tx, version.id()).isEmpty()) {
+      WriterTable.remove(
+          tx,
+          version.id(),
+          Rows.parse(slots, in -> in.listToEnd(each -> new NodeSlot(each.u16("slot")))));
+    }
     tx.remove(idKey);
     tx.removeCounted(versionKey(version.name(), version.number()), sizeKey(version.name().mount()));
     tx.add(withId(COUNTS, version.material().storageKey()), -1);
