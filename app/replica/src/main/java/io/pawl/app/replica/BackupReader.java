@@ -21,6 +21,10 @@ import java.util.function.BiConsumer;
  */
 public final class BackupReader implements AutoCloseable {
   private static final String NAME = "the backup";
+  private static final Bytes END = Bytes.wrap(new byte[Integer.BYTES]);
+
+  /** The size of a log entry, which no row can exceed. */
+  private static final int MAX_ROW_BYTES = 4 << 20;
 
   private final UnwrappedKeys keys;
   private final StreamingCipher.Decrypter decrypter;
@@ -61,7 +65,7 @@ public final class BackupReader implements AutoCloseable {
       visitor.accept(key, row);
     }
     rest = Bytes.wrap(in.array()).suffix(in.position());
-    if (isLast && !rest.equals(Bytes.wrap(new byte[Integer.BYTES]))) {
+    if (isLast ? !rest.equals(END) : rest.length() > MAX_ROW_BYTES) {
       throw malformed();
     }
   }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -32,12 +33,16 @@ final class BackupReaderProperties {
   private final Bytes backup;
 
   BackupReaderProperties() throws IOException {
+    backup = backUpWithRowOf(2 * SEGMENT_BYTES, store);
+  }
+
+  private static Bytes backUpWithRowOf(int bytes, InMemoryStore store) throws IOException {
     StoreApplier applier = TestStates.bootstrap(store);
-    store.commit(Map.of(Bytes.utf8("large"), Optional.of(Bytes.wrap(new byte[2 * SEGMENT_BYTES]))));
+    store.commit(Map.of(Bytes.utf8("large"), Optional.of(Bytes.wrap(new byte[bytes]))));
     Path file = Files.createTempFile("pawl", ".backup");
     try {
       applier.writeBackup(file, (key, row) -> true, 0);
-      backup = Bytes.wrap(Files.readAllBytes(file));
+      return Bytes.wrap(Files.readAllBytes(file));
     } finally {
       Files.delete(file);
     }
@@ -68,6 +73,13 @@ final class BackupReaderProperties {
             Bytes.wrap(modified))) {
       assertThatThrownBy(() -> read(damaged, partBytes)).hasMessageContaining("SNAPSHOT_MALFORMED");
     }
+  }
+
+  @Example
+  void a_row_is_not_buffered_without_limit() throws IOException {
+    Bytes crafted = backUpWithRowOf(6 << 20, new InMemoryStore());
+
+    assertThatThrownBy(() -> read(crafted, 1 << 20)).hasMessageContaining("SNAPSHOT_MALFORMED");
   }
 
   private static Map<Bytes, Bytes> read(Bytes file, int partBytes) {
