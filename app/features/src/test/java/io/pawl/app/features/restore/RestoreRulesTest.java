@@ -216,6 +216,27 @@ final class RestoreRulesTest {
   }
 
   @Test
+  void a_batch_cannot_make_the_revision_overflow() {
+    Bytes command =
+        new RestoreChange.Stage(1, 0, Optional.of(Long.MAX_VALUE), List.of(), List.of()).encode();
+
+    assertThat(TestFeatures.CATALOG.decodeCommand(command)).isInstanceOf(Decoded.Malformed.class);
+  }
+
+  @Test
+  void a_restore_needs_only_the_rough_time_and_finishes_without_any() {
+    api.disputeClocks(Duration.ofSeconds(20));
+    InMemoryRestore restore = stage();
+    restore.freeze().expect(200);
+    restore.commit().expect(200);
+
+    api.disputeClocks(Duration.ofDays(1));
+    api.runJobs();
+
+    assertThat(restore.outcome()).isEqualTo("finished");
+  }
+
+  @Test
   void an_older_cluster_is_told_to_upgrade() {
     InMemoryApi older = new InMemoryApi(List.of(KV), ClusterVersion.V2);
 

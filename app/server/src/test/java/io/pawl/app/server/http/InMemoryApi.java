@@ -14,6 +14,7 @@ import io.pawl.app.api.json.Json;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.pipeline.Caller;
+import io.pawl.app.server.pipeline.clock.ClockComparison;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.app.server.spi.Feature;
 import io.pawl.app.server.state.policy.Rule;
@@ -326,6 +327,12 @@ public final class InMemoryApi {
     allClaimToLead = true;
     runJobs();
     allClaimToLead = false;
+  }
+
+  /** Makes every member find that the others' clocks are this far ahead of its own. */
+  public void disputeClocks(Duration offset) {
+    ClockComparison comparison = new ClockComparison(List.of(offset, offset), 0, 0);
+    nodes.forEach(node -> node.member().environment.clock().observe(comparison, time.millis()));
   }
 
   public void deposeLeader() {

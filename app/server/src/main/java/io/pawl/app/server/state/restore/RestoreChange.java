@@ -86,9 +86,13 @@ public sealed interface RestoreChange extends Command {
       List<Row> rows,
       List<BoundEnvelope> envelopes)
       implements RestoreChange {
+    /** No cluster gets this far, and revisions that start here cannot overflow. */
+    private static final long MAX_REVISION = 1L << 53;
+
     /** Checks that the rows are well-formed, and that a restore may write them. */
     public static Stage of(
         long id, long number, Optional<Long> backupRevision, List<Row> rows, Slices slices) {
+      checkArgument(backupRevision.orElse(0L) <= MAX_REVISION, "The revision is too high.");
       List<BoundEnvelope> envelopes = new ArrayList<>();
       for (Row row : rows) {
         Optional<Table> table =
