@@ -9,6 +9,7 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.RestoreListener;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import java.io.IOException;
@@ -110,8 +111,15 @@ final class RestoreCommand extends ClusterCommand {
     console.warn(
         "Denials were kept. Repeat any other change to permissions since the backup. "
             + tokenWarning(keepTokens));
-    String token = MemberCommands.createOperatorToken(pawl);
-    return Stream.of(new Restored(current.cluster().toString(), save.toString(), token));
+    try {
+      String token = MemberCommands.createOperatorToken(pawl);
+      return Stream.of(new Restored(current.cluster().toString(), save.toString(), token));
+    } catch (Fault e) {
+      console.warn(
+          "The backup was restored. To undo it, restore %s. Once the following error is resolved, run `pawl token create operator --operator`."
+              .formatted(save));
+      throw e;
+    }
   }
 
   /** Rejects another cluster's backup, which would decrypt if the two clusters share a KEK. */

@@ -16,9 +16,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -106,6 +110,29 @@ final class RestoreTest {
         Output.of("init", "--from=" + backup, "--keep-tokens", "--deny=fired", address);
 
     assertThat(readWith(revoked)).as(restored.err()).isEqualTo(403);
+  }
+
+  @Test
+  @Tag("faults")
+  void a_restore_that_cannot_issue_a_token_still_reports_what_it_did() {
+    node.initializeIfNeeded();
+    node.awaitReady();
+    String undo = directory.resolve("undo").toString();
+    String address = "--addr=" + node.http().url();
+    // A clock that keeps jumping is never trusted again, however long the restore takes.
+    Runnable jump = () -> node.clockError = node.clockError.plusMinutes(1);
+    jump.run();
+    ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    try {
+      var unused = timer.scheduleWithFixedDelay(jump, 1, 1, TimeUnit.SECONDS);
+
+      Output restored =
+          Output.of("restore", backup.toString(), "--yes", "--force", "--save", undo, address);
+
+      assertThat(restored.err()).contains("The backup was restored", undo, "pawl token create");
+    } finally {
+      timer.shutdownNow();
+    }
   }
 
   @Test
