@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -17,10 +19,16 @@ final class FakeSnapshotService {
   private final List<SnapshotChunkProto> chunks = new ArrayList<>();
   private Predicate<SnapshotChunkProto> isIgnored = chunk -> false;
   private InstallSnapshotResult result = InstallSnapshotResult.SUCCESS;
+  private volatile Duration firstChunkDelay = Duration.ZERO;
 
   /** From now on, never replies to the matching chunks. */
   synchronized void ignore(Predicate<SnapshotChunkProto> matching) {
     isIgnored = matching;
+  }
+
+  /** Makes the first chunk of every transfer arrive late. */
+  void delayFirstChunk(Duration delay) {
+    firstChunkDelay = delay;
   }
 
   synchronized void replyWith(InstallSnapshotResult reply) {
@@ -70,6 +78,9 @@ final class FakeSnapshotService {
 
     @Override
     public void onNext(InstallSnapshotRequestProto request) {
+      if (request.getSnapshotChunk().getRequestIndex() == 0) {
+        Uninterruptibles.sleepUninterruptibly(firstChunkDelay);
+      }
       synchronized (FakeSnapshotService.this) {
         SnapshotChunkProto chunk = request.getSnapshotChunk();
         chunks.add(chunk);

@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -151,7 +153,15 @@ final class LeadershipTest {
   @EnumSource(names = {"NO_REPLY", "DISCONNECT"})
   void the_last_entry_is_resent_if_its_acknowledgement_is_lost(Loss loss) throws IOException {
     // With its only follower silent, the leader must not step down before it has resent the entry.
-    try (TestLeader leader = leader(1, Duration.ofSeconds(3))) {
+    try (TestLeader leader =
+        new TestLeader(
+            directory,
+            1,
+            Duration.ofSeconds(3),
+            (properties, parameters) ->
+                GrpcConfigKeys.Server.setInstallSnapshotRequestTimeout(
+                    properties, TimeDuration.ONE_SECOND))) {
+      leader.start();
       leader.follower(0).loseNextReply(loss);
 
       assertThat(Deadline.join(leader.append())).isEqualTo(1L);

@@ -54,8 +54,11 @@ final class TestCluster implements AutoCloseable {
   private static final AtomicInteger NEXT_PORT =
       new AtomicInteger(ThreadLocalRandom.current().nextInt(10_000, 30_000));
 
+  private static final AtomicInteger UNIQUE_IDS = new AtomicInteger();
+
   private final Path root;
   private final Map<String, Member> members = new TreeMap<>();
+  private final Map<String, HostAndPort> proxied = new ConcurrentHashMap<>();
   private final Map<String, RatisLog> logs = new ConcurrentHashMap<>();
   private final Map<String, MemoryApplier> appliers = new ConcurrentHashMap<>();
   private final Map<String, FakeCipher> ciphers = new ConcurrentHashMap<>();
@@ -84,10 +87,21 @@ final class TestCluster implements AutoCloseable {
   }
 
   static TestCluster started(Path root, int size) {
+    return new TestCluster(root, size).startAll();
+  }
+
+  /** Starts a cluster whose member ids differ from those of every other one in this JVM. */
+  static TestCluster startedWithUniqueIds(Path root, int size) {
     TestCluster cluster = new TestCluster(root, size);
-    cluster.members.keySet().forEach(cluster::start);
-    cluster.members.keySet().forEach(cluster::join);
-    return cluster;
+    cluster.idCounter = UNIQUE_IDS.addAndGet(1000);
+    List.copyOf(cluster.members.keySet()).forEach(cluster::add);
+    return cluster.startAll();
+  }
+
+  private TestCluster startAll() {
+    members.keySet().forEach(this::start);
+    members.keySet().forEach(this::join);
+    return this;
   }
 
   /** Returns a Raft group of all nodes, for tests that run without a leader. */
@@ -153,7 +167,7 @@ final class TestCluster implements AutoCloseable {
   RatisSettings settings(String name, @Nullable SSLContext tls) {
     return new RatisSettings(
         member(name),
-        HostAndPort.fromString(member(name).address()),
+        proxied.getOrDefault(name, HostAndPort.fromString(member(name).address())),
         name.equals("n1") && !isBootstrapped,
         directory(name),
         CLUSTER,
@@ -161,6 +175,14 @@ final class TestCluster implements AutoCloseable {
         Optional::empty,
         tls,
         proposal -> admissions.getOrDefault(name, any -> Optional.empty()).apply(proposal));
+  }
+
+  /** Puts a proxy at a stopped member's address. The member listens behind it from then on. */
+  SlowLink behindSlowLink(String name, int bytesPerSecond) throws IOException {
+    HostAndPort hidden = HostAndPort.fromParts(HOST, freePort());
+    proxied.put(name, hidden);
+    int port = HostAndPort.fromString(member(name).address()).getPort();
+    return new SlowLink(port, hidden.getPort(), bytesPerSecond);
   }
 
   /** Advances the clock that members use to validate certificates. */

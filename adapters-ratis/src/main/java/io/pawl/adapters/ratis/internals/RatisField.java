@@ -19,6 +19,7 @@ public enum RatisField {
   LOG_CACHE("server.raftlog.segmented.SegmentedRaftLog", "SegmentedRaftLogCache cache"),
   LOG_WORKER("server.raftlog.segmented.SegmentedRaftLog", "SegmentedRaftLogWorker fileLogWorker"),
   WORKER_RUNNING("server.raftlog.segmented.SegmentedRaftLogWorker", "boolean running"),
+  APPEND_STREAM("grpc.server.GrpcLogAppender", "StreamObservers appendLogRequestObserver"),
   ASYNC_STUB("grpc.server.GrpcServerProtocolClient", "RaftServerProtocolServiceStub asyncStub");
 
   private final Supplier<Field> field;

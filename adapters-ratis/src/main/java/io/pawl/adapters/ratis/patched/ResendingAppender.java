@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patched;
 
+import io.pawl.adapters.ratis.patched.reflect.AppendStream;
 import io.pawl.adapters.ratis.patched.reflect.Signal;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -32,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>It sends immediately if no request is in flight. Otherwise it batches entries until the
  *       reply arrives, for at most 5 ms, so that they share a request and an fsync. Ratis waits a
  *       fixed time between requests, which is too long for one entry and too short for many.
+ *   <li>It continues with heartbeats while entries cross a slow link: see {@link AppendWindow}.
  *   <li>It does not busy-wait while an up-to-date follower is disconnected.
  *   <li>It never lets a follower commit an unmatched entry: see {@link #limitCommit}.
  *   <li>It continues with heartbeats while it sends a snapshot: see {@link SnapshotSender}.
@@ -64,6 +68,7 @@ final class ResendingAppender extends GrpcLogAppender {
   private final Signal signal = new Signal("appender");
   private final Reconnector reconnector = new Reconnector(getServerRpc());
   private final SnapshotSender snapshots;
+  private final AppendWindow window;
 
   /** Whether the follower needs a snapshot, and gets only heartbeats until it has installed it. */
   private volatile boolean awaitsSnapshot;
@@ -99,7 +104,13 @@ final class ResendingAppender extends GrpcLogAppender {
     this.replyTimeoutMillis = server.properties().minRpcTimeoutMs();
     this.onStop = onStop;
     this.source = new ReplicationSource(server.getStateMachine());
-    this.snapshots = new SnapshotSender(this, source, reconnector);
+    Duration transferTimeout =
+        Duration.ofMillis(
+            GrpcConfigKeys.Server.installSnapshotRequestTimeout(
+                    server.getRaftServer().getProperties())
+                .toLong(TimeUnit.MILLISECONDS));
+    this.snapshots = new SnapshotSender(this, source, reconnector, transferTimeout);
+    this.window = new AppendWindow(transferTimeout);
   }
 
   /** Must not use the fields of this class, because the superclass constructor calls it. */
@@ -137,7 +148,17 @@ final class ResendingAppender extends GrpcLogAppender {
 
   @Override
   public boolean hasAppendEntries() {
-    return !awaitsSnapshot && super.hasAppendEntries();
+    return !mustHoldEntries() && super.hasAppendEntries();
+  }
+
+  private boolean mustHoldEntries() {
+    return awaitsSnapshot || window.isFull();
+  }
+
+  /** While this is true, heartbeats name no previous entry, which the follower may still lack. */
+  @Override
+  public boolean hasPendingDataRequests() {
+    return !window.isEmpty();
   }
 
   /**
@@ -153,7 +174,9 @@ final class ResendingAppender extends GrpcLogAppender {
 
   private void reconnectIfUnresponsive() {
     long silenceMillis = getFollower().getLastRpcResponseTime().elapsedTimeMs();
-    if (silenceMillis > TIMEOUTS_BEFORE_RECONNECT * replyTimeoutMillis) {
+    // Heartbeats use another connection, so they do not reveal that the one for entries is dead.
+    if (silenceMillis > TIMEOUTS_BEFORE_RECONNECT * replyTimeoutMillis
+        || window.expire(System.nanoTime())) {
       reconnector.reconnect(getFollowerId());
     }
   }
@@ -181,6 +204,9 @@ final class ResendingAppender extends GrpcLogAppender {
   void onReply(AppendEntriesReplyProto reply) {
     lastReplyCallId = Math.max(lastReplyCallId, reply.getServerReply().getCallId());
     lastReplyNanos = System.nanoTime();
+    if (!reply.getIsHearbeat()) {
+      window.onReply(reply.getServerReply().getCallId(), lastReplyNanos);
+    }
     getFollower().updateMatchIndex(reply.getFollowerCommit());
   }
 
@@ -191,8 +217,9 @@ final class ResendingAppender extends GrpcLogAppender {
   }
 
   /**
-   * Rewinds to the first unacknowledged entry once its reply is overdue. It never rewinds past what
-   * this appender has sent: a new leader assumes that the follower has the earlier entries.
+   * Rewinds to the first unacknowledged entry once no reply can arrive any more. It never rewinds
+   * past what this appender has sent: a new leader assumes that the follower has the earlier
+   * entries.
    */
   private void resendUnacknowledged() {
     FollowerInfo follower = getFollower();
@@ -267,16 +294,20 @@ final class ResendingAppender extends GrpcLogAppender {
   @Override
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
       throws RaftLogIOException {
+    if (!AppendStream.isOpen(this)) {
+      window.clear();
+    }
     resendUnacknowledged();
+    boolean holdsEntries = mustHoldEntries();
     // Ratis also calls this method when the follower lacks only the latest commit index.
-    if (!heartbeat && !isHeartbeatDue() && (awaitsSnapshot || batchingMillisLeft() > 0)) {
+    if (!heartbeat && !isHeartbeatDue() && (holdsEntries || batchingMillisLeft() > 0)) {
       return null;
     }
     long committed = getRaftLog().getLastCommittedIndex();
     boolean isCaughtUp = !hasPendingDataRequests() && !hasAppendEntries();
     AppendEntriesRequestProto request;
     try {
-      request = super.newAppendEntriesRequest(callId, heartbeat || awaitsSnapshot);
+      request = super.newAppendEntriesRequest(callId, heartbeat || holdsEntries);
     } catch (RaftLogIOException e) {
       source.onReadFailure(e);
       throw e;
@@ -286,6 +317,7 @@ final class ResendingAppender extends GrpcLogAppender {
     }
     if (request.getEntriesCount() > 0) {
       lastEntriesSentAt = Timestamp.currentTime();
+      window.onSent(callId, request.getSerializedSize(), System.nanoTime());
       resendFrom = Math.min(resendFrom, request.getEntries(0).getIndex());
     } else {
       lastHeartbeatCallId = callId;

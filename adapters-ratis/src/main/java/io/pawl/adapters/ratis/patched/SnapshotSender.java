@@ -4,6 +4,7 @@ package io.pawl.adapters.ratis.patched;
 import io.pawl.adapters.ratis.patched.reflect.LogHook;
 import io.pawl.adapters.ratis.patched.reflect.SnapshotStream;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
@@ -51,7 +52,15 @@ final class SnapshotSender implements AutoCloseable {
 
   private @Nullable Transfer transfer;
 
-  SnapshotSender(GrpcLogAppender appender, ReplicationSource source, Reconnector reconnector) {
+  /** Doubles whenever it expires, so that a link of any speed eventually delivers a chunk. */
+  private volatile Duration chunkTimeout;
+
+  SnapshotSender(
+      GrpcLogAppender appender,
+      ReplicationSource source,
+      Reconnector reconnector,
+      Duration chunkTimeout) {
+    this.chunkTimeout = chunkTimeout;
     this.appender = appender;
     this.server = appender.getServer();
     this.follower = appender.getFollower();
@@ -172,13 +181,15 @@ final class SnapshotSender implements AutoCloseable {
           RaftServerConfigKeys.Log.Appender.snapshotChunkSizeMax(properties).getSizeInt();
       try (SnapshotReader chunks = new SnapshotReader(snapshot, chunkSize, source);
           SnapshotStream stream =
-              new SnapshotStream(appender.getServerRpc().getProxies(), follower, properties)) {
+              new SnapshotStream(
+                  appender.getServerRpc().getProxies(), follower, properties, chunkTimeout)) {
         while (!stream.isInstalled()) {
           stream.send(request(chunks.next()));
         }
       } catch (TimeoutException e) {
         // Heartbeats use another connection, so they do not reveal that this one is dead.
         reconnector.reconnect(follower.getId());
+        chunkTimeout = chunkTimeout.multipliedBy(2);
         throw e;
       }
     }

@@ -3,8 +3,10 @@ package io.pawl.adapters.ratis.patched.reflect;
 
 import io.pawl.adapters.ratis.internals.RatisField;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
@@ -16,7 +18,6 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.PeerProxyMap;
-import org.apache.ratis.util.TimeDuration;
 import org.apache.ratis.util.function.CheckedSupplier;
 
 /**
@@ -26,7 +27,7 @@ import org.apache.ratis.util.function.CheckedSupplier;
 public final class SnapshotStream implements AutoCloseable {
   private final FollowerInfo follower;
   private final int window;
-  private final TimeDuration timeout;
+  private final Duration timeout;
   private final StreamObserver<InstallSnapshotRequestProto> requests;
 
   /** The replies, followed by the end of the call, which throws. */
@@ -36,11 +37,12 @@ public final class SnapshotStream implements AutoCloseable {
   private int inFlight;
   private boolean isInstalled;
 
-  public SnapshotStream(PeerProxyMap<?> clients, FollowerInfo follower, RaftProperties properties)
+  public SnapshotStream(
+      PeerProxyMap<?> clients, FollowerInfo follower, RaftProperties properties, Duration timeout)
       throws IOException {
     this.follower = follower;
     this.window = GrpcConfigKeys.Server.installSnapshotRequestElementLimit(properties);
-    this.timeout = GrpcConfigKeys.Server.installSnapshotRequestTimeout(properties);
+    this.timeout = timeout;
     this.requests = stub(clients.getProxy(follower.getId())).installSnapshot(new ReplyObserver());
   }
 
@@ -74,9 +76,10 @@ public final class SnapshotStream implements AutoCloseable {
 
   private InstallSnapshotResult nextReply()
       throws IOException, InterruptedException, TimeoutException {
-    var reply = replies.poll(timeout.getDuration(), timeout.getUnit());
+    var reply = replies.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
     if (reply == null) {
-      throw new TimeoutException("No chunk was acknowledged for %s.".formatted(timeout));
+      throw new TimeoutException(
+          "No chunk was acknowledged for %s ms.".formatted(timeout.toMillis()));
     }
     return reply.get();
   }
