@@ -90,7 +90,7 @@ public interface ReplicatedLog extends AutoCloseable {
   /** Returns this member's local status, without contacting other members. */
   Status status();
 
-  /** Returns why this member's log has stopped making progress, if it has. Never blocks. */
+  /** Returns why this member's log makes too little progress to serve, if so. Never blocks. */
   Optional<String> problem();
 
   /** Writes a snapshot in the background, and then purges the log up to it. */

@@ -16,6 +16,7 @@ import io.pawl.ports.error.LogError;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +39,7 @@ import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,14 +61,14 @@ final class LocalLeader implements Leader {
   // Ratis logs messages, so keep the content out of toString().
   private final ProposalBatcher batcher =
       new ProposalBatcher(
-          entry -> append(Message.valueOf(entry, () -> "entry")), ProposalBatcher.TIMEOUT);
+          entry -> append(Message.valueOf(entry, () -> "entry")), Timeouts.PROPOSAL);
 
   /**
    * Prerequisites of sealing have their own queue, because ordinary proposals may be waiting for
    * them.
    */
   private final ProposalBatcher prerequisites =
-      new ProposalBatcher(entry -> append(new Prerequisites(entry)), ProposalBatcher.TIMEOUT);
+      new ProposalBatcher(entry -> append(new Prerequisites(entry)), Timeouts.PROPOSAL);
 
   /** The entries that Ratis has yet to reply to, at most one per queue. */
   private final Set<InFlight> inFlight = ConcurrentHashMap.newKeySet();
@@ -124,13 +126,7 @@ final class LocalLeader implements Leader {
    * Returns the ids of the followers that reply to this leader, but have relayed nothing lately.
    */
   Set<String> followersUnableToRelay(Duration timeout) {
-    List<RaftPeerId> responsive =
-        division.getRaftConf().getCurrentPeers().stream()
-            .map(RaftPeer::getId)
-            .filter(
-                id ->
-                    confirmation.millisSinceLastReply(id) < division.properties().maxRpcTimeoutMs())
-            .toList();
+    List<RaftPeerId> responsive = responsiveFollowers();
     // A follower that was down gets the full timeout when it returns.
     relayedAtNanos.keySet().retainAll(responsive);
     long now = System.nanoTime();
@@ -144,6 +140,27 @@ final class LocalLeader implements Leader {
         .filter(id -> now - relayedAtNanos.getOrDefault(id, now) > timeout.toNanos())
         .map(RaftPeerId::toString)
         .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /**
+   * Returns the last index that a quorum without this member has stored, or -1 if too few followers
+   * respond to elect another leader.
+   */
+  long replicatedWithoutLeader() {
+    return responsiveFollowers().stream()
+        .map(confirmation::matchIndex)
+        .sorted(Comparator.reverseOrder())
+        .skip(division.getRaftConf().getCurrentPeers().size() / 2)
+        .findFirst()
+        .orElse(RaftLog.INVALID_LOG_INDEX);
+  }
+
+  private List<RaftPeerId> responsiveFollowers() {
+    return division.getRaftConf().getCurrentPeers().stream()
+        .map(RaftPeer::getId)
+        .filter(
+            id -> confirmation.millisSinceLastReply(id) < division.properties().maxRpcTimeoutMs())
+        .toList();
   }
 
   /** Gives up the leadership without choosing a successor. Does not block. */

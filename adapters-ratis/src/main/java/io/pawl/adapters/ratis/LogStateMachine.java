@@ -24,6 +24,8 @@ import io.pawl.ports.error.LogError;
 import io.pawl.ports.error.StoreError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
@@ -70,6 +72,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   private volatile long delivered = RaftLog.INVALID_LOG_INDEX;
 
   private volatile boolean isDecrypting;
+  private volatile @Nullable Thread applyingThread;
 
   /**
    * Held while applying an entry, because Ratis calls {@link #pause} from another thread without
@@ -142,6 +145,13 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
         || (commitIndex > getLastAppliedTermIndex().getIndex()
             && !isDecrypting
             && getLifeCycleState() == LifeCycle.State.RUNNING);
+  }
+
+  /** Returns the CPU time that the thread which applies entries has used. */
+  Duration cpuTime() {
+    Thread thread = applyingThread;
+    return Duration.ofNanos(
+        thread == null ? 0 : ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId()));
   }
 
   /** Unlike the applied index, this also advances while the log is replayed after a restart. */
@@ -309,6 +319,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
 
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+    applyingThread = Thread.currentThread();
     LogEntryProto entry = transaction.getLogEntry();
     LogPosition position = new LogPosition(entry.getTerm(), entry.getIndex());
     try {

@@ -31,7 +31,6 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
  */
 final class ProposalBatcher {
   static final int MAX_QUEUED_PROPOSALS = 4096;
-  static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   /** One periodic sweep enforces all timeouts, which is cheaper than a timer per proposal. */
   private static final Executor NEXT_SWEEP =

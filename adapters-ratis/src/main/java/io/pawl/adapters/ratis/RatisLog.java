@@ -86,7 +86,7 @@ public final class RatisLog implements ReplicatedLog {
   private final RemoteLeader remote;
   private final ReadBarrier barrier;
   private final LogHook logHook;
-  private final Watchdog watchdog;
+  private final HealthMonitor health;
   private final ClientId clientId = ClientId.randomId();
 
   /** Completes with the first fatal error, or is cancelled by a normal shutdown. */
@@ -114,7 +114,7 @@ public final class RatisLog implements ReplicatedLog {
             .setParameters(
                 new PatchedRpc.Dependencies(
                         confirmation,
-                        () -> problem().or(settings.notReadyReason()).or(this::possibleFork),
+                        () -> ownProblem().or(settings.notReadyReason()).or(this::possibleFork),
                         settings.tls(),
                         clock,
                         new RelayService(settings, applier.catalog(), this::localLeader)::addTo)
@@ -143,9 +143,8 @@ public final class RatisLog implements ReplicatedLog {
             division.getInfo()::getCurrentTerm,
             applier::clusterVersion);
     barrier =
-        new ReadBarrier(
-            () -> route().readIndex(), stateMachine.appliedIndex(), ReadBarrier.TIMEOUT);
-    watchdog = new Watchdog(stateMachine, division, logHook, local, remote::readIndex);
+        new ReadBarrier(() -> route().readIndex(), stateMachine.appliedIndex(), Timeouts.RELAY);
+    health = new HealthMonitor(stateMachine, division, logHook, local, remote::readIndex);
   }
 
   /** Returns whether the state is empty, or has just been restored from a backup. */
@@ -216,7 +215,7 @@ public final class RatisLog implements ReplicatedLog {
     try {
       log = new RatisLog(settings, applier, cipher, clock);
       log.server.start();
-      log.watchdog.start();
+      log.health.start();
       // Halt on a dedicated thread, because shutdown waits for Ratis' own threads to finish.
       var unused = log.halted.thenAcceptAsync(halt, task -> new Thread(task, "pawl-halt").start());
       return log;
@@ -321,9 +320,13 @@ public final class RatisLog implements ReplicatedLog {
 
   @Override
   public Optional<String> problem() {
+    return ownProblem().or(health::quorumProblem);
+  }
+
+  private Optional<String> ownProblem() {
     return SnapshotReload.isPending(division)
         ? Optional.of("This member is loading a snapshot.")
-        : watchdog.problem();
+        : health.diskProblem();
   }
 
   @Override
@@ -384,7 +387,7 @@ public final class RatisLog implements ReplicatedLog {
     resources.add(stateMachine.data());
     resources.add(server);
     resources.add(remote);
-    resources.add(watchdog);
+    resources.add(health);
     resources.close();
   }
 }

@@ -183,8 +183,9 @@ public record RatisSettings(
     RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, true);
     RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(
         properties, SizeInBytes.valueOf("1MB"));
-    // A leader starts again if no chunk is acknowledged for this long.
-    GrpcConfigKeys.Server.setInstallSnapshotRequestTimeout(properties, millis(8_000));
+    // A leader reconnects if no chunk is acknowledged for this long. It applies to entries too.
+    GrpcConfigKeys.Server.setInstallSnapshotRequestTimeout(
+        properties, millis(Timeouts.TRANSFER.toMillis()));
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
     // This is only a polling interval. LogStateMachine decides when a snapshot is due, because
     // large entries call for one sooner.

@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  * because the leader may have chosen the current round's index before a write that they must see.
  */
 final class ReadBarrier {
-  static final Duration TIMEOUT = Duration.ofSeconds(2);
-
   private final Supplier<CompletableFuture<Long>> readIndex;
   private final AppliedIndex applied;
   private final long timeoutMillis;

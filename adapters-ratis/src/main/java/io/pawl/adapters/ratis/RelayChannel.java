@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  * responses with requests. Thread-safe.
  */
 final class RelayChannel implements AutoCloseable {
-  private static final long TIMEOUT_MILLIS = 2_000;
-
   private final Member leader;
   private final ManagedChannel channel;
   private final Map<MethodDescriptor<Bytes, Bytes>, RelayCall> idle = new ConcurrentHashMap<>();
@@ -50,7 +48,7 @@ final class RelayChannel implements AutoCloseable {
   }
 
   /**
-   * Sends a request once. The future fails if no response arrives within two seconds.
+   * Sends a request once. The future fails if no response arrives within {@link Timeouts#RELAY}.
    *
    * @param keepOpen whether the leader responds without waiting for the end of the call
    */
@@ -58,7 +56,7 @@ final class RelayChannel implements AutoCloseable {
       MethodDescriptor<Bytes, Bytes> method, Bytes request, boolean keepOpen) {
     RelayCall call = acquire(method);
     return call.send(request, keepOpen)
-        .orTimeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+        .orTimeout(Timeouts.RELAY.toMillis(), TimeUnit.MILLISECONDS)
         .whenComplete(
             (response, failure) -> {
               if (keepOpen && failure == null) {

@@ -39,7 +39,7 @@ final class RemoteLeader implements Leader, AutoCloseable {
   private final Supplier<Optional<Member>> leader;
   private final LongSupplier term;
   private final Supplier<ClusterVersion> clusterVersion;
-  private final ProposalBatcher batcher = new ProposalBatcher(this::relay, ProposalBatcher.TIMEOUT);
+  private final ProposalBatcher batcher = new ProposalBatcher(this::relay, Timeouts.PROPOSAL);
 
   @GuardedBy("this")
   private @Nullable RelayChannel connection;

@@ -12,9 +12,9 @@ import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -22,15 +22,45 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A leader is replaced when its disk stalls, but not when the disk is merely slow. */
+/** Real members with slow or hung disks. {@code SlownessProperties} covers the decision itself. */
+@Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
-final class WatchdogTest {
-  private static final int MAX_POLLS = 3;
+final class SlowDiskTest {
+  /** Too slow for any proposal, although every sync completes. */
+  private static final Duration SYNC = Duration.ofMillis(3500);
 
   @TempDir Path directory;
 
   @Test
-  @Tag("faults")
+  void a_leader_whose_syncs_outlast_the_deadline_says_so_and_is_replaced() {
+    try (TestCluster cluster = TestCluster.startedWithUniqueIds(directory, 3)) {
+      String slow = cluster.awaitLeader();
+      RatisLog log = cluster.log(slow);
+      try (SlowSyncs unused = new SlowSyncs(List.of(cluster.member(slow)), SYNC)) {
+        await(() -> hasProblemUnderLoad(log) && log.status().role() != MemberRole.LEADER);
+        cluster.append(2);
+      }
+
+      await(() -> log.problem().isEmpty());
+      cluster.awaitSameState();
+    }
+  }
+
+  @Test
+  void if_all_disks_are_slow_every_member_says_so() {
+    List<String> names = List.of("n1", "n2", "n3");
+    try (TestCluster cluster = TestCluster.startedWithUniqueIds(directory, 3)) {
+      List<RatisLog> logs = names.stream().map(cluster::log).toList();
+      try (SlowSyncs unused = new SlowSyncs(names.stream().map(cluster::member).toList(), SYNC)) {
+        await(() -> logs.stream().allMatch(SlowDiskTest::hasProblemUnderLoad));
+      }
+
+      cluster.append(2);
+      await(() -> logs.stream().allMatch(log -> log.problem().isEmpty()));
+    }
+  }
+
+  @Test
   void a_leader_whose_store_hangs_is_replaced_and_recovers() {
     try (TestCluster cluster = TestCluster.started(directory, 3)) {
       String stalled = cluster.awaitLeader();
@@ -50,7 +80,6 @@ final class WatchdogTest {
 
   /** Such a leader accepts no proposal, so no later write would reveal the stall. */
   @Test
-  @Tag("faults")
   @EnabledOnOs(value = LINUX, disabledReason = "Blocks on a pipe from mkfifo.")
   void a_new_leader_that_hangs_while_storing_its_configuration_is_replaced() throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, 3)) {
@@ -80,33 +109,9 @@ final class WatchdogTest {
     }
   }
 
-  @Test
-  void a_disk_has_stalled_only_while_a_write_waits_and_none_completes() {
-    AtomicBoolean isWriting = new AtomicBoolean();
-    AtomicLong completed = new AtomicLong();
-    DiskMonitor disk = new DiskMonitor(isWriting::get, completed::get, MAX_POLLS);
-
-    poll(disk, MAX_POLLS);
-    assertThat(disk.isStalled()).as("idle").isFalse();
-
-    isWriting.set(true);
-    for (int i = 0; i < MAX_POLLS; i++) {
-      completed.incrementAndGet();
-      poll(disk, MAX_POLLS);
-      assertThat(disk.isStalled()).as("slow").isFalse();
-    }
-
-    disk.poll();
-    assertThat(disk.isStalled()).as("hung").isTrue();
-
-    completed.incrementAndGet();
-    disk.poll();
-    assertThat(disk.isStalled()).as("recovered").isFalse();
-  }
-
-  private static void poll(DiskMonitor disk, int times) {
-    for (int i = 0; i < times; i++) {
-      disk.poll();
-    }
+  /** Proposes without waiting for the result, and returns whether the member has a problem. */
+  private static boolean hasProblemUnderLoad(RatisLog log) {
+    var unused = log.propose(proposal(1));
+    return log.problem().isPresent();
   }
 }

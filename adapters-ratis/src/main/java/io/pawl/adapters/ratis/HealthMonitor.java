@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis;
+
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.pawl.adapters.ratis.SlownessDetector.Activity;
+import io.pawl.adapters.ratis.SlownessDetector.Sample;
+import io.pawl.adapters.ratis.SlownessDetector.Verdict;
+import io.pawl.adapters.ratis.patched.reflect.LogHook;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replaces a leader that still sends heartbeats, but cannot do its work (ADR 0069): the {@link
+ * SlownessDetector} finds it slow, or the followers cannot connect to it. Raft alone would keep
+ * such a leader forever.
+ */
+final class HealthMonitor implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
+  private static final Duration RELAY_INTERVAL = Timeouts.TOLERANCE.dividedBy(4);
+
+  /** A thread that waits for the disk uses less CPU time than this between two samples. */
+  private static final Duration MIN_COMPUTING_TIME = Duration.ofMillis(1);
+
+  private final LogStateMachine stateMachine;
+  private final RaftServer.Division division;
+  private final LogHook log;
+  private final LocalLeader local;
+  private final Runnable relay;
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(
+          new ThreadFactoryBuilder().setNameFormat("pawl-log-health").setDaemon(true).build());
+  private volatile Verdict verdict = Verdict.ON_TIME;
+
+  // Confined to the timer's thread.
+  private final SlownessDetector detector = new SlownessDetector();
+  private Duration lastCpuTime = Duration.ZERO;
+
+  /**
+   * @param relay sends a request to the leader, without blocking
+   */
+  HealthMonitor(
+      LogStateMachine stateMachine,
+      RaftServer.Division division,
+      LogHook log,
+      LocalLeader local,
+      Runnable relay) {
+    this.stateMachine = stateMachine;
+    this.division = division;
+    this.log = log;
+    this.local = local;
+    this.relay = relay;
+  }
+
+  /** Must be called once the log has started. */
+  void start() {
+    repeat(this::checkSlowness, SlownessDetector.SAMPLE_INTERVAL);
+    repeat(this::checkRelays, RELAY_INTERVAL);
+  }
+
+  private void repeat(Runnable check, Duration interval) {
+    Runnable guarded =
+        () -> {
+          try {
+            check.run();
+          } catch (RuntimeException e) {
+            // The timer would swallow the exception, and never run the check again.
+            if (division.getInfo().isAlive()) {
+              LOG.error("A health check of the log failed.", e);
+            }
+          }
+        };
+    timer.scheduleWithFixedDelay(
+        guarded, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Returns why this member can neither serve nor lead, if its disk is slow. */
+  Optional<String> diskProblem() {
+    return switch (verdict) {
+      case SLOW_DISK, STEP_DOWN ->
+          Optional.of("The disk is too slow for writes to meet their deadline. Check the device.");
+      case ON_TIME, SLOW_QUORUM -> Optional.empty();
+    };
+  }
+
+  /** Returns why writes time out, if the cause is not this member's disk. It may still lead. */
+  Optional<String> quorumProblem() {
+    return verdict == Verdict.SLOW_QUORUM
+        ? Optional.of(
+            "Log entries take too long to commit. Check the other members' disks, and the network.")
+        : Optional.empty();
+  }
+
+  private void checkSlowness() {
+    verdict = detector.observe(sample());
+    if (verdict == Verdict.STEP_DOWN) {
+      LOG.warn("Stepping down as the leader, because the disk is too slow. Check the device.");
+      local.stepDown();
+    }
+  }
+
+  /** Never blocks, even while a thread that holds Ratis' locks waits for the disk. */
+  private Sample sample() {
+    DivisionInfo info = division.getInfo();
+    long committed = division.getRaftLog().getLastCommittedIndex();
+    return new Sample(
+        info.getCurrentTerm(),
+        /* hasLeader= */ info.getLeaderId() != null,
+        info.isLeader(),
+        activity(stateMachine.isApplying(committed)),
+        stateMachine.lastPosition(log.lastEntry()).index(),
+        local.replicatedWithoutLeader(),
+        committed,
+        stateMachine.deliveredIndex());
+  }
+
+  private Activity activity(boolean isApplying) {
+    Duration cpuTime = stateMachine.cpuTime();
+    boolean hasComputed = cpuTime.minus(lastCpuTime).compareTo(MIN_COMPUTING_TIME) > 0;
+    lastCpuTime = cpuTime;
+    if (isApplying && hasComputed) {
+      return Activity.COMPUTING;
+    }
+    return isApplying || log.isWaitingForDisk() ? Activity.WAITING : Activity.IDLE;
+  }
+
+  /** Followers send the leader regular requests, so it can detect those that cannot connect. */
+  private void checkRelays() {
+    if (!local.isReady()) {
+      relay.run();
+      return;
+    }
+    Set<String> partitioned = local.followersUnableToRelay(Timeouts.TOLERANCE);
+    if (2 * partitioned.size() > division.getRaftConf().getCurrentPeers().size()) {
+      LOG.warn(
+          "Transferring leadership, because these members cannot connect to this one: {}. Check the firewall and the advertised address.",
+          partitioned);
+      var unused = local.transferLeadership(partitioned);
+    }
+  }
+
+  @Override
+  public void close() {
+    timer.shutdownNow();
+  }
+}

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis;
+
+import java.time.Duration;
+
+/**
+ * Decides whether log entries take too long for proposals to meet their deadlines, and whether
+ * another leader would do better (ADR 0069).
+ *
+ * <p>The verdict depends only on the samples. Time is counted in samples, so a pause of the whole
+ * process, which takes none, is not mistaken for a slow disk. Not thread-safe.
+ */
+final class SlownessDetector {
+  static final Duration SAMPLE_INTERVAL = Timeouts.ENTRY.dividedBy(10);
+
+  private static final long ENTRY = Timeouts.ENTRY.dividedBy(SAMPLE_INTERVAL);
+  private static final long TOLERANCE = Timeouts.TOLERANCE.dividedBy(SAMPLE_INTERVAL);
+
+  /** Followers that were slow count as such for this many times as long, up to a maximum. */
+  private static final long DISTRUST_FACTOR = 8;
+
+  private static final long MAX_DISTRUST = 4 * TOLERANCE;
+
+  enum Activity {
+    IDLE,
+    /** Using the CPU. That is not held against a member, because its successor would be as busy. */
+    COMPUTING,
+    WAITING
+  }
+
+  enum Verdict {
+    ON_TIME,
+    /** Entries are late because of other members, or the network. */
+    SLOW_QUORUM,
+    SLOW_DISK,
+    /** The disk is slow, and the followers would do better. Given at most once per term. */
+    STEP_DOWN
+  }
+
+  /**
+   * A member's state at one moment.
+   *
+   * @param activity what this member is doing to store or apply an entry
+   * @param replicated on the leader, the last index that a quorum without it has stored, or -1 if
+   *     too few followers respond
+   */
+  record Sample(
+      long term,
+      boolean hasLeader,
+      boolean isLeader,
+      Activity activity,
+      long last,
+      long replicated,
+      long committed,
+      long applied) {}
+
+  private final Stage disk = new Stage();
+  private Stage followers = new Stage();
+  private Stage commit = new Stage();
+  private long term;
+  private boolean hasSteppedDown;
+
+  /** The number of samples until the followers count as healthy. */
+  private long distrust;
+
+  /** Must be called once per {@link #SAMPLE_INTERVAL}. */
+  Verdict observe(Sample now) {
+    if (now.term() != term) {
+      term = now.term();
+      followers = new Stage();
+      commit = new Stage();
+      hasSteppedDown = false;
+    }
+    disk.observe(now.activity(), now.applied());
+    commit.observe(waitingIf(now.hasLeader() && now.committed() < now.last()), now.committed());
+    followers.observe(waitingIf(now.isLeader() && now.replicated() < now.last()), now.replicated());
+    updateDistrust();
+    if (!disk.isSlow) {
+      return commit.isSlow ? Verdict.SLOW_QUORUM : Verdict.ON_TIME;
+    }
+    if (now.isLeader() && disk.isLate() && distrust == 0 && !hasSteppedDown) {
+      hasSteppedDown = true;
+      return Verdict.STEP_DOWN;
+    }
+    return Verdict.SLOW_DISK;
+  }
+
+  private static Activity waitingIf(boolean isPending) {
+    return isPending ? Activity.WAITING : Activity.IDLE;
+  }
+
+  /**
+   * Followers are healthy if they need less than half the time that an entry may take. The margin
+   * keeps leadership from moving between similar disks. Slow followers look idle while they wait
+   * for a slower leader, so their slowness is remembered while the leader is waiting or late.
+   */
+  private void updateDistrust() {
+    boolean isLeaderOnTime = disk.waited <= 1 && disk.lateness == 0;
+    long remembered = isLeaderOnTime ? 0 : Math.max(0, distrust - 1);
+    long observed = 2 * followers.waited < ENTRY ? 0 : DISTRUST_FACTOR * followers.waited;
+    distrust = Math.min(MAX_DISTRUST, Math.max(remembered, observed));
+  }
+
+  /**
+   * A step that every entry passes. Time spent on late entries adds to its lateness, and other time
+   * subtracts from it. It is slow from when that reaches the tolerance, until it is back at zero.
+   */
+  private static final class Stage {
+    private long position;
+    private long waited;
+    private long lateness;
+    private boolean isSlow;
+
+    void observe(Activity activity, long newPosition) {
+      if (activity == Activity.IDLE || newPosition != position) {
+        if (!isLate()) {
+          lateness = Math.max(0, lateness - Math.max(1, waited));
+        }
+        waited = 0;
+      }
+      position = newPosition;
+      if (activity == Activity.WAITING) {
+        waited++;
+        if (isLate()) {
+          lateness = Math.min(TOLERANCE, lateness + (waited == ENTRY ? ENTRY : 1));
+        }
+      }
+      isSlow = lateness == TOLERANCE || (isSlow && lateness > 0);
+    }
+
+    boolean isLate() {
+      return waited >= ENTRY;
+    }
+  }
+}
