@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.campaign;
 
+import com.google.common.collect.ImmutableList;
 import io.pawl.app.campaign.check.DataFiles;
 import io.pawl.app.campaign.check.LiveTokens;
 import io.pawl.app.campaign.cluster.Disk;
@@ -32,10 +33,14 @@ enum FaultKind {
   MUTE,
   /** Every connection between the member and the others is reset. */
   RESET,
+  /** The member's links take about as long as some timeout to carry a mebibyte. */
+  SLOW_LINK,
   /** Another program takes every free block. */
   FULL_DISK,
   /** Writes and syncs block. */
   FROZEN_DISK,
+  /** Every write takes about as long as some timeout. */
+  SLOW_DISK,
   /** All I/O fails while the process keeps running, until the machine reboots. */
   FAILING_DISK,
   /** The process dies, and everything that it has not synced is lost. */
@@ -44,6 +49,10 @@ enum FaultKind {
   CORRUPTION,
   CLOCK_AHEAD,
   CLOCK_BEHIND;
+
+  /** The timeouts of an election, an entry, a relay, a proposal, a leader and a transfer. */
+  private static final ImmutableList<Integer> TIMEOUT_MILLIS =
+      ImmutableList.of(600, 1000, 2000, 3000, 4000, 8000);
 
   /** Ends a fault. */
   interface Remedy {
@@ -66,8 +75,10 @@ enum FaultKind {
       case OUTBOUND_PARTITION -> network.stall(flow -> flow.initiator() == index)::remove;
       case MUTE -> network.stall(flow -> flow.sender() == index)::remove;
       case RESET -> network.reset(flow -> flow.involves(index))::remove;
+      case SLOW_LINK -> throttle(member, network, nearTimeout(random));
       case FULL_DISK -> fill(member.disk());
       case FROZEN_DISK -> freeze(member.disk());
+      case SLOW_DISK -> slowDown(member, nearTimeout(random));
       case FAILING_DISK -> failDisk(member);
       case POWER_CUT -> cutPower(member);
       case CORRUPTION -> corrupt(member, random);
@@ -78,9 +89,15 @@ enum FaultKind {
 
   boolean needsPeers() {
     return switch (this) {
-      case PARTITION, INBOUND_PARTITION, OUTBOUND_PARTITION, MUTE, RESET, CORRUPTION -> true;
+      case PARTITION, INBOUND_PARTITION, OUTBOUND_PARTITION, MUTE, RESET, SLOW_LINK, CORRUPTION ->
+          true;
       default -> false;
     };
+  }
+
+  /** Whether the fault takes several delays, each as long as a timeout, to have its effect. */
+  boolean isGradual() {
+    return this == SLOW_LINK || this == SLOW_DISK;
   }
 
   /** Whether the data survives only if the other members have a copy of it. */
@@ -116,6 +133,24 @@ enum FaultKind {
   private static Remedy freeze(Disk disk) {
     disk.freeze();
     return disk::thaw;
+  }
+
+  /** Returns between half of one of the timeouts, and one and a half times it. */
+  private static Duration nearTimeout(Random random) {
+    return Duration.ofMillis(
+        Math.round(pick(TIMEOUT_MILLIS, random) * random.nextDouble(0.5, 1.5)));
+  }
+
+  private static Remedy slowDown(Machine member, Duration delay) {
+    member.service().note("a write takes %s ms".formatted(delay.toMillis()));
+    member.disk().slowDown(delay);
+    return member.disk()::thaw;
+  }
+
+  private static Remedy throttle(Machine member, Network network, Duration perMebibyte) {
+    member.service().note("a mebibyte takes %s ms".formatted(perMebibyte.toMillis()));
+    double bytesPerSecond = (1 << 20) * 1000.0 / perMebibyte.toMillis();
+    return network.throttle(flow -> flow.involves(member.index()), bytesPerSecond)::remove;
   }
 
   private static Remedy failDisk(Machine member) {

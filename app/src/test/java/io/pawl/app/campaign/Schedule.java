@@ -15,6 +15,7 @@ final class Schedule {
   private static final int ROUNDS_PER_CLUSTER = 10;
 
   private static final int MAX_FAULT_SECONDS = 8;
+  private static final int MAX_GRADUAL_FAULT_SECONDS = 24;
 
   private final Scenario scenario;
   private final Random random;
@@ -81,7 +82,8 @@ final class Schedule {
         && random.nextBoolean()) {
       chosen.add(new Round.Fault(faults.draw(kind -> !kind.destroysData()), Target.BYSTANDER));
     }
-    Duration duration = Duration.ofSeconds(1 + random.nextInt(MAX_FAULT_SECONDS));
+    int maxSeconds = fault.isGradual() ? MAX_GRADUAL_FAULT_SECONDS : MAX_FAULT_SECONDS;
+    Duration duration = Duration.ofSeconds(1 + random.nextInt(maxSeconds));
     return new Round(transition, chosen, random.nextDouble(), duration);
   }
 

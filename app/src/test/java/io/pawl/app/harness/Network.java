@@ -3,6 +3,7 @@ package io.pawl.app.harness;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.util.concurrent.RateLimiter;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,7 +17,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
@@ -116,6 +119,21 @@ public final class Network implements AutoCloseable {
   /** Reports the length of each chunk before it is delivered. An observer can block to delay it. */
   public Rule observe(ObjIntConsumer<Flow> observer) {
     return add(observers, observer);
+  }
+
+  /** Limits the bandwidth of the matching flows. Those from one member to another share it. */
+  public Rule throttle(Predicate<Flow> flows, double bytesPerSecond) {
+    Map<List<Integer>, RateLimiter> links = new ConcurrentHashMap<>();
+    return observe(
+        (flow, length) -> {
+          if (flows.test(flow)) {
+            links
+                .computeIfAbsent(
+                    List.of(flow.sender(), flow.receiver()),
+                    link -> RateLimiter.create(bytesPerSecond))
+                .acquire(length);
+          }
+        });
   }
 
   private <T> Rule add(List<T> rules, T rule) {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 
 /** A member's own ext4 file system, on a loop device that is released when it is unmounted. */
 public final class Disk {
@@ -30,6 +31,7 @@ public final class Disk {
   private volatile boolean frozen;
   private volatile boolean filling;
   private CompletableFuture<Void> filler = CompletableFuture.completedFuture(null);
+  private volatile Runnable stopStuttering = () -> {};
 
   /** Formats a disk, and mounts it at {@code root}. */
   public Disk(Path root, long bytes) throws IOException {
@@ -54,7 +56,30 @@ public final class Disk {
     frozen = true;
   }
 
+  /**
+   * Makes every write wait for up to {@code delay}, until {@link #thaw}. The disk is frozen, and
+   * thaws at that interval for just long enough to admit the writes that are waiting.
+   */
+  public void slowDown(Duration delay) {
+    freeze();
+    CountDownLatch stopped = new CountDownLatch(1);
+    CompletableFuture<Void> stutter =
+        Background.run(
+            "stutter",
+            () -> {
+              while (!Uninterruptibles.awaitUninterruptibly(stopped, delay)) {
+                Programs.run("xfs_io", "-x", "-c", "thaw", "-c", "freeze", root);
+              }
+            });
+    stopStuttering =
+        () -> {
+          stopped.countDown();
+          stutter.join();
+        };
+  }
+
   public void thaw() {
+    stopStuttering.run();
     if (frozen) {
       Programs.run("fsfreeze", "--unfreeze", root);
       frozen = false;
