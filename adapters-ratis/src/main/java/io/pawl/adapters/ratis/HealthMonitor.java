@@ -2,10 +2,12 @@
 package io.pawl.adapters.ratis;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
-import io.pawl.adapters.ratis.SlownessDetector.Activity;
-import io.pawl.adapters.ratis.SlownessDetector.Sample;
-import io.pawl.adapters.ratis.SlownessDetector.Verdict;
 import io.pawl.adapters.ratis.patched.reflect.LogHook;
+import io.pawl.adapters.ratis.timing.SlownessDetector;
+import io.pawl.adapters.ratis.timing.SlownessDetector.Activity;
+import io.pawl.adapters.ratis.timing.SlownessDetector.Sample;
+import io.pawl.adapters.ratis.timing.SlownessDetector.Verdict;
+import io.pawl.adapters.ratis.timing.Timeouts;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

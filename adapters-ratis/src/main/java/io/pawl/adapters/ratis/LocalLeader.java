@@ -3,6 +3,7 @@ package io.pawl.adapters.ratis;
 
 import io.pawl.adapters.ratis.LogStateMachine.Prerequisites;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
+import io.pawl.adapters.ratis.timing.Timeouts;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.ClusterVersion;

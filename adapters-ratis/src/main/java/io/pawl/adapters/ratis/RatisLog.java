@@ -14,6 +14,7 @@ import io.pawl.adapters.ratis.stored.AuthenticatedHistory;
 import io.pawl.adapters.ratis.stored.LogScrub;
 import io.pawl.adapters.ratis.stored.RequiredKeys;
 import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.adapters.ratis.timing.Timeouts;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.ClusterVersion;

@@ -6,6 +6,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.patched.PatchedRpc;
 import io.pawl.adapters.ratis.stored.LogInspection;
+import io.pawl.adapters.ratis.timing.Timeouts;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import io.pawl.adapters.ratis.timing.Timeouts;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Member;
 import java.util.Map;

@@ -36,7 +36,8 @@ final class SlowDiskTest {
     try (TestCluster cluster = TestCluster.startedWithUniqueIds(directory, 3)) {
       String slow = cluster.awaitLeader();
       RatisLog log = cluster.log(slow);
-      try (SlowSyncs unused = new SlowSyncs(List.of(cluster.member(slow)), SYNC)) {
+      try (SlowSyncs syncs = new SlowSyncs(SYNC)) {
+        syncs.add(cluster.member(slow));
         await(() -> hasProblemUnderLoad(log) && log.status().role() != MemberRole.LEADER);
         cluster.append(2);
       }
@@ -51,7 +52,8 @@ final class SlowDiskTest {
     List<String> names = List.of("n1", "n2", "n3");
     try (TestCluster cluster = TestCluster.startedWithUniqueIds(directory, 3)) {
       List<RatisLog> logs = names.stream().map(cluster::log).toList();
-      try (SlowSyncs unused = new SlowSyncs(names.stream().map(cluster::member).toList(), SYNC)) {
+      try (SlowSyncs syncs = new SlowSyncs(SYNC)) {
+        names.stream().map(cluster::member).forEach(syncs::add);
         await(() -> logs.stream().allMatch(SlowDiskTest::hasProblemUnderLoad));
       }
 

@@ -10,6 +10,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.ports.Member;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
@@ -21,13 +22,16 @@ import org.slf4j.Marker;
 final class SlowSyncs extends TurboFilter implements AutoCloseable {
   private final LoggerContext logging = (LoggerContext) LoggerFactory.getILoggerFactory();
   private final CountDownLatch closed = new CountDownLatch(1);
-  private final List<Member> members;
+  private final List<Member> members = new CopyOnWriteArrayList<>();
   private final Duration delay;
 
-  SlowSyncs(List<Member> members, Duration delay) {
-    this.members = members;
+  SlowSyncs(Duration delay) {
     this.delay = delay;
     logging.addTurboFilter(this);
+  }
+
+  void add(Member member) {
+    members.add(member);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.pawl.adapters.ratis.patched;
 
 import io.pawl.adapters.ratis.patched.reflect.AppendStream;
 import io.pawl.adapters.ratis.patched.reflect.Signal;
+import io.pawl.adapters.ratis.timing.AppendWindow;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

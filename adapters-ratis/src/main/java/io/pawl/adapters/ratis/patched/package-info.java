@@ -15,7 +15,7 @@
  *   <li>{@code SoloTerms} restricts elections without a vote: {@code SoloTermsTest}
  *   <li>{@link SyncMarkWriter} records how far the log is synced: {@code TornLogTest}
  *   <li>{@link ReplicationSource} stops resending a corrupt file: {@code CorruptionTest}
- *   <li>{@link AppendWindow} keeps a slow link from stopping replication: {@code SlowLinkTest}
+ *   <li>{@code AppendWindow} keeps a slow link from stopping replication: {@code SlowLinkTest}
  *   <li>{@code FailedUpdater} ends a shutdown during which an entry fails: {@code RatisLogTest}
  * </ul>
  *

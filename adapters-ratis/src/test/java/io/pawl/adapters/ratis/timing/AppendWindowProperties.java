@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.adapters.ratis.patched;
+package io.pawl.adapters.ratis.timing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,7 +24,7 @@ final class AppendWindowProperties {
     long start = now;
 
     while (!deliver(window, bytes, secondsPerRequest)) {
-      assertThat(now - start).isLessThan(3 * secondsPerRequest * SECOND);
+      assertThat(now - start).isLessThan(3 * SECOND * secondsPerRequest);
     }
 
     assertThat(deliver(window, bytes, secondsPerRequest)).isTrue();

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.adapters.ratis;
+package io.pawl.adapters.ratis.timing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.adapters.ratis.SlownessDetector.Verdict;
-import io.pawl.adapters.ratis.VirtualCluster.Latency;
+import io.pawl.adapters.ratis.timing.SlownessDetector.Verdict;
+import io.pawl.adapters.ratis.timing.VirtualCluster.Latency;
 import java.time.Duration;
 import java.util.Random;
 import net.jqwik.api.Arbitraries;
@@ -77,6 +77,7 @@ final class SlownessProperties {
   void if_all_disks_are_slow_the_leader_stays_and_every_member_says_so_until_they_recover(
       @ForAll("sizes") int size, @ForAll("slowOrHung") Latency disk, @ForAll Random random) {
     VirtualCluster cluster = new VirtualCluster(size, FAST, random);
+    cluster.run(FAILOVER);
     cluster.members().forEach(member -> member.sync = disk);
     cluster.run(A_WHILE.multipliedBy(3));
     assertThat(cluster.verdicts()).doesNotContain(Verdict.ON_TIME);
@@ -102,8 +103,9 @@ final class SlownessProperties {
   @Property(seed = "1")
   void a_leader_whose_followers_are_slow_stays_and_says_so(
       @ForAll("sizes") int size, @ForAll("slowOrHung") Latency disk, @ForAll Random random) {
-    VirtualCluster cluster = new VirtualCluster(size, disk, random);
-    cluster.member(0).sync = FAST;
+    VirtualCluster cluster = new VirtualCluster(size, FAST, random);
+    cluster.run(FAILOVER);
+    cluster.members().subList(1, size).forEach(member -> member.sync = disk);
 
     cluster.run(A_WHILE);
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.adapters.ratis;
+package io.pawl.adapters.ratis.timing;
 
 import java.time.Duration;
 
@@ -10,8 +10,8 @@ import java.time.Duration;
  * <p>The verdict depends only on the samples. Time is counted in samples, so a pause of the whole
  * process, which takes none, is not mistaken for a slow disk. Not thread-safe.
  */
-final class SlownessDetector {
-  static final Duration SAMPLE_INTERVAL = Timeouts.ENTRY.dividedBy(10);
+public final class SlownessDetector {
+  public static final Duration SAMPLE_INTERVAL = Timeouts.ENTRY.dividedBy(10);
 
   private static final long ENTRY = Timeouts.ENTRY.dividedBy(SAMPLE_INTERVAL);
   private static final long TOLERANCE = Timeouts.TOLERANCE.dividedBy(SAMPLE_INTERVAL);
@@ -21,14 +21,14 @@ final class SlownessDetector {
 
   private static final long MAX_DISTRUST = 4 * TOLERANCE;
 
-  enum Activity {
+  public enum Activity {
     IDLE,
     /** Using the CPU. That is not held against a member, because its successor would be as busy. */
     COMPUTING,
     WAITING
   }
 
-  enum Verdict {
+  public enum Verdict {
     ON_TIME,
     /** Entries are late because of other members, or the network. */
     SLOW_QUORUM,
@@ -44,7 +44,7 @@ final class SlownessDetector {
    * @param replicated on the leader, the last index that a quorum without it has stored, or -1 if
    *     too few followers respond
    */
-  record Sample(
+  public record Sample(
       long term,
       boolean hasLeader,
       boolean isLeader,
@@ -58,21 +58,25 @@ final class SlownessDetector {
   private Stage followers = new Stage();
   private Stage commit = new Stage();
   private long term;
+  private long lastAtStartOfTerm;
   private boolean hasSteppedDown;
 
   /** The number of samples until the followers count as healthy. */
   private long distrust;
 
   /** Must be called once per {@link #SAMPLE_INTERVAL}. */
-  Verdict observe(Sample now) {
+  public Verdict observe(Sample now) {
     if (now.term() != term) {
       term = now.term();
+      lastAtStartOfTerm = now.last();
       followers = new Stage();
       commit = new Stage();
       hasSteppedDown = false;
     }
     disk.observe(now.activity(), now.applied());
-    commit.observe(waitingIf(now.hasLeader() && now.committed() < now.last()), now.committed());
+    // Older entries stay uncommitted while a restarted member receives a snapshot.
+    boolean awaitsCommit = now.committed() < now.last() && now.last() != lastAtStartOfTerm;
+    commit.observe(waitingIf(now.hasLeader() && awaitsCommit), now.committed());
     followers.observe(waitingIf(now.isLeader() && now.replicated() < now.last()), now.replicated());
     updateDistrust();
     if (!disk.isSlow) {

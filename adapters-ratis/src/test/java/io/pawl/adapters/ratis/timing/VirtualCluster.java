@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.adapters.ratis;
+package io.pawl.adapters.ratis.timing;
 
-import io.pawl.adapters.ratis.SlownessDetector.Activity;
-import io.pawl.adapters.ratis.SlownessDetector.Sample;
-import io.pawl.adapters.ratis.SlownessDetector.Verdict;
+import io.pawl.adapters.ratis.timing.SlownessDetector.Activity;
+import io.pawl.adapters.ratis.timing.SlownessDetector.Sample;
+import io.pawl.adapters.ratis.timing.SlownessDetector.Verdict;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

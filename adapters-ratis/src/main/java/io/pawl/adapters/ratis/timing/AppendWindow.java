@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.adapters.ratis.patched;
+package io.pawl.adapters.ratis.timing;
 
 import com.google.common.math.IntMath;
 import java.math.RoundingMode;
@@ -14,7 +14,7 @@ import java.util.Deque;
  *
  * <p>Thread-safe. Times are values of {@link System#nanoTime}.
  */
-final class AppendWindow {
+public final class AppendWindow {
   /** Sending blocks once gRPC has buffered 32 KiB, however large the request itself is. */
   private static final int CAPACITY_BYTES = 16 << 10;
 
@@ -35,20 +35,20 @@ final class AppendWindow {
   /**
    * @param timeout the initial time that a request gets for each mebibyte, or part of one
    */
-  AppendWindow(Duration timeout) {
+  public AppendWindow(Duration timeout) {
     this.nanosPerMebibyte = timeout.toNanos();
   }
 
-  synchronized boolean isEmpty() {
+  public synchronized boolean isEmpty() {
     return requests.isEmpty();
   }
 
   /** Whether further entries must wait for a reply. */
-  synchronized boolean isFull() {
+  public synchronized boolean isFull() {
     return bytes >= CAPACITY_BYTES;
   }
 
-  synchronized void onSent(long callId, int size, long now) {
+  public synchronized void onSent(long callId, int size, long now) {
     if (requests.isEmpty()) {
       waitingSince = now;
     }
@@ -57,7 +57,7 @@ final class AppendWindow {
   }
 
   /** Records the reply to a request with entries. A follower replies to them in order. */
-  synchronized void onReply(long callId, long now) {
+  public synchronized void onReply(long callId, long now) {
     if (requests.isEmpty() || callId < requests.element().callId()) {
       return; // The reply arrived on an earlier stream.
     }
@@ -71,13 +71,13 @@ final class AppendWindow {
   }
 
   /** Forgets the requests of a stream that has ended. */
-  synchronized void clear() {
+  public synchronized void clear() {
     requests.clear();
     bytes = 0;
   }
 
   /** Returns whether the oldest request has timed out, in which case the stream must be ended. */
-  synchronized boolean expire(long now) {
+  public synchronized boolean expire(long now) {
     if (requests.isEmpty() || now - waitingSince <= backoff * initialTimeoutNanos()) {
       return false;
     }

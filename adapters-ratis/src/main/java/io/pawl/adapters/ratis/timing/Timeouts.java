@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.adapters.ratis;
+package io.pawl.adapters.ratis.timing;
 
 import java.time.Duration;
 
@@ -7,24 +7,24 @@ import java.time.Duration;
  * The timeouts that tell slow from failed. They all derive from a proposal's deadline, so that no
  * delay is long enough to fail requests and yet too short to be noticed (ADR 0069).
  */
-final class Timeouts {
+public final class Timeouts {
   /** How long a proposal waits for its result. */
-  static final Duration PROPOSAL = Duration.ofSeconds(3);
+  public static final Duration PROPOSAL = Duration.ofSeconds(3);
 
   /**
    * How long a log entry may take. A proposal waits for up to three: one while its follower's
    * previous request is in flight, one while the leader's previous entry is, and its own.
    */
-  static final Duration ENTRY = PROPOSAL.dividedBy(3);
+  public static final Duration ENTRY = PROPOSAL.dividedBy(3);
 
   /** How long a member waits for the leader's response, or for a read barrier: two entries. */
-  static final Duration RELAY = ENTRY.multipliedBy(2);
+  public static final Duration RELAY = ENTRY.multipliedBy(2);
 
   /** How long a fault may last before a member acts on it. By then, a proposal has timed out. */
-  static final Duration TOLERANCE = PROPOSAL.plus(ENTRY);
+  public static final Duration TOLERANCE = PROPOSAL.plus(ENTRY);
 
   /** How long a follower initially gets to receive and store a mebibyte. */
-  static final Duration TRANSFER = TOLERANCE.multipliedBy(2);
+  public static final Duration TRANSFER = TOLERANCE.multipliedBy(2);
 
   private Timeouts() {}
 }
