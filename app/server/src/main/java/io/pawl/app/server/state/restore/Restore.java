@@ -5,6 +5,8 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The restore that is under way. A cluster has at most one.
@@ -18,17 +20,23 @@ public record Restore(long id, DekId key, Phase phase, long updatedAt, long back
   /** The phases in order. Any phase before {@link #CLEARING} can also lead to discarding. */
   public enum Phase {
     /** The backup's rows are being added to the staging table. Clients are served. */
-    STAGING,
+    STAGING(1),
     /** The whole backup has been authenticated and staged. */
-    STAGED,
+    STAGED(2),
     /** Writes are refused, so that a backup of the current state misses none. */
-    FROZEN,
+    FROZEN(3),
     /** The restore is committed. The current rows are being removed, and no client is served. */
-    CLEARING,
+    CLEARING(4),
     /** The staged rows are being moved to their tables. */
-    LOADING,
+    LOADING(5),
     /** The restore was abandoned, and its staged rows are being removed. Clients are served. */
-    DISCARDING;
+    DISCARDING(6);
+
+    final int code;
+
+    Phase(int code) {
+      this.code = code;
+    }
 
     /** Whether the tables hold neither the old state nor the restored one. */
     public boolean isCommitted() {
@@ -42,7 +50,7 @@ public record Restore(long id, DekId key, Phase phase, long updatedAt, long back
   }
 
   Bytes encode() {
-    ByteWriter out = new ByteWriter().u64(id).u32(key.value()).u8(phase.ordinal());
+    ByteWriter out = new ByteWriter().u64(id).u32(key.value()).u8(phase.code);
     return out.u64(updatedAt).u64(backupRevision).toBytes();
   }
 
@@ -50,14 +58,17 @@ public record Restore(long id, DekId key, Phase phase, long updatedAt, long back
     return new Restore(
         in.u64("id"),
         new DekId(in.u32("dek_id")),
-        readConstant(in, "phase", Phase.values()),
+        readConstant(in, "phase", Phase.values(), phase -> phase.code),
         in.u64("updated_at"),
         in.u64("backup_revision"));
   }
 
-  static <T> T readConstant(ByteReader in, String field, T[] constants) {
-    int index = in.u8(field);
-    in.require(index < constants.length, "Unknown %s %s.", field, index);
-    return constants[index];
+  static <T> T readConstant(
+      ByteReader in, String field, T[] constants, Function<T, Integer> codeOf) {
+    int code = in.u8(field);
+    return Stream.of(constants)
+        .filter(constant -> codeOf.apply(constant) == code)
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("Unknown %s %s.".formatted(field, code)));
   }
 }

@@ -37,7 +37,7 @@ import java.util.function.Function;
  * change    begin 1
  *           stage 2   id u64 | number u64 | is_last u8 | [backup_revision u64]
  *                     | rows, each: key_len u32 | key | row_len u32 | row
- *           step 3    id u64 | action u8
+ *           step 3    id u64 | action u8: freeze 1, commit 2, abandon 3, advance 4
  * </pre>
  */
 public sealed interface RestoreChange extends Command {
@@ -148,15 +148,21 @@ public sealed interface RestoreChange extends Command {
     }
   }
 
-  /** What a {@link Step} does. Its ordinal is its code. */
+  /** What a {@link Step} does. */
   enum Action {
     /** Stops writes. Repeating it counts as progress, while the current state is being saved. */
-    FREEZE,
+    FREEZE(1),
     /** The commit point. From here on, whichever member leads finishes the restore. */
-    COMMIT,
-    ABANDON,
+    COMMIT(2),
+    ABANDON(3),
     /** Does a bounded part of the work that follows a commit or an abandonment. */
-    ADVANCE
+    ADVANCE(4);
+
+    final int code;
+
+    Action(int code) {
+      this.code = code;
+    }
   }
 
   /** Moves a restore toward its end. */
@@ -211,7 +217,7 @@ public sealed interface RestoreChange extends Command {
 
     @Override
     public void writeTo(ByteWriter out) {
-      CommandHeader.write(out, OPCODE).u8(3).u64(id).u8(action.ordinal());
+      CommandHeader.write(out, OPCODE).u8(3).u64(id).u8(action.code);
     }
   }
 
@@ -238,7 +244,9 @@ public sealed interface RestoreChange extends Command {
               in.optional("is_last", last -> last.u64("backup_revision")),
               Row.readAll(in),
               slices);
-      case 3 -> new Step(in.u64("id"), Restore.readConstant(in, "action", Action.values()));
+      case 3 ->
+          new Step(
+              in.u64("id"), Restore.readConstant(in, "action", Action.values(), it -> it.code));
       default -> throw CoreError.ENTRY_MALFORMED.fault("Unknown restore change %s.", kind);
     };
   }
