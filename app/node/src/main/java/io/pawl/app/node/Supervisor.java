@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
@@ -150,7 +152,7 @@ final class Supervisor implements AutoCloseable {
 
   /** Runs a task between two events, and waits for it. */
   void run(Runnable task) {
-    await(submit(Executors.callable(task)));
+    await(submit(Executors.callable(task, true)));
   }
 
   private <T> Future<T> submit(Callable<T> task) {
@@ -170,9 +172,9 @@ final class Supervisor implements AutoCloseable {
   @CanIgnoreReturnValue
   private static <T> T await(Future<T> result) {
     try {
-      return Uninterruptibles.getUninterruptibly(result);
+      return requireNonNull(Uninterruptibles.getUninterruptibly(result));
     } catch (ExecutionException e) {
-      Throwables.throwIfUnchecked(e.getCause());
+      Throwables.throwIfUnchecked(requireNonNull(e.getCause()));
       throw new AssertionError(e);
     }
   }
@@ -212,7 +214,7 @@ final class Supervisor implements AutoCloseable {
   @Override
   public void close() {
     isClosed = true;
-    Future<?> stopped = thread.submit(platform::stop);
+    Future<Boolean> stopped = thread.submit(platform::stop, true);
     thread.shutdown();
     await(stopped);
   }

@@ -51,7 +51,7 @@ final class SimulatedLog {
   Optional<Sentinel> damage = Optional.empty();
 
   Entry last() {
-    return Iterables.getLast(entries, NONE);
+    return entries.isEmpty() ? NONE : entries.get(entries.size() - 1);
   }
 
   LogPosition end() {

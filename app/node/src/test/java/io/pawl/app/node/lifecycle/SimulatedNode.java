@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node.lifecycle;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.api.ClusterApi.Promise;
@@ -130,8 +131,7 @@ final class SimulatedNode implements Platform {
   }
 
   private SimulatedLog logOf(MemberIdentity member) {
-    assertThat(logs).as("the files of a member that is in use").containsKey(member.id());
-    return logs.get(member.id());
+    return requireNonNull(logs.get(member.id()), "The files of a member in use were deleted.");
   }
 
   private Member memberOf(MemberIdentity member) {

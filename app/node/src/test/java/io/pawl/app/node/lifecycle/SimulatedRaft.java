@@ -93,7 +93,7 @@ final class SimulatedRaft {
    */
   Optional<Sentinel> join(
       SimulatedNode leader, List<SimulatedNode> reachable, Member member, boolean wasMember) {
-    if (!write(leader, reachable) || !write(leader, reachable)) {
+    if (!commitConfiguration(leader, reachable)) {
       return Optional.of(LogError.NO_LEADER);
     }
     List<Member> members = leader.log().last().members();
@@ -109,10 +109,18 @@ final class SimulatedRaft {
   }
 
   void remove(SimulatedNode leader, List<SimulatedNode> reachable, String name) {
-    if (!leader.name.equals(name) && write(leader, reachable) && write(leader, reachable)) {
+    if (!leader.name.equals(name) && commitConfiguration(leader, reachable)) {
       List<Member> members = leader.log().last().members();
       reconfigure(leader, members.stream().filter(it -> !it.node().equals(name)).toList());
     }
+  }
+
+  /** Commits the latest configuration, which takes a second entry after joint consensus. */
+  private boolean commitConfiguration(SimulatedNode leader, List<SimulatedNode> reachable) {
+    if (!write(leader, reachable)) {
+      return false;
+    }
+    return write(leader, reachable);
   }
 
   private static void reconfigure(SimulatedNode leader, List<Member> members) {

@@ -301,7 +301,7 @@ final class Simulation {
         node.advance(TO_COMPLETION);
       }
       for (SimulatedNode node : nodes) {
-        if (!hasQuorum(node) || !node.isLeader && node.log().term > termOfLeader(node)) {
+        if (!hasQuorum(node) || (!node.isLeader && node.log().term > termOfLeader(node))) {
           raft.elect(node, nodes);
         }
         raft.write(node, nodes);
