@@ -18,13 +18,9 @@ import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.policy.Policy;
 import io.pawl.app.server.state.policy.PolicyChange;
-import io.pawl.app.server.state.succession.Predecessors;
-import io.pawl.app.server.state.succession.Succession;
-import io.pawl.app.server.state.succession.Successor;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
-import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.ClusterVersion;
@@ -94,9 +90,6 @@ class FormatsPageTest {
     SignOnFixtures.commands(
             state.view().revision() + 1, UnencryptedEnvelope.of(KeyFixtures.STORAGE, Bytes.EMPTY))
         .forEach(command -> state.execute(command).orThrow());
-    state.execute(new Succession.TakeOver(new Predecessors(List.of())));
-    state.execute(new Succession.HandOver(new Successor(new ClusterId(1, 2), "n1")));
-    state.execute(new Succession.Abandon());
     state.putCounter("!transit-restored", 1);
     // Triggers a cleanup, which writes its cursor.
     state.skipTo(StateMachine.RESULT_RETENTION + 999);
@@ -107,9 +100,9 @@ class FormatsPageTest {
                 new Register(KeyFixtures.registration(KeyFixtures.STORAGE, 2)))));
 
     // These rows never exist all at once, and a restore holds other commands back.
-    Stream.of("state", "batch|", "batches", "envelopes", "taken", "cursor")
+    Stream.of("state", "batch|", "batches", "envelopes", "taken", "cursor", "fence")
         .forEach(table -> state.putCounter("!restore-" + table, 1));
-    state.putCounter("!restored", 1);
+    Stream.of("!restored", "!predecessors", "!successor").forEach(key -> state.putCounter(key, 1));
     String layouts = String.join("\n", layoutsLinkedFrom(page()));
     assertThat(new TreeSet<>(findAll("(?m)^\"(![a-z|-]+)\"", layouts)))
         .isEqualTo(

@@ -68,6 +68,8 @@ final class LargeRestoreTest {
       } finally {
         // Closing the cluster searches its files for plaintext, which reads each one into memory.
         IntStream.range(0, cluster.size()).forEach(i -> destroy(cluster, i));
+        Files.deleteIfExists(directory.resolve("backup"));
+        Files.deleteIfExists(directory.resolve("undo"));
       }
     }
   }

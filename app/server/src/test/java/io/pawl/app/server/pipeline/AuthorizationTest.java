@@ -33,11 +33,9 @@ import io.pawl.app.server.state.policy.PolicyTable;
 import io.pawl.app.server.state.policy.Rule;
 import io.pawl.app.server.state.restore.RestoreChange;
 import io.pawl.app.server.state.restore.RestoreTable;
-import io.pawl.app.server.state.succession.Succession;
-import io.pawl.app.server.state.succession.Successor;
-import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.wire.Bytes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -211,7 +209,8 @@ final class AuthorizationTest {
 
   @Test
   void a_cluster_that_has_handed_over_to_a_restored_one_serves_no_read() {
-    follower.commitElsewhere(new Succession.HandOver(new Successor(new ClusterId(3, 4), "n1")));
+    Bytes handOver = Bytes.ofHex("1a0201" + "00".repeat(16) + "00026e31");
+    follower.commitElsewhere(follower.leader.catalog().decodeCommand(handOver).orElseThrow());
 
     assertFails(follower.run(APP, read(GRANTED)), ClusterError.RESTORE_IN_PROGRESS);
   }

@@ -23,7 +23,7 @@ import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.policy.PolicyChange;
 import io.pawl.app.server.state.restore.RestoreChange;
 import io.pawl.app.server.state.restore.RestoreRefusal;
-import io.pawl.app.server.state.succession.Succession;
+import io.pawl.app.server.state.succession.SuccessionSlice;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.domain.fault.CoreRefusal;
 import io.pawl.domain.fault.RefusalCode;
@@ -139,7 +139,7 @@ final class Coverage {
             TransitRefusal.TRANSIT_KEYS_FULL,
             AccessRefusal.POLICIES_FULL));
     // A handover would end the run. SuccessionTest covers it.
-    required.remove(opcode(Succession.OPCODE));
+    required.remove(opcode(SuccessionSlice.OPCODE));
     // RestoreProperties covers the restore of a running cluster.
     required.remove(opcode(RestoreChange.OPCODE));
     required.removeAll(List.of(RestoreRefusal.values()));

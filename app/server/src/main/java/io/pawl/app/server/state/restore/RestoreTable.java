@@ -4,7 +4,6 @@ package io.pawl.app.server.state.restore;
 import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.server.state.restore.Restore.Phase;
 import io.pawl.app.server.state.succession.SuccessionSlice;
-import io.pawl.app.server.state.succession.Successor;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
@@ -79,7 +78,13 @@ public final class RestoreTable {
     return current(state)
         .filter(restore -> restore.phase().isCommitted())
         .map(restore -> replacing())
-        .or(() -> SuccessionSlice.successor(state).map(Successor::refusal));
+        .or(() -> SuccessionSlice.successor(state).map(RestoreTable::replacedBy));
+  }
+
+  private static Fault replacedBy(String successor) {
+    return ClusterError.RESTORE_IN_PROGRESS.fault(
+        "A restore by Pawl 1.1 has replaced this cluster with %s. To join that, start this node with an empty data directory.",
+        successor);
   }
 
   public static Fault replacing() {

@@ -29,10 +29,10 @@ final class SuccessionTest {
       new Catalog(List.of(new AccessSlice(), new SuccessionSlice()));
   private static final ClusterId CLUSTER = new ClusterId(1, 2);
   private static final String CLUSTER_HEX = "00000000000000010000000000000002";
-  private static final Command HAND_OVER = new Succession.HandOver(new Successor(CLUSTER, "n1"));
-  private static final Command TAKE_OVER =
-      new Succession.TakeOver(
-          new Predecessors(List.of(new Predecessors.Cluster(CLUSTER, List.of("n1")))));
+  private static final String SUCCESSOR = CLUSTER_HEX + "00026e31";
+  private static final String PREDECESSORS = "01" + CLUSTER_HEX + "000100026e31";
+  private static final Command HAND_OVER = decode("1a0201" + SUCCESSOR);
+  private static final Command TAKE_OVER = decode("1a0202" + PREDECESSORS);
 
   private final StateMachine machine = new StateMachine(CATALOG.state(OrderedBytes.EMPTY));
   private long requests;
@@ -45,13 +45,12 @@ final class SuccessionTest {
   /** Part of cluster version 2. The golden histories cannot contain a command that ends them. */
   @Test
   void the_commands_and_rows_keep_their_bytes() {
-    assertFormat(HAND_OVER, "1a0201", "!successor", CLUSTER_HEX + "00026e31");
-    assertFormat(TAKE_OVER, "1a0202", "!predecessors", "01" + CLUSTER_HEX + "000100026e31");
+    assertFormat(HAND_OVER, "1a0201", "!successor", SUCCESSOR);
+    assertFormat(TAKE_OVER, "1a0202", "!predecessors", PREDECESSORS);
   }
 
   private void assertFormat(Command command, String header, String key, String row) {
     assertThat(command.encode().toHex()).isEqualTo(header + row);
-    assertThat(CATALOG.decodeCommand(command.encode()).orElseThrow()).isEqualTo(command);
     apply(command, Guard.NONE).orThrow();
     assertThat(machine.state().get(Bytes.utf8(key))).contains(Bytes.ofHex(row));
   }
@@ -75,7 +74,7 @@ final class SuccessionTest {
     assertThat(Premise.recording(machine.state(), premises::add).get(SuccessionSlice.FENCE))
         .isEmpty();
 
-    apply(CATALOG.decodeCommand(Bytes.ofHex("1a0203")).orElseThrow(), Guard.NONE).orThrow();
+    apply(decode("1a0203"), Guard.NONE).orThrow();
 
     assertThat(apply(HAND_OVER, new AccessGuard.ByPremises(0, premises, Optional.empty())))
         .isInstanceOf(Result.Refused.class);
@@ -95,6 +94,10 @@ final class SuccessionTest {
 
     assertThat(SuccessionSlice.successor(copy.state())).isEmpty();
     assertThat(SuccessionSlice.originalCluster(copy.state())).isEmpty();
+  }
+
+  private static Command decode(String hex) {
+    return CATALOG.decodeCommand(Bytes.ofHex(hex)).orElseThrow();
   }
 
   private Result apply(Command command, Guard guard) {
