@@ -30,10 +30,10 @@ public record ClockComparison(List<Duration> offsets, int abstaining, int unreac
     return isMajority(Math.max(ahead(), behind()));
   }
 
-  /** Whether a majority, including this member, is within {@link #SMALL_DISPUTE} of it. */
+  /** Whether a majority has reported its clocks, and all are within {@link #SMALL_DISPUTE}. */
   boolean roughlyConfirms() {
-    return isMajority(
-        1 + offsets.stream().filter(offset -> offset.abs().compareTo(SMALL_DISPUTE) <= 0).count());
+    return isMajority(1 + offsets.size())
+        && offsets.stream().allMatch(offset -> offset.abs().compareTo(SMALL_DISPUTE) <= 0);
   }
 
   /** Whether any member disagrees with this one. */

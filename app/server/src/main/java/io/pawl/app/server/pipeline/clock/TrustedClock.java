@@ -70,8 +70,8 @@ public final class TrustedClock {
   }
 
   /**
-   * What this member knows about the time. An untrusted clock still bounds it if a majority is
-   * close, because one of them is right, unless the clock has jumped since they were compared.
+   * What this member knows about the time. An untrusted clock still bounds it if the others are all
+   * close, because one of them is right, unless it has jumped since they were compared.
    */
   public ClockReading read() {
     // Read the estimate last, because it follows a jump as soon as that is trusted.

@@ -138,6 +138,17 @@ final class TrustedClockTest {
     }
   }
 
+  /** Two machines have booted with the same stale time, half a minute apart. */
+  @Test
+  void one_member_with_the_right_time_keeps_two_wrong_ones_from_bounding_it() {
+    machine.uptime = JUMP.multipliedBy(2);
+    machine.error = JUMP.negated();
+
+    observe(new ClockComparison(List.of(Duration.ofSeconds(30), JUMP), 0, 0));
+
+    assertIncludes(clock.read(), machine.uptime);
+  }
+
   @Test
   void the_only_member_does_not_bound_the_time_by_its_own_jump() {
     machine.uptime = JUMP.multipliedBy(2);
