@@ -53,9 +53,7 @@ public record Authenticator(boolean hasTls, Set<String> operators) {
     }
     Caller.Certificate certificate =
         caller.certificate().orElseThrow(() -> AccessError.NOT_AUTHENTICATED.fault(NO_CERTIFICATE));
-    // As on the Raft port, this member's own clock judges a member, so that a node can always join.
-    ClockReading judge = certificate.isMember() ? ClockReading.trusting(time.estimate()) : time;
-    if (judge.evaluate(now -> certificate.expiresAt() <= now)) {
+    if (time.evaluate(now -> certificate.expiresAt() <= now)) {
       throw AccessError.NOT_AUTHENTICATED.fault(
           "The certificate of %s has expired.", certificate.name());
     }

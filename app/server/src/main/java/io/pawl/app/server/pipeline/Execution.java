@@ -78,7 +78,7 @@ final class Execution {
    * working, as does a node without a log, where nothing expires.
    */
   ClockReading time() {
-    return isLocal()
+    return isLocal() || operation.is(Trait.TRUSTS_OWN_CLOCK)
         ? ClockReading.trusting(environment.clock().millis())
         : environment.clock().read();
   }

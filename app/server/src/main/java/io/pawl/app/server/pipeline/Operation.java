@@ -244,6 +244,11 @@ public final class Operation<T> {
     return with(Trait.CERTIFICATE_ONLY);
   }
 
+  /** Marks a step of joining, which a disputed clock must not prevent (ADR 0072). */
+  public Operation<T> trustingOwnClock() {
+    return with(Trait.TRUSTS_OWN_CLOCK);
+  }
+
   /** Transforms the result, typically into a response. */
   public <R> Operation<R> map(Function<? super T, R> mapper) {
     return new Operation<>(spec, execution -> run(execution).thenApply(mapper));

@@ -18,6 +18,7 @@ record OperationSpec(
     MAY_WRITE,
     BARRIER_FIRST,
     LOCAL,
+    TRUSTS_OWN_CLOCK,
     AUDIT_ONLY_IF_DENIED,
     REFUSES,
     OUTLASTS_AUDIT_LOG,

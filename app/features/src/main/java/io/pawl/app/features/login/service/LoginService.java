@@ -126,6 +126,7 @@ public final class LoginService {
 
   private CompletableFuture<Verified> verify(
       Attempt attempt, Operation.Body<Context.Login, Verified> verifier, Context.Login context) {
+    context.time().requireTrusted(); // In the verifier, this would count as a failed login.
     List<LoginLimiter.Bucket> buckets = LoginLimiter.bucketsOf(context.origin(), attempt);
     limiter.admit(buckets);
     return completedFuture(context)

@@ -75,7 +75,10 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
   /** The wrapped keys, with which a node tests its KEK before it joins. */
   public Operation<Optional<KeyRing>> ring() {
     return Operation.read(
-        "key.ring", Permission.MEMBER, context -> completedFuture(KeyTable.ring(context.state())));
+            "key.ring",
+            Permission.MEMBER,
+            context -> completedFuture(KeyTable.ring(context.state())))
+        .trustingOwnClock();
   }
 
   /** Generates a key and makes it the active one for its purpose. */
