@@ -7,6 +7,8 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.writer.NodeName;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.security.PublicKey;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -83,7 +85,7 @@ public final class MemberCredentials {
           "%s was issued to %s, but this node is %s.",
           files.certificate(), members.name().value(), name.value());
     }
-    if (!Collections.disjoint(members.authorities(), clients.authorities())) {
+    if (!Collections.disjoint(authorityKeys(members), authorityKeys(clients))) {
       throw CERTIFICATE_UNUSABLE.fault(
           "--members-ca and --tls-ca share a CA, so any client could join the cluster and read"
               + " everything. Use a separate CA for members.");
@@ -112,6 +114,11 @@ public final class MemberCredentials {
                 Handshakes.withItself(identity, host).stream()
                     .map(reason -> format.formatted(host, reason) + " Reissue it."))
         .toList();
+  }
+
+  /** A key identifies a CA, which has several certificates once it has been renewed. */
+  private static List<PublicKey> authorityKeys(TlsIdentity identity) {
+    return identity.authorities().stream().map(X509Certificate::getPublicKey).toList();
   }
 
   private static <T> List<T> concat(List<T> first, List<T> second) {

@@ -177,7 +177,10 @@ final class MemberCredentialsTest {
         case OTHER_NAME -> install(members.issueForServer("n2"));
         case OTHER_KEY -> Files.copy(members.issue("n1").key(), files.key(), REPLACE_EXISTING);
         case EXPIRED -> install(members.issue("n1", Duration.ofDays(-1)));
-        case SHARED_CA -> Files.copy(members.file(), clients.file(), REPLACE_EXISTING);
+        case SHARED_CA -> {
+          Files.copy(members.file(), clients.file(), REPLACE_EXISTING);
+          members.reissue(TestCa.YEAR); // The certificates differ, but have the same key.
+        }
         case NO_HOST -> install(members.issue("n1"));
         case OTHER_CA -> install(clients.issueForServer("n1"));
         case NO_INTERMEDIATE ->
