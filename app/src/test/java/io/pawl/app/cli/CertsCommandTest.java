@@ -79,6 +79,10 @@ final class CertsCommandTest {
 
     assertThat(certificate(home, "members-ca")).isNotEqualTo(ca);
     assertWorksFor("localhost");
+
+    run("pawl certs renew . n1 members-ca --days 9999");
+    assertThat(certificate(home, "n1").getNotAfter())
+        .isEqualTo(certificate(home, "members-ca").getNotAfter());
   }
 
   @Test
@@ -88,13 +92,25 @@ final class CertsCommandTest {
     String key = Files.readString(home.resolve("n1.key"));
 
     assertThat(run("! pawl certs renew . n1 n3")).contains("has no n3.pem");
-    assertThat(run("cp other/n2.pem . && ! pawl certs renew . n2"))
+    assertThat(run("cp other/n2.pem . && ! pawl certs renew . n1 n2"))
         .contains("n2.pem cannot be verified");
     assertThat(run("cp other/members-ca.p12 . && ! pawl certs renew . n1"))
         .contains("belongs to another CA");
 
     assertThat(home.resolve("n1.key")).hasContent(key);
     assertThat(home.resolve("n2.key")).doesNotExist();
+  }
+
+  @Test
+  @Tag("faults")
+  void a_ca_is_never_replaced_with_a_client_certificate()
+      throws IOException, GeneralSecurityException {
+    run("pawl certs . --members n1");
+    X509Certificate ca = certificate(home, "ca");
+
+    assertThat(run("! pawl certs renew . ./ca")).contains("is the certificate of a CA");
+
+    assertThat(certificate(home, "ca")).isEqualTo(ca);
   }
 
   @Test

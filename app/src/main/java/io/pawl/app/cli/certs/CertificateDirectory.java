@@ -4,6 +4,7 @@ package io.pawl.app.cli.certs;
 import static io.pawl.app.api.error.RequestError.CERTIFICATE_UNUSABLE;
 import static java.util.Objects.requireNonNullElse;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
@@ -23,6 +24,7 @@ import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
@@ -54,10 +56,15 @@ record CertificateDirectory(Path directory, Duration validity) {
    */
   record Certificate(String name, String certificate, String key, boolean new_, long expiresAtMs) {}
 
+  /** A certificate and the content of its key file, which have not been written yet. */
+  private record Issued(String name, X509Certificate certificate, Bytes key) {}
+
   /** Returns the CA with this name, generating it if it does not exist. */
   Certificate ca(String name) throws IOException, GeneralSecurityException {
     Files.createDirectories(directory);
-    return isMissing(name) ? issueCa(name, generateKeys()) : describe(name, /* isNew= */ false);
+    return isMissing(name)
+        ? write(issueCa(name, generateKeys()))
+        : describe(name, /* isNew= */ false);
   }
 
   /**
@@ -68,7 +75,7 @@ record CertificateDirectory(Path directory, Duration validity) {
   Certificate issue(String name, List<String> hosts) throws IOException, GeneralSecurityException {
     String ca = hosts.isEmpty() ? CLIENTS_CA : MEMBERS_CA;
     if (isMissing(name)) {
-      return issueLeaf(ca, name, subject(name), hosts);
+      return write(issueLeaf(ca, name, subject(name), hosts));
     }
     var covered = Lists.transform(hostsOf(readIssuedBy(ca, name)), CertificateAuthority::encode);
     for (String host : hosts) {
@@ -82,19 +89,36 @@ record CertificateDirectory(Path directory, Duration validity) {
   }
 
   /**
-   * Replaces a certificate with one that has the same names. A member or a client gets a new key. A
-   * CA keeps its key, so that its certificates stay valid.
+   * Replaces certificates with ones that have the same names. CAs come first, because they limit
+   * the others' validity, and keep their keys. No other key is replaced until all are issued.
    */
-  Certificate renew(String name) throws IOException, GeneralSecurityException {
-    if (isCa(name)) {
-      return issueCa(name, authority(name).keys());
+  List<Certificate> renew(List<String> names) throws IOException, GeneralSecurityException {
+    List<Certificate> renewed = new ArrayList<>();
+    for (String ca : Iterables.filter(names, CertificateDirectory::isCa)) {
+      renewed.add(write(issueCa(ca, authority(ca).keys())));
+    }
+    List<Issued> leaves = new ArrayList<>();
+    for (String leaf : Iterables.filter(names, name -> !isCa(name))) {
+      leaves.add(reissueLeaf(leaf));
+    }
+    for (Issued leaf : leaves) {
+      renewed.add(write(leaf));
+    }
+    return renewed;
+  }
+
+  private Issued reissueLeaf(String name) throws IOException, GeneralSecurityException {
+    if (read(name).getBasicConstraints() >= 0) {
+      throw CERTIFICATE_UNUSABLE.fault(
+          "%s is the certificate of a CA. Name it as %s or %s.",
+          certificateFile(name), CLIENTS_CA, MEMBERS_CA);
     }
     String ca = hostsOf(read(name)).isEmpty() ? CLIENTS_CA : MEMBERS_CA;
     X509Certificate old = readIssuedBy(ca, name);
     return issueLeaf(ca, name, old.getSubjectX500Principal(), hostsOf(old));
   }
 
-  private Certificate issueCa(String name, KeyPair keys)
+  private static Issued issueCa(String name, KeyPair keys)
       throws IOException, GeneralSecurityException {
     X509Certificate certificate =
         new CertificateAuthority(subject(name), keys, Instant.now().plus(CA_VALIDITY)).selfSigned();
@@ -104,10 +128,10 @@ record CertificateDirectory(Path directory, Duration validity) {
         name, keys.getPrivate(), PASSWORD.toCharArray(), new X509Certificate[] {certificate});
     ByteArrayOutputStream key = new ByteArrayOutputStream();
     store.store(key, PASSWORD.toCharArray());
-    return write(name, certificate, Bytes.wrap(key.toByteArray()));
+    return new Issued(name, certificate, Bytes.wrap(key.toByteArray()));
   }
 
-  private Certificate issueLeaf(String ca, String name, X500Principal subject, List<String> hosts)
+  private Issued issueLeaf(String ca, String name, X500Principal subject, List<String> hosts)
       throws IOException, GeneralSecurityException {
     CertificateAuthority issuer = authority(ca);
     if (issuer.expiry().isBefore(Instant.now())) {
@@ -117,7 +141,7 @@ record CertificateDirectory(Path directory, Duration validity) {
     }
     KeyPair keys = generateKeys();
     X509Certificate certificate = issuer.issue(subject, keys.getPublic(), hosts, validity);
-    return write(name, certificate, pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
+    return new Issued(name, certificate, pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
   }
 
   boolean contains(String name) {
@@ -175,11 +199,11 @@ record CertificateDirectory(Path directory, Duration validity) {
     }
   }
 
-  private Certificate write(String name, X509Certificate certificate, Bytes key)
-      throws IOException, GeneralSecurityException {
-    DurableFile.replacePrivately(keyFile(name), key);
-    DurableFile.replace(certificateFile(name), pem("CERTIFICATE", certificate.getEncoded()));
-    return describe(name, /* isNew= */ true);
+  private Certificate write(Issued issued) throws IOException, GeneralSecurityException {
+    DurableFile.replacePrivately(keyFile(issued.name()), issued.key());
+    DurableFile.replace(
+        certificateFile(issued.name()), pem("CERTIFICATE", issued.certificate().getEncoded()));
+    return describe(issued.name(), /* isNew= */ true);
   }
 
   private Path certificateFile(String name) {

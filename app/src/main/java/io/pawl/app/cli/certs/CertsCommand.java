@@ -205,15 +205,11 @@ public final class CertsCommand extends PawlCommand {
           throw usageError("%s has no %s.pem.".formatted(directory, name));
         }
       }
-      List<Certificate> renewed = new ArrayList<>();
       try {
-        for (String name : names) {
-          renewed.add(certificates.renew(name));
-        }
+        return Stream.of(new Certificates(certificates.renew(names)));
       } catch (GeneralSecurityException e) {
         throw unusable(directory, e);
       }
-      return Stream.of(new Certificates(renewed));
     }
   }
 }
