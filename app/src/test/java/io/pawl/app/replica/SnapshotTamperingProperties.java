@@ -111,7 +111,7 @@ class SnapshotTamperingProperties {
   void a_backup_can_be_replaced_with_an_earlier_one() throws IOException {
     Files.write(file, earlier.toArray());
 
-    assertThat(BackupCheck.of(file, KEK).revision()).isEqualTo(1);
+    assertThat(BackupCheck.of(file, KEK, (step, bytes) -> {}).revision()).isEqualTo(1);
   }
 
   private static void assertRejected(Bytes content) throws IOException {
@@ -125,7 +125,7 @@ class SnapshotTamperingProperties {
             () ->
                 applier.restore(
                     file, true, List.of(), Optional.<KeyChange.Bootstrap>empty()::orElseThrow),
-            () -> BackupCheck.of(file, KEK));
+            () -> BackupCheck.of(file, KEK, (step, bytes) -> {}));
 
     for (ThrowingCallable reader : readers) {
       assertThat(catchThrowableOfType(Fault.class, reader))

@@ -27,15 +27,10 @@ public record BackupCheck(
     String file, String cluster, long revision, long values, long ciphertexts, int keys) {
 
   /**
-   * Verifies a backup.
+   * Verifies a backup, and reports the current step and how many bytes it has read.
    *
    * @throws Fault if the backup is corrupt, has been modified, or needs another KEK
    */
-  public static BackupCheck of(Path file, Kek kek) {
-    return of(file, kek, (step, bytes) -> {});
-  }
-
-  /** Verifies a backup, and reports the current step and how many bytes it has read. */
   public static BackupCheck of(Path file, Kek kek, ObjLongConsumer<String> progress) {
     SnapshotFile backup =
         SnapshotFile.verify(file, kek::unwrap, bytes -> progress.accept("Authenticating", bytes));
