@@ -60,11 +60,11 @@ final class BadCertificateTest {
   @Test
   void a_member_keeps_its_certificate_and_reports_a_renewal_without_its_host() {
     TestHttpClient member = cluster.member(0);
-    assertThat(member.get("/metrics").body()).contains("pawl_certificate_warning 0");
+    assertThat(member.get("/metrics").body()).contains("pawl_certificate_warning 0.0");
 
     cluster.memberCa().issue("n1");
 
-    Deadline.await(() -> member.get("/metrics").body().contains("pawl_certificate_warning 1"));
+    Deadline.await(() -> member.get("/metrics").body().contains("pawl_certificate_warning 1.0"));
     assertThat(cluster.newClient(0).status().certificateWarning().orElseThrow())
         .contains("still uses the previous");
     assertThat(cluster.newClient(0).notReadyReason()).isEmpty();
