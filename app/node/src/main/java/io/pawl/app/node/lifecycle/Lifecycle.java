@@ -42,7 +42,7 @@ import org.slf4j.event.Level;
 
 /**
  * A node's lifecycle, as a value. {@link #next} is a pure function from a state and an event to the
- * next state and its effects. ADR 0089 has the diagram.
+ * next state and its effects. ADR 0092 has the diagram.
  */
 public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
   /** How many times to retry a name conflict. The other member may be shutting down. */
