@@ -138,9 +138,7 @@ final class Supervisor implements AutoCloseable {
 
   private Lifecycle respondTo(Event request) {
     handle(request);
-    if (interpreter.refusal().isPresent()) {
-      throw interpreter.refusal().get();
-    }
+    interpreter.throwIfRefused();
     return lifecycle();
   }
 

@@ -64,6 +64,15 @@ public final class Interpreter {
         : refusal;
   }
 
+  /** Throws the {@link #refusal}. A bug is thrown unwrapped, so that it is reported as one. */
+  public void throwIfRefused() {
+    Optional<Fault> fault = refusal();
+    if (fault.isPresent()) {
+      boolean isBug = fault.get().sentinel() == CoreError.INTERNAL_ERROR;
+      throw isBug && fault.get().getCause() instanceof RuntimeException bug ? bug : fault.get();
+    }
+  }
+
   /** Returns a fault as it is. Anything else is a bug. */
   public static Fault asFault(Throwable failure) {
     return failure instanceof Fault fault
