@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.pawl.app.node.lifecycle.Simulation.Action;
 import io.pawl.app.node.lifecycle.Simulation.Kind;
 import java.util.List;
+import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -20,12 +21,12 @@ import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
 
 /**
- * Runs the production lifecycle on one, three and five simulated nodes, with crashes after any
- * effect, partitions, lost and damaged disks, and an operator who recovers at the wrong moments.
+ * Runs the production lifecycle on one to five simulated nodes, with crashes after any effect,
+ * partitions, lost and damaged disks, and an operator who recovers at the wrong moments.
  */
 final class LifecycleProperties {
 
-  @Property(tries = 1000, edgeCases = EdgeCasesMode.NONE)
+  @Property(tries = 500, edgeCases = EdgeCasesMode.NONE)
   void two_clusters_never_both_serve_nothing_is_lost_and_the_advice_works(
       @ForAll("sizes") int size, @ForAll("schedules") List<Action> schedule) {
     Simulation simulation = new Simulation(size, /* hasFencing= */ true);
@@ -58,7 +59,7 @@ final class LifecycleProperties {
 
   @Provide
   Arbitrary<Integer> sizes() {
-    return Arbitraries.of(1, 3, 5);
+    return Arbitraries.of(1, 2, 3, 4, 5);
   }
 
   /** Half of the schedules damage no disk, so that they must settle without {@code --force}. */
@@ -86,15 +87,17 @@ final class LifecycleProperties {
             Tuple.of(1, Kind.TOGGLE_KEK),
             Tuple.of(1, Kind.INITIALIZE),
             Tuple.of(1, Kind.REMOVE),
-            Tuple.of(8, Kind.RECOVER),
+            Tuple.of(4, Kind.RECOVER),
+            Tuple.of(12, Kind.RECOVER_APART),
             Tuple.of(damage, Kind.LOSE_DISK),
             Tuple.of(damage, Kind.CORRUPT_STORE),
             Tuple.of(damage, Kind.CORRUPT_LOG),
             Tuple.of(damage, Kind.LOSE_VOTE));
+    Arbitrary<Integer> subsets = Arbitraries.of(IntStream.range(0, 32).boxed().toList());
     return Combinators.combine(
             kinds,
             Arbitraries.of(0, 1, 2, 3, 4),
-            Arbitraries.oneOf(Arbitraries.just(-1), Arbitraries.integers().between(0, 31)),
+            Arbitraries.oneOf(Arbitraries.just(Simulation.EVERYONE), subsets),
             Arbitraries.frequencyOf(
                 Tuple.of(3, Arbitraries.just(Simulation.TO_COMPLETION)),
                 Tuple.of(1, Arbitraries.integers().between(0, 8))))

@@ -7,11 +7,10 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.LogSummary;
 import io.pawl.ports.Member;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
 /** The files of one simulated member. */
 final class SimulatedLog {
@@ -19,12 +18,11 @@ final class SimulatedLog {
    * A log entry. Each one repeats the configuration, and all the writes up to it.
    *
    * @param oldMembers not empty during joint consensus
+   * @param writes a bit for each
    */
-  record Entry(long term, List<Member> members, List<Member> oldMembers, Set<Integer> writes) {
+  record Entry(long term, List<Member> members, List<Member> oldMembers, BigInteger writes) {
     Entry plus(long newTerm, int write) {
-      Set<Integer> all = new TreeSet<>(writes);
-      all.add(write);
-      return new Entry(newTerm, members, oldMembers, all);
+      return new Entry(newTerm, members, oldMembers, writes.setBit(write));
     }
 
     boolean includes(Member member) {
@@ -41,7 +39,7 @@ final class SimulatedLog {
     }
   }
 
-  private static final Entry NONE = new Entry(0, List.of(), List.of(), Set.of());
+  private static final Entry NONE = new Entry(0, List.of(), List.of(), BigInteger.ZERO);
 
   List<Entry> entries = new ArrayList<>();
   long term;

@@ -19,6 +19,7 @@ import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.error.KekError;
 import io.pawl.ports.error.LogError;
 import io.pawl.ports.error.StoreError;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -165,7 +166,7 @@ final class SimulatedNode implements Platform {
         Optional.of(name).filter(leader -> role == MemberRole.LEADER),
         0,
         "engine",
-        new MemberStatus.Versions("", ClusterVersion.INITIAL, ClusterVersion.INITIAL),
+        new MemberStatus.Versions("", ClusterVersion.SUPPORTED, ClusterVersion.INITIAL),
         "file",
         List.of(),
         Optional.empty(),
@@ -183,7 +184,7 @@ final class SimulatedNode implements Platform {
 
   @Override
   public MemberIdentity initialize(Optional<Backup> backup) {
-    return firstMember(Set.of());
+    return firstMember(BigInteger.ZERO);
   }
 
   @Override
@@ -197,7 +198,7 @@ final class SimulatedNode implements Platform {
     return firstMember(logOf(stopped).last().writes());
   }
 
-  private MemberIdentity firstMember(Set<Integer> writes) {
+  private MemberIdentity firstMember(BigInteger writes) {
     MemberIdentity first = create(new ClusterId(1, allocations.get()), true);
     logOf(first).entries.add(new Entry(0, List.of(memberOf(first)), List.of(), writes));
     return first;

@@ -1,18 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node.lifecycle;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.pawl.app.node.lifecycle.SimulatedLog.Entry;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.Member;
 import io.pawl.ports.error.LogError;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -25,16 +22,16 @@ import java.util.stream.Stream;
 final class SimulatedRaft {
   static final String SPLIT = "acknowledged writes";
 
-  private final Set<Integer> acknowledged = new TreeSet<>();
+  private BigInteger acknowledged = BigInteger.ZERO;
   private int writes;
 
   boolean hasAcknowledged() {
-    return !acknowledged.isEmpty();
+    return acknowledged.signum() > 0;
   }
 
   /** Forgets the acknowledged writes, when an operator accepts their loss. */
   void acceptLoss() {
-    acknowledged.clear();
+    acknowledged = BigInteger.ZERO;
   }
 
   void elect(SimulatedNode candidate, List<SimulatedNode> reachable) {
@@ -70,10 +67,10 @@ final class SimulatedRaft {
     if (!hasQuorum(leader, reachable)) {
       return false;
     }
-    assertThat(log.last().writes().containsAll(acknowledged))
-        .as("%s commits, and has all %s", leader.name, SPLIT)
-        .isTrue();
-    acknowledged.addAll(log.last().writes());
+    if (acknowledged.andNot(log.last().writes()).signum() > 0) {
+      throw new AssertionError("%s commits, but lacks %s.".formatted(leader.name, SPLIT));
+    }
+    acknowledged = log.last().writes();
     if (!log.last().oldMembers().isEmpty()) {
       log.entries.add(new Entry(log.term, log.last().members(), List.of(), log.last().writes()));
     }
@@ -136,9 +133,9 @@ final class SimulatedRaft {
 
   /** The running members of a node's latest configuration, including itself. */
   private static List<SimulatedNode> peersOf(SimulatedNode node, List<SimulatedNode> nodes) {
-    return Stream.concat(Stream.of(node), nodes.stream())
-        .distinct()
-        .filter(it -> it.running().isPresent() && node.log().last().includes(it.member()))
+    Entry configuration = node.log().last();
+    return Stream.concat(Stream.of(node), nodes.stream().filter(it -> !it.equals(node)))
+        .filter(it -> it.running().isPresent() && configuration.includes(it.member()))
         .toList();
   }
 }

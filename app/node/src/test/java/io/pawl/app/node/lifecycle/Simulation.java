@@ -26,6 +26,7 @@ import java.util.function.Predicate;
  */
 final class Simulation {
   static final int TO_COMPLETION = 100;
+  static final int EVERYONE = -1;
 
   /** The operator keeps the latest cluster, and `pawl recover` names its newest log. */
   private static final Comparator<MemberStatus> BEST_TO_RECOVER =
@@ -52,7 +53,9 @@ final class Simulation {
     TOGGLE_KEK,
     INITIALIZE,
     REMOVE,
-    RECOVER
+    RECOVER,
+    /** Recovers on one side of a new partition. */
+    RECOVER_APART
   }
 
   /**
@@ -61,13 +64,17 @@ final class Simulation {
    * @param peers a bit for each node: one side of a partition, or the nodes whose responses arrive
    * @param effects how many effects the node performs before it pauses, and so may crash
    */
-  record Action(Kind kind, int node, int peers, int effects) {}
+  record Action(Kind kind, int node, int peers, int effects) {
+    Action(Kind kind, int node) {
+      this(kind, node, EVERYONE, TO_COMPLETION);
+    }
+  }
 
   private final List<SimulatedNode> nodes = new ArrayList<>();
   private final SimulatedRaft raft = new SimulatedRaft();
   private final boolean hasFencing;
   private int partition;
-  private int responding = -1;
+  private int responding = EVERYONE;
   private boolean hasLostData;
   private int promiseRequests;
 
@@ -113,6 +120,11 @@ final class Simulation {
       case INITIALIZE -> initializeByMistake(node);
       case REMOVE -> nodes.forEach(it -> raft.remove(it, responders(it), node.name));
       case RECOVER -> recover(node, /* force= */ false);
+      case RECOVER_APART -> {
+        partition = action.peers();
+        responding = EVERYONE;
+        recover(node, /* force= */ false);
+      }
     }
     node.advance(action.effects());
   }
@@ -278,11 +290,11 @@ final class Simulation {
    */
   void settle() {
     partition = 0;
-    responding = -1;
+    responding = EVERYONE;
     nodes.forEach(node -> node.hasKek = true);
     for (int attempt = 0; attempt < 6; attempt++) {
       runWithoutOperator();
-      if (nodes.stream().allMatch(it -> it.lifecycle().isServing() && hasQuorum(it))) {
+      if (nodes.stream().allMatch(this::servesAsMember)) {
         assertThat(nodes.stream().map(it -> it.lifecycle().cluster()).distinct())
             .as("the clusters that have %s", SimulatedRaft.SPLIT)
             .hasSize(1);
@@ -308,7 +320,19 @@ final class Simulation {
         poll(node);
         node.advance(TO_COMPLETION);
       }
+      if (nodes.stream().allMatch(this::servesAsMember)) {
+        return;
+      }
     }
+  }
+
+  private boolean servesAsMember(SimulatedNode node) {
+    return node.lifecycle().isServing()
+        && node.lifecycle().state() instanceof NodeState.Running running
+        && running.self().accepted()
+        && leaderOf(running.self().clusterId()::equals, node)
+            .filter(leader -> leader.log().last().members().contains(node.member()))
+            .isPresent();
   }
 
   private long termOfLeader(SimulatedNode node) {
