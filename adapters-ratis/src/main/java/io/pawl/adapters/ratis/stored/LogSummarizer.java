@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
@@ -17,6 +18,7 @@ import org.apache.ratis.util.ProtoUtils;
 public final class LogSummarizer {
   private LogPosition last = new LogPosition(0, 0);
   private List<Member> members = List.of();
+  private List<Member> oldMembers = List.of();
   private long configurationIndex;
   private boolean isIntact = true;
 
@@ -29,7 +31,8 @@ public final class LogSummarizer {
     scanner.readAppliedConfiguration(log);
     long held = snapshot.map(TermIndex::getIndex).orElse(RaftLog.INVALID_LOG_INDEX);
     boolean isComplete = log.exists() && LogInspection.of(log, held, scanner::add).isComplete();
-    return new LogSummary(scanner.last, scanner.members, isComplete && scanner.isIntact);
+    return new LogSummary(
+        scanner.last, scanner.members, scanner.oldMembers, isComplete && scanner.isIntact);
   }
 
   private void readAppliedConfiguration(StoredLog log) throws IOException {
@@ -49,17 +52,19 @@ public final class LogSummarizer {
       return;
     }
     try {
-      members =
-          ProtoUtils.toRaftPeers(configuration.getPeersList()).stream()
-              .map(
-                  peer ->
-                      new Member(
-                          peer.getId().toString(), peer.getAddress(), peer.getClientAddress()))
-              .toList();
+      members = membersOf(configuration.getPeersList());
+      oldMembers = membersOf(configuration.getOldPeersList());
       configurationIndex = index;
     } catch (IllegalArgumentException malformed) {
       isIntact = false;
     }
+  }
+
+  private static List<Member> membersOf(List<RaftPeerProto> peers) {
+    return ProtoUtils.toRaftPeers(peers).stream()
+        .map(
+            peer -> new Member(peer.getId().toString(), peer.getAddress(), peer.getClientAddress()))
+        .toList();
   }
 
   private void advance(long term, long index) {

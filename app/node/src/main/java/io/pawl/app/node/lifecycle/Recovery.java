@@ -59,7 +59,7 @@ final class Recovery {
     if (refusal.isEmpty() && !request.force()) {
       refusal =
           isOnlyIn(survey.self().cluster(), state)
-              ? findRisk(survey.members(), survey.expectedPromises()).map(Recovery::unsafe)
+              ? findRisk(survey.members(), List.of(), survey.expectedPromises()).map(Recovery::unsafe)
               : Optional.of(unsafe("This node is joining a cluster that was recovered already."));
     }
     return refusal.isPresent()
@@ -104,7 +104,8 @@ final class Recovery {
           new Fencing(state.first(), fenced, state.force(), rest, state.promises()),
           new RequestPromise(state.unasked().get(0), fenced.identity().clusterId()));
     }
-    Optional<String> risk = findRisk(fenced.log().members(), state.promises());
+    Optional<String> risk =
+        findRisk(fenced.log().members(), fenced.log().oldMembers(), state.promises());
     if (risk.isPresent() && !state.force()) {
       return Transition.to(
               new Suspended(fenced, ""),
@@ -188,9 +189,11 @@ final class Recovery {
    * </ul>
    *
    * @param members the latest configuration in the recoverer's log
+   * @param oldMembers the one that it is replacing, under which the others may have gone on
    * @param promises the recoverer's own comes first
    */
-  static Optional<String> findRisk(List<Member> members, List<Promise> promises) {
+  static Optional<String> findRisk(
+      List<Member> members, List<Member> oldMembers, List<Promise> promises) {
     Promise own = promises.get(0);
     Promise newest =
         promises.stream()
@@ -204,11 +207,13 @@ final class Recovery {
     if (members.isEmpty()) {
       return Optional.of("The log of %s does not list the members.".formatted(own.node()));
     }
-    List<String> leftOut = membersWithout(members, promises, Promise::completeLog);
-    if (2 * leftOut.size() > members.size()) {
-      return Optional.of(
-          "A majority of the members is unreachable or damaged, and may have had later writes: %s."
-              .formatted(String.join(", ", leftOut)));
+    for (List<Member> voters : List.of(members, oldMembers)) {
+      List<String> leftOut = membersWithout(voters, promises, Promise::completeLog);
+      if (2 * leftOut.size() > voters.size()) {
+        return Optional.of(
+            "A majority of the members is unreachable or damaged, and may have had later writes: %s."
+                .formatted(String.join(", ", leftOut)));
+      }
     }
     List<String> unfenced = membersWithout(members, promises, any -> true);
     if (2 * unfenced.size() >= members.size()) {

@@ -45,6 +45,22 @@ final class LifecycleProperties {
         .isTrue();
   }
 
+  /** The others never see the removal of n4, and commit a write under the old configuration. */
+  @Example
+  void a_recovery_during_a_membership_change_counts_the_old_members_too() {
+    Simulation simulation = new Simulation(5, /* hasFencing= */ true);
+
+    simulation.perform(new Action(Kind.REMOVE, 4));
+    simulation.perform(new Action(Kind.PARTITION, 0, 0b00011, 0));
+    simulation.perform(new Action(Kind.ELECT, 2));
+    simulation.perform(new Action(Kind.WRITE, 2));
+    simulation.perform(new Action(Kind.CORRUPT_LOG, 2));
+    simulation.perform(new Action(Kind.RECOVER_APART, 0, 0b00111, Simulation.TO_COMPLETION));
+
+    assertThat(simulation.promiseRequests()).isEqualTo(2);
+    simulation.settle();
+  }
+
   private static boolean splits(List<Action> schedule) {
     Simulation simulation = new Simulation(3, /* hasFencing= */ false);
     AssertionError failure =

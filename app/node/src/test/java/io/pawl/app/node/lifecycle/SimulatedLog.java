@@ -57,7 +57,7 @@ final class SimulatedLog {
   }
 
   LogSummary summary() {
-    return new LogSummary(end(), last().members(), isIntact);
+    return new LogSummary(end(), last().members(), last().oldMembers(), isIntact);
   }
 
   /** Keeps the first entries only. */

@@ -66,7 +66,8 @@ final class SurveyTest {
   void recovery_needs_the_newest_log_and_no_majority_left_out(String members, String refusal) {
     Survey survey = survey(members);
 
-    Optional<String> risk = Recovery.findRisk(survey.members(), survey.expectedPromises());
+    Optional<String> risk =
+        Recovery.findRisk(survey.members(), List.of(), survey.expectedPromises());
 
     if (refusal == null) {
       assertThat(risk).isEmpty();
