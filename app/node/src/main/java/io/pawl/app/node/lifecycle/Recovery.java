@@ -23,6 +23,7 @@ import io.pawl.app.node.lifecycle.NodeState.Running;
 import io.pawl.app.node.lifecycle.NodeState.Suspended;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.Member;
 import io.pawl.ports.error.LogError;
@@ -59,13 +60,24 @@ final class Recovery {
     if (refusal.isEmpty() && !request.force()) {
       refusal =
           isOnlyIn(survey.self().cluster(), state)
-              ? findRisk(survey.members(), List.of(), survey.expectedPromises()).map(Recovery::unsafe)
+              ? predictRisk(survey).map(Recovery::unsafe)
               : Optional.of(unsafe("This node is joining a cluster that was recovered already."));
     }
     return refusal.isPresent()
         ? Transition.to(state).refusing(refusal.get())
         : Transition.to(
             new Replaying(state, request), new Stop(), new Replay(member.get(), request));
+  }
+
+  /** Returns the risk that a recovery would find, as far as the nodes' reports show it. */
+  static Optional<String> predictRisk(Survey survey) {
+    return survey
+        .reachable()
+        .filter(it -> ClusterVersion.V3.isAfter(it.versions().supported()))
+        .findFirst()
+        .map(it -> it.member().node())
+        .map("%s cannot promise to leave the cluster until it runs this release."::formatted)
+        .or(() -> findRisk(survey.members(), List.of(), survey.expectedPromises()));
   }
 
   /** Fences this node's own member, now that the caller is authorized and the data is usable. */
@@ -192,7 +204,7 @@ final class Recovery {
    * @param oldMembers the one that it is replacing, under which the others may have gone on
    * @param promises the recoverer's own comes first
    */
-  static Optional<String> findRisk(
+  private static Optional<String> findRisk(
       List<Member> members, List<Member> oldMembers, List<Promise> promises) {
     Promise own = promises.get(0);
     Promise newest =
