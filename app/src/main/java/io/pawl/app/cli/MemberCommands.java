@@ -303,8 +303,8 @@ final class MemberCommands {
       description = {
         "Restart a cluster from one member's data, after a move or the loss of its quorum.",
         "The first node in --addr becomes the first member of a new cluster, with all values and"
-            + " tokens. It refuses if that could lose an acknowledged write. Nodes whose data was"
-            + " copied or damaged then join automatically."
+            + " tokens. It refuses if that could lose an acknowledged write. The members that it can"
+            + " reach leave the old cluster for good, and join the new one."
       },
       footer = "pawl recover --addr http://127.0.0.1:8001 --yes")
   static final class Recover extends ClusterCommand {
