@@ -166,8 +166,8 @@ public final class ScheduledBackups {
   }
 
   /**
-   * Whether a backup counts toward the schedule. It does not if it is damaged, predates a restore,
-   * or needs a KEK that has been replaced.
+   * Whether a backup counts toward the schedule. It does not if it is damaged, is of another
+   * cluster, or needs a KEK that has been replaced.
    */
   private static boolean isUsable(Path backup, Source source) {
     try {
