@@ -43,7 +43,7 @@ public enum ClusterError implements Sentinel {
       Kind.NOT_FOUND, "There is no such member.", "List the members with `pawl members`."),
   MEMBER_SUSPENDED(
       Kind.NOT_SERVING,
-      "This member has stopped serving, because its data is damaged or is a copy.",
+      "This member has stopped serving, because it is damaged, is a copy, or has left its cluster.",
       "Send requests to another member. `pawl members` shows the state of each."),
   RESTORE_IN_PROGRESS(
       Kind.NOT_SERVING,
