@@ -13,9 +13,11 @@ import io.pawl.ports.Scheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.bouncycastle.asn1.x500.X500Name;
 
 /**
- * Violates every rule for use cases: it reads a file and the clock, caches, authorizes and audits.
+ * Violates every rule for use cases: it reads a file and the clock, caches, authorizes, audits, and
+ * uses a library of the CLI.
  */
 public final class UseCaseViolations {
   private UseCaseViolations() {}
@@ -35,6 +37,10 @@ public final class UseCaseViolations {
 
   static Cache<String, String> cachesByHashCode() {
     return CacheBuilder.newBuilder().build();
+  }
+
+  static String usesBouncyCastle() {
+    return new X500Name("CN=n1").toString();
   }
 
   boolean evaluatesPolicies(Acl acl) {
