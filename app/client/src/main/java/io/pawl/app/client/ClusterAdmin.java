@@ -5,6 +5,7 @@ import com.google.errorprone.annotations.CheckReturnValue;
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.KeyApi;
 import io.pawl.app.api.error.ClusterError;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.LogPosition;
 import java.io.IOException;

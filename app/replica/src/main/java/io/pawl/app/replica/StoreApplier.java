@@ -3,6 +3,7 @@ package io.pawl.app.replica;
 
 import static java.util.Objects.requireNonNull;
 
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
