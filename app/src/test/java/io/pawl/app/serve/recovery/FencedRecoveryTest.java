@@ -40,6 +40,9 @@ final class FencedRecoveryTest {
 
       cluster.awaitMembers(0, 1);
       assertThat(cluster.member(1).get("/v1/values/a").body()).isEqualTo("acknowledged");
+      // The new cluster does not know n3, until a restart adds it to the --join list of n2.
+      cluster.stop(1);
+      cluster.start(1);
       Deadline.await(
           () -> "both sides count the nodes of the other",
           () -> hasForeignPeers(cluster, 1, 1) && hasForeignPeers(cluster, 2, 2));
