@@ -119,6 +119,19 @@ final class ElectionsTest {
     }
   }
 
+  /** On an overloaded machine, Ratis postpones the election timeout for as long as that lasts. */
+  @Test
+  void a_joining_node_votes_for_its_former_leader_without_waiting_for_a_timeout() throws Exception {
+    try (TestFollower voter = joining();
+        LeaderConnection leader = voter.connect()) {
+      leader.send(entries(OLD_TERM, 0, LAST.getIndex()));
+      leader.acknowledgement();
+
+      assertThat(leader.isGranted(voteRequest("n4", NEW_TERM, LAST))).isFalse();
+      assertThat(leader.isGranted(voteRequest("n1-00000001", NEW_TERM, LAST))).isTrue();
+    }
+  }
+
   @Test
   void a_joining_node_that_loses_the_leader_stays_up_and_votes() throws Exception {
     try (TestFollower voter = impatient();

@@ -88,7 +88,7 @@ final class Elections {
       return ratis.run();
     }
     synchronized (division) {
-      boolean isGranted = !hasLeader() && qualifies(candidate, request);
+      boolean isGranted = !hasLeaderOtherThan(candidate) && qualifies(candidate, request);
       if (isGranted && !request.getPreVote()) {
         state.follow(request.getCandidateTerm());
         state.voteFor(candidate);
@@ -102,10 +102,14 @@ final class Elections {
         .anyMatch(member -> member.getId().equals(id));
   }
 
-  /** Disregarding candidates while there is a leader keeps a removed member from deposing it. */
-  private boolean hasLeader() {
+  /**
+   * Disregarding candidates while there is a leader keeps a removed member from deposing it. A
+   * leader that asks for votes has stepped down, even if this server's timer has not fired yet.
+   */
+  private boolean hasLeaderOtherThan(RaftPeerId candidate) {
     DivisionInfo info = division.getInfo();
-    return info.isLeader() || (info.isFollower() && info.getLeaderId() != null);
+    RaftPeerId leader = info.getLeaderId();
+    return info.isLeader() || (info.isFollower() && leader != null && !leader.equals(candidate));
   }
 
   /** Raft's two conditions: a log that is at least as up to date, and one vote per term. */
