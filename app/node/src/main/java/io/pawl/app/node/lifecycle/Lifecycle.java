@@ -14,6 +14,7 @@ import io.pawl.app.node.lifecycle.Effect.Log;
 import io.pawl.app.node.lifecycle.Effect.QuarantineStore;
 import io.pawl.app.node.lifecycle.Effect.Stop;
 import io.pawl.app.node.lifecycle.Effect.WriteManifest;
+import io.pawl.app.node.lifecycle.MemberIdentity.Fence;
 import io.pawl.app.node.lifecycle.NodeState.Active;
 import io.pawl.app.node.lifecycle.NodeState.AwaitingKek;
 import io.pawl.app.node.lifecycle.NodeState.Empty;
@@ -283,12 +284,17 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
       return (isStore ? restart.after(new QuarantineStore(self)) : restart)
           .after(new Log(Level.WARN, "Repairing this member from its own files. " + cause));
     }
+    // The files look intact, so only the manifest can keep a restart from running this member.
+    boolean mustRecord = damage == ClusterError.MEMBER_LOST_DATA && repairing.suspended().isEmpty();
+    MemberIdentity stopped = mustRecord ? self.fencedBy(Fence.LOST_DATA) : self;
     Suspension member =
         repairing
             .suspended()
-            .orElse(Suspension.damaged(self, files.log(), damage, settings.hasJoinAddresses()));
+            .orElse(Suspension.damaged(stopped, files.log(), damage, settings.hasJoinAddresses()));
     Lifecycle next = new Lifecycle(settings, new Suspended(member, ""), repairs.plusSuspension());
-    return Transition.to(next.state(), new Log(Level.ERROR, cause + " " + next.refusal().detail()));
+    Transition suspend =
+        Transition.to(next.state(), new Log(Level.ERROR, cause + " " + next.refusal().detail()));
+    return mustRecord ? suspend.after(new WriteManifest(stopped)) : suspend;
   }
 
   /** Whether the running member's routes are served. Otherwise, {@link #refusal} says why not. */

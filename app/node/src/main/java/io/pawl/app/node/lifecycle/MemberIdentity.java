@@ -37,7 +37,10 @@ public record MemberIdentity(
    * @param recoverers the name of every node that has received the promise
    * @param completeLog whether the log had every entry that the member had acknowledged
    */
-  public record Fence(List<String> recoverers, boolean completeLog) {}
+  public record Fence(List<String> recoverers, boolean completeLog) {
+    /** Of a member that was rolled back. It leaves by itself, and not for a recovery. */
+    static final Fence LOST_DATA = new Fence(List.of(), /* completeLog= */ false);
+  }
 
   /** Validates the id, which names a directory, to prevent path traversal. */
   public MemberIdentity {

@@ -3,6 +3,7 @@ package io.pawl.app.node.lifecycle;
 
 import io.pawl.app.api.ClusterApi.Promise;
 import io.pawl.app.api.MemberStatus.Origin;
+import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.node.lifecycle.MemberIdentity.Fence;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.LogSummary;
@@ -25,7 +26,9 @@ public record Suspension(MemberIdentity identity, LogSummary log, MemberRole rol
   static Suspension of(MemberIdentity self, LogSummary log, boolean hasJoinAddresses) {
     MemberIdentity member = self.original();
     if (member.fence().isPresent()) {
-      return fenced(member, log);
+      return member.fence().get().equals(Fence.LOST_DATA)
+          ? damaged(member, log, ClusterError.MEMBER_LOST_DATA, hasJoinAddresses)
+          : fenced(member, log);
     }
     if (self.predecessor().isPresent()) {
       String reason = "This member's data was copied or damaged.";

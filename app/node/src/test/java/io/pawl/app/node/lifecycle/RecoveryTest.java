@@ -9,28 +9,54 @@ import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.LogSummary;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the simulation cannot show, because its damaged logs never look intact. */
 final class RecoveryTest {
 
-  @Test
-  void a_member_that_was_rolled_back_does_not_promise_a_complete_log() {
-    MemberIdentity self = MemberIdentity.of("n1-0000abcd", new ClusterId(1, 2), false, "n1:1", "");
-    LogSummary intact = new LogSummary(new LogPosition(2, 5), List.of(), List.of(), true);
-    Lifecycle lifecycle = Lifecycle.of(new Lifecycle.Settings("n1:1", true, Duration.ZERO));
+  private static final MemberIdentity SELF =
+      MemberIdentity.of("n1-0000abcd", new ClusterId(1, 2), false, "n1:1", "");
+  private static final Event INSPECTED =
+      new Event.Inspected(
+          new LogSummary(new LogPosition(2, 5), List.of(), List.of(), /* isIntact= */ true),
+          /* canRebuildStore= */ true);
 
-    for (Event event :
-        List.of(
-            new Event.Opened(self, /* isCopy= */ false),
-            new Event.Started(),
-            new Event.Failed(ClusterError.MEMBER_LOST_DATA.fault("The log ends too early.")),
-            new Event.Inspected(intact, /* canRebuildStore= */ true),
-            new Event.Leave(self.clusterId(), "n2", /* hasQuorum= */ false),
-            new Event.Inspected(intact, /* canRebuildStore= */ true))) {
-      lifecycle = lifecycle.next(event).next();
+  private Lifecycle lifecycle;
+  private MemberIdentity manifest = SELF;
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_member_that_was_rolled_back_neither_runs_nor_promises_a_complete_log(boolean restarts) {
+    launch();
+    accept(new Event.Started());
+    accept(new Event.Failed(ClusterError.MEMBER_LOST_DATA.fault("The log ends too early.")));
+    accept(INSPECTED);
+    if (restarts) {
+      launch();
+      assertThat(lifecycle.state()).isInstanceOf(NodeState.Inspecting.class);
+      accept(INSPECTED);
     }
+    assertThat(lifecycle.refusal().detail()).contains("lacks entries that it has acknowledged");
+
+    accept(new Event.Leave(SELF.clusterId(), "n2", /* hasQuorum= */ false));
+    accept(INSPECTED);
 
     assertThat(lifecycle.promise().completeLog()).isFalse();
+  }
+
+  private void launch() {
+    lifecycle = Lifecycle.of(new Lifecycle.Settings("n1:1", true, Duration.ZERO));
+    accept(new Event.Opened(manifest, /* isCopy= */ false));
+  }
+
+  private void accept(Event event) {
+    Lifecycle.Step step = lifecycle.next(event);
+    lifecycle = step.next();
+    for (Effect effect : step.transition().effects()) {
+      if (effect instanceof Effect.WriteManifest write) {
+        manifest = write.member().orElseThrow();
+      }
+    }
   }
 }
