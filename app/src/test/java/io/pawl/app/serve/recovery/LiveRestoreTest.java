@@ -3,6 +3,7 @@ package io.pawl.app.serve.recovery;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.ObjectArrays;
@@ -10,6 +11,7 @@ import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.KeyApi;
 import io.pawl.app.cli.Output;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.client.RestoreListener;
 import io.pawl.app.harness.GoldenFiles;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestCluster.Kind;
@@ -22,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +101,40 @@ final class LiveRestoreTest {
       assertThat(cluster.member(2).sendUntilServed("GET", "/v1/values/new", "").body())
           .isEqualTo("acknowledged");
       assertThat(pawl.cluster().members()).map(ClusterApi.Member::id).hasSameElementsAs(ids);
+    }
+  }
+
+  @Test
+  @Tag("faults")
+  void a_recovered_cluster_finishes_a_restore_that_was_committed() throws IOException {
+    try (TestCluster cluster = new TestCluster(directory, Kind.IN_PROCESS, "rocksdb");
+        PawlClient pawl = cluster.client(0)) {
+      Path backup = backUpAndChange(pawl);
+      pawl.put("undone", "later");
+      RestoreListener stopAfterCommit =
+          (step, bytes, total) -> {
+            if (step == RestoreListener.Step.LOADING) {
+              cluster.stop(0);
+              throw new CancellationException();
+            }
+          };
+      assertThatThrownBy(
+              () ->
+                  pawl.cluster().restore(backup, directory.resolve("undo"), false, stopAfterCommit))
+          .isInstanceOf(CancellationException.class);
+      TestDirectories.copy(cluster.node(0).data, directory.resolve("moved"));
+      cluster.node(0).data = directory.resolve("moved");
+      cluster.start(0);
+
+      TestHttpClient http = cluster.member(0);
+      assertThat(http.send("POST", "/v1/cluster?from=data", "").statusCode()).isEqualTo(200);
+
+      assertThat(http.sendUntilServed("GET", VALUE, "").body()).isEqualTo("backed up");
+      assertThat(http.get("/v1/values/undone").statusCode()).isEqualTo(404);
+      try (PawlClient recovered = http.pawlClient()) {
+        retireInheritedKeys(http, recovered);
+      }
+      assertThat(http.get(VALUE).body()).isEqualTo("backed up");
     }
   }
 
