@@ -939,7 +939,7 @@ components:
     Mount:
       name: mount
       in: query
-      description: The path of a KV mount. The default is `secret/`.
+      description: The path of a KV mount, or its first segments, to which names are relative. The default is `secret/`.
       schema: {type: string}
     Prefix:
       name: prefix

@@ -20,7 +20,7 @@ public final class Payments {
     Login login = Login.appRole(System.getenv("ROLE_ID"), System.getenv("SECRET_ID")).at("apps");
 
     try (PawlClient pawl = PawlClient.connect(settings.withLogin(login))) {
-      System.out.println(pawl.get("payments/db").flatMap(db -> db.field("user")).orElseThrow());
+      System.out.println(pawl.get("secret/payments/db").flatMap(db -> db.field("user")).orElseThrow());
 
       TransitCipher cards = pawl.transitCipher("payments", "cards");
       String ciphertext = cards.encrypt("4111 1111".getBytes(UTF_8));

@@ -39,18 +39,11 @@ final class AccessCommands {
   private AccessCommands() {}
 
   /** A command that changes the rules of a single principal. */
-  abstract static class PrincipalCommand extends KvCommand {
+  abstract static class PrincipalCommand extends ClusterCommand {
     @Parameters(
         paramLabel = "PRINCIPAL",
         description = "Name of the principal, as it appears in a client certificate or token.")
     String principal = "";
-
-    /** Rejects {@code --mount}, because without a prefix the command applies to all mounts. */
-    final void rejectMount() {
-      if (mount != null) {
-        throw usageError("--mount requires a PREFIX. For all of its values, use ''.");
-      }
-    }
   }
 
   @Command(
@@ -59,7 +52,7 @@ final class AccessCommands {
         "This adds rules to the principal's own policy, principal:NAME, and takes effect immediately. To lift a"
             + " `pawl deny`, specify only the principal."
       },
-      footer = "pawl allow billing read app/shared/")
+      footer = "pawl allow billing read secret/app/shared/")
   static final class Allow extends PrincipalCommand {
     @Parameters(
         index = "1",
@@ -73,7 +66,7 @@ final class AccessCommands {
         arity = "0..1",
         paramLabel = "PREFIX",
         description =
-            "Prefix of the value names. Without a trailing slash, app also matches apple.")
+            "Prefix of the paths, starting with their mount. Without a trailing slash, secret/app also matches secret/apple.")
     private @Nullable String prefix;
 
     private record Allowed(String principal, @Nullable Level level, @Nullable String prefix) {
@@ -88,7 +81,6 @@ final class AccessCommands {
     @Override
     protected Stream<Allowed> run(PawlClient pawl, Console console) {
       if (level == null) {
-        rejectMount();
         pawl.access().restore(principal);
       } else if (prefix == null) {
         throw usageError(
@@ -106,7 +98,7 @@ final class AccessCommands {
         "The change takes effect immediately, even on open connections. Without a prefix, it"
             + " overrides all other policies of the principal's tokens and certificates, even root."
       },
-      footer = "pawl deny billing app/shared/")
+      footer = "pawl deny billing secret/app/shared/")
   static final class Deny extends PrincipalCommand {
     @Parameters(
         index = "1",
@@ -133,7 +125,6 @@ final class AccessCommands {
     @Override
     protected Stream<Denied> run(PawlClient pawl, Console console) {
       if (prefix == null) {
-        rejectMount();
         suspend(pawl.access());
       } else {
         pawl.access().removeRules(principal, prefix);
@@ -193,7 +184,7 @@ final class AccessCommands {
         "Show which rule decides a principal's requests for a path, and why.",
         "PRINCIPAL may also be the ID of a token, which has its own list of policies."
       },
-      footer = "pawl access explain billing secret/data/billing/db")
+      footer = "pawl access explain billing secret/billing/db")
   static final class Explain extends ClusterCommand {
     @Parameters(
         index = "0",
@@ -204,8 +195,15 @@ final class AccessCommands {
     @Parameters(
         index = "1",
         paramLabel = "PATH",
-        description = "Path as it appears in policies. End it with a slash for a listing.")
+        description =
+            "Path of a secret, starting with its mount. End it with a slash for a listing.")
     private String path = "";
+
+    @Option(
+        names = "--policy-path",
+        description =
+            "Take PATH as policies have it, such as transit/encrypt/orders or secret/destroy/db.")
+    private boolean isPolicyPath;
 
     private record Explained(String path, AccessApi.Explanation access) {
       @Override
@@ -263,7 +261,15 @@ final class AccessCommands {
 
     @Override
     protected Stream<Explained> run(PawlClient pawl, Console console) {
-      AccessApi.Explanation access = pawl.access().explain(principal, path);
+      AccessApi.Explanation access =
+          isPolicyPath
+              ? pawl.access().explainPolicyPath(principal, path)
+              : pawl.access().explain(principal, path);
+      if (!isPolicyPath && path.matches(".*/(data|metadata)/.*")) {
+        console.warn(
+            "Warning: %s is taken as the path of a secret. If it is from a policy, add --policy-path."
+                .formatted(path));
+      }
       boolean isToken = Token.isAccessor(principal.replaceFirst("^auth/token/", ""));
       if (!isToken && !access.denied()) {
         console.warn(

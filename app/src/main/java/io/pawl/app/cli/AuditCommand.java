@@ -3,7 +3,6 @@ package io.pawl.app.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.pawl.app.api.ValueApi;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
@@ -41,7 +40,7 @@ import picocli.CommandLine.Parameters;
       "Search the audit logs written by `pawl serve --audit-log`.",
       "Each member logs only the requests that it served, so pass the logs of all members."
     },
-    footer = "pawl audit audit-*.log* --name app/db --since yesterday")
+    footer = "pawl audit audit-*.log* --name secret/app/db --since yesterday")
 final class AuditCommand extends PawlCommand {
   private static final byte[] GZIP_MAGIC = {0x1f, (byte) 0x8b};
 
@@ -54,14 +53,8 @@ final class AuditCommand extends PawlCommand {
   @Option(
       names = "--name",
       paramLabel = "PREFIX",
-      description = "Show only requests for values whose names start with PREFIX.")
+      description = "Show only requests for paths that start with PREFIX, such as secret/app/.")
   private String name = "";
-
-  @Option(
-      names = "--mount",
-      paramLabel = "PATH",
-      description = "KV mount that --name refers to. Default: secret/.")
-  private String mount = ValueApi.DEFAULT_MOUNT;
 
   @Option(
       names = "--caller",
@@ -82,6 +75,7 @@ final class AuditCommand extends PawlCommand {
   protected Stream<AuditRecord> run(Console console) throws IOException {
     Instant from = parseArgument(this::earliestTime);
     List<AuditRecord> entries = new ArrayList<>();
+    AuditPathFilter paths = new AuditPathFilter(name);
     for (Path file : files.stream().map(AuditArchive::locate).distinct().toList()) {
       try (InputStream in = open(file);
           BufferedReader lines = decode(in)) {
@@ -89,15 +83,21 @@ final class AuditCommand extends PawlCommand {
         lines
             .lines()
             .flatMap(line -> parse(file, line, console).stream())
+            .filter(entry -> name.isEmpty() || paths.matches(entry))
             .filter(entry -> !entry.time().isBefore(from))
             .filter(entry -> caller == null || isFrom(caller, entry))
-            .filter(entry -> name.isEmpty() || matchesName(entry))
             .forEach(entries::add);
       } catch (UncheckedIOException e) {
         throw unreadable(file, e.getCause());
       } catch (EOFException | ZipException e) {
         throw unreadable(file, e);
       }
+    }
+    Optional<String> meant = paths.suggestion();
+    if (meant.isPresent()) {
+      throw usageError(
+          "No record has the path %s. A path starts with its mount: try --name %s"
+              .formatted(name, meant.get()));
     }
     return entries.stream().sorted(Comparator.comparing(AuditRecord::time));
   }
@@ -145,14 +145,6 @@ final class AuditCommand extends PawlCommand {
 
   private static boolean isFrom(String caller, AuditRecord entry) {
     return caller.equals(entry.principal()) || entry.token().filter(caller::equals).isPresent();
-  }
-
-  private boolean matchesName(AuditRecord entry) {
-    String prefix = (mount.endsWith("/") ? mount : mount + "/") + name;
-    // A request that was rejected before parsing has no resources, so match on its path.
-    return entry.resources().isEmpty()
-        ? entry.request().contains("/" + name)
-        : entry.resources().stream().anyMatch(resource -> resource.startsWith(prefix));
   }
 
   /** Parses a line, or skips it with a warning: a full disk can leave a line truncated. */

@@ -6,7 +6,6 @@ import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.KekOptions;
-import io.pawl.app.cli.command.MountPaths;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.Progress;
 import io.pawl.app.cli.command.ValueOutput;
@@ -108,32 +107,19 @@ final class BackupCommand extends ClusterCommand {
     }
   }
 
-  /** A command that reads the values of one KV mount from a backup. */
-  abstract static class OfflineKvCommand extends OfflineCommand {
-    @Option(
-        names = "--mount",
-        paramLabel = "PATH",
-        description = "KV mount of the values. Default: secret/.")
-    private String mount = "secret";
-
-    final BackupValues open(Path backup, Kek kek) {
-      return new BackupValues(backup, kek, MountPaths.mount(mount) + "/");
-    }
-  }
-
   @Command(
       name = "list",
       description = {
         "List the values in a backup offline, including earlier and deleted versions.",
-        "Each line shows the version, size in bytes, modification time and name."
+        "Each line shows the version, size in bytes, modification time and path."
       },
-      footer = "pawl backup list pawl.backup app/ --kek kek")
-  static final class ListVersions extends OfflineKvCommand {
+      footer = "pawl backup list pawl.backup secret/app/ --kek kek")
+  static final class ListVersions extends OfflineCommand {
     @Parameters(
         index = "1",
         arity = "0..1",
         paramLabel = "PREFIX",
-        description = "Include only values whose names start with PREFIX. Default: all values.")
+        description = "Include only values whose paths start with PREFIX. Default: all mounts.")
     private String prefix = "";
 
     private record Version(
@@ -144,10 +130,10 @@ final class BackupCommand extends ClusterCommand {
         Instant stored,
         boolean deleted,
         boolean destroyed) {
-      static Version of(StoredVersion version) {
+      static Version of(String path, StoredVersion version) {
         Instant stored = Instant.ofEpochMilli(version.storedAt()).truncatedTo(ChronoUnit.SECONDS);
         return new Version(
-            version.name(),
+            path,
             version.number(),
             version.length(),
             version.type(),
@@ -165,8 +151,13 @@ final class BackupCommand extends ClusterCommand {
 
     @Override
     Stream<Version> read(Path backup, Kek kek, Console console) {
-      open(backup, kek)
-          .forEach(name -> name.startsWith(prefix), version -> print(console, Version.of(version)));
+      BackupValues values = new BackupValues(backup, kek);
+      if (!prefix.isEmpty()) {
+        values.requireMount(prefix);
+      }
+      values.forEach(
+          path -> path.startsWith(prefix),
+          version -> print(console, Version.of(values.pathOf(version), version)));
       return Stream.empty();
     }
   }
@@ -175,15 +166,15 @@ final class BackupCommand extends ClusterCommand {
       name = "get",
       description = {
         "Print a value from a backup offline, exactly as it was stored.",
-        "NAME#FIELD prints one field of a JSON object. If NAME itself contains a #, append another."
+        "PATH//FIELD prints one field of a JSON object."
       },
-      footer = "pawl backup get pawl.backup app/db/password --kek kek --out password")
-  static final class Get extends OfflineKvCommand {
+      footer = "pawl backup get pawl.backup secret/app/db/password --kek kek --out password")
+  static final class Get extends OfflineCommand {
     @Parameters(
         index = "1",
-        paramLabel = "NAME",
-        description = "Name of the value, such as app/db/password.")
-    private String name = "";
+        paramLabel = "PATH",
+        description = "Path of the value, starting with its mount, such as secret/app/db.")
+    private String path = "";
 
     @Option(
         names = "--version",
@@ -203,12 +194,12 @@ final class BackupCommand extends ClusterCommand {
     @Override
     Stream<Recovered> read(Path backup, Kek kek, Console console) {
       requireOutFileForJson(output);
-      ValueReference reference = ValueReference.parse(name);
-      BackupValues values = open(backup, kek);
-      StoredVersion found = select(values.history(reference.name()));
+      ValueReference reference = ValueReference.parse(path);
+      BackupValues values = new BackupValues(backup, kek);
+      StoredVersion found = select(values.history(reference.path()));
       if (found.deleted()) {
         console.warn(
-            "Warning: version %s of %s is deleted or has expired.".formatted(found.number(), name));
+            "Warning: version %s of %s is deleted or has expired.".formatted(found.number(), path));
       }
       Bytes plaintext = values.decrypt(found);
       Bytes content =
@@ -217,7 +208,7 @@ final class BackupCommand extends ClusterCommand {
       output.write(console, content.toArray());
       String type = reference.field().isEmpty() ? found.type() : "text/plain";
       return output.isFile()
-          ? Stream.of(new Recovered(name, found.number(), content.length(), type))
+          ? Stream.of(new Recovered(reference.path(), found.number(), content.length(), type))
           : Stream.empty();
     }
 
@@ -229,15 +220,15 @@ final class BackupCommand extends ClusterCommand {
       long number = version == null ? history.lastKey() : version;
       StoredVersion found = history.get(number);
       if (found == null) {
-        throw CliError.NOT_IN_BACKUP.fault("The backup has no version %s of %s.", number, name);
+        throw CliError.NOT_IN_BACKUP.fault("The backup has no version %s of %s.", number, path);
       }
       if (found.destroyed()) {
         throw CliError.NOT_IN_BACKUP.fault(
-            "Version %s of %s was destroyed before the backup.", number, name);
+            "Version %s of %s was destroyed before the backup.", number, path);
       }
       if (found.deleted() && version == null) {
         throw CliError.NOT_IN_BACKUP.fault(
-            "%s is deleted or has expired. To read it anyway, pass --version %s.", name, number);
+            "%s is deleted or has expired. To read it anyway, pass --version %s.", path, number);
       }
       return found;
     }

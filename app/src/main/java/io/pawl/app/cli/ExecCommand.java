@@ -5,13 +5,16 @@ import static io.pawl.domain.fault.CoreError.INPUT_MALFORMED;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
 import com.google.common.collect.Sets;
 import io.pawl.app.api.ValueApi;
 import io.pawl.app.api.error.KvError;
+import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,8 +34,8 @@ import picocli.CommandLine.Parameters;
       "You choose the variable names, because variables such as LD_PRELOAD would let anyone who can"
           + " write a value run code."
     },
-    footer = "pawl exec --env PGPASSWORD=billing/db#password -- psql")
-final class ExecCommand extends KvCommand {
+    footer = "pawl exec --env PGPASSWORD=secret/billing/db//password -- psql")
+final class ExecCommand extends ClusterCommand {
   /** The exit code that shells use for "command not found". */
   private static final int COMMAND_NOT_FOUND = 127;
 
@@ -55,20 +58,18 @@ final class ExecCommand extends KvCommand {
 
   @Option(
       names = "--env",
-      paramLabel = "VARIABLE=NAME[#FIELD]",
-      description =
-          "Set VARIABLE to a value, or to one field of a JSON object. If NAME itself contains a #,"
-              + " append another. Repeatable.")
-  private Map<String, String> valuesByVariable = new LinkedHashMap<>();
+      paramLabel = "VARIABLE=PATH[//FIELD]",
+      description = "Set VARIABLE to a value, or to one field of a JSON object. Repeatable.")
+  private List<String> variableArguments = new ArrayList<>();
 
   @Option(
       names = "--env-prefix",
       paramLabel = "VARIABLE_PREFIX=PREFIX",
       description =
-          "Export all values under PREFIX. With APP_=app/, both the value app/db/password and the"
-              + " password field of app/db become APP_DB_PASSWORD. Never overrides an inherited"
+          "Export all values under PREFIX. With APP_=secret/app/, both the value secret/app/db/password and the"
+              + " password field of secret/app/db become APP_DB_PASSWORD. Never overrides an inherited"
               + " variable. Repeatable.")
-  private Map<String, String> valuesByVariablePrefix = new LinkedHashMap<>();
+  private List<String> prefixArguments = new ArrayList<>();
 
   @Parameters(
       arity = "1..*",
@@ -78,7 +79,7 @@ final class ExecCommand extends KvCommand {
 
   @Override
   protected void checkUsage() {
-    if (valuesByVariable.isEmpty() && valuesByVariablePrefix.isEmpty()) {
+    if (variableArguments.isEmpty() && prefixArguments.isEmpty()) {
       throw usageError("Choose the variables with --env or --env-prefix.");
     }
   }
@@ -109,7 +110,9 @@ final class ExecCommand extends KvCommand {
   }
 
   private Map<String, String> variables(PawlClient pawl, Set<String> inherited) {
-    checkNames();
+    Map<String, String> valuesByVariable = assignments(variableArguments);
+    Map<String, String> valuesByVariablePrefix = assignments(prefixArguments);
+    checkNames(valuesByVariable.keySet(), valuesByVariablePrefix.keySet());
     Map<String, String> result = new HashMap<>();
     valuesByVariablePrefix.forEach((start, prefix) -> addAll(result, start, prefix, pawl));
     Set<String> overridden = Sets.intersection(result.keySet(), inherited);
@@ -121,13 +124,25 @@ final class ExecCommand extends KvCommand {
     return result;
   }
 
-  private void checkNames() {
-    for (String variable : valuesByVariable.keySet()) {
+  /** Splits arguments at their first equals sign. picocli would also interpret quotes in a path. */
+  private Map<String, String> assignments(List<String> arguments) {
+    Map<String, String> pathsByName = new LinkedHashMap<>();
+    for (String argument : arguments) {
+      List<String> sides = Splitter.on('=').limit(2).splitToList(argument);
+      if (sides.size() < 2 || pathsByName.put(sides.get(0), sides.get(1)) != null) {
+        throw usageError("Specify %s once, followed by = and a path.".formatted(sides.get(0)));
+      }
+    }
+    return pathsByName;
+  }
+
+  private static void checkNames(Set<String> variables, Set<String> prefixes) {
+    for (String variable : variables) {
       if (!VARIABLE.matcher(variable).matches()) {
         throw INPUT_MALFORMED.fault("'%s' is not a valid variable name.", variable);
       }
     }
-    for (String start : valuesByVariablePrefix.keySet()) {
+    for (String start : prefixes) {
       Matcher words = VARIABLE_PREFIX.matcher(start);
       if (!words.matches()) {
         throw INPUT_MALFORMED.fault(
@@ -142,9 +157,7 @@ final class ExecCommand extends KvCommand {
 
   private String read(String source, PawlClient pawl) {
     ValueReference reference = ValueReference.parse(source);
-    PawlClient.Value value =
-        withMountHint(
-            pawl, source, () -> pawl.get(reference.name()).orElseThrow(reference::noSuchValue));
+    PawlClient.Value value = pawl.get(reference.path()).orElseThrow(reference::noSuchValue);
     return text(source, reference.select(value));
   }
 

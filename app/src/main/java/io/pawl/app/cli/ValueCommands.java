@@ -6,6 +6,7 @@ import io.pawl.app.api.Condition;
 import io.pawl.app.api.ValueApi;
 import io.pawl.app.api.error.KvError;
 import io.pawl.app.api.json.Json;
+import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.ValueInput;
 import io.pawl.app.cli.command.ValueOutput;
@@ -28,24 +29,20 @@ final class ValueCommands {
   private ValueCommands() {}
 
   /** A command that operates on a single value. */
-  abstract static class SingleValueCommand extends KvCommand {
-    @Parameters(paramLabel = "NAME", description = "Name of the value, such as app/db/password.")
-    String name = "";
-
-    abstract Stream<? extends Record> runOnValue(PawlClient pawl, Console console);
-
-    @Override
-    protected final Stream<? extends Record> run(PawlClient pawl, Console console) {
-      return withMountHint(pawl, name, () -> runOnValue(pawl, console));
-    }
+  abstract static class SingleValueCommand extends ClusterCommand {
+    @Parameters(
+        index = "0",
+        paramLabel = "PATH",
+        description = "Path of the value, starting with its mount, such as secret/app/db.")
+    String path = "";
   }
 
   /** A command that operates on all values under a prefix. */
-  abstract static class PrefixCommand extends KvCommand {
+  abstract static class PrefixCommand extends ClusterCommand {
     @Parameters(
-        arity = "0..1",
         paramLabel = "PREFIX",
-        description = "Include only values whose names start with PREFIX. Default: all values.")
+        description =
+            "Include the values whose paths start with PREFIX. It starts with a mount, such as secret/.")
     String prefix = "";
   }
 
@@ -67,10 +64,10 @@ final class ValueCommands {
     abstract WriteResult change(PawlClient pawl, Condition condition, Console console);
 
     @Override
-    final Stream<Changed> runOnValue(PawlClient pawl, Console console) {
+    protected final Stream<Changed> run(PawlClient pawl, Console console) {
       WriteResult.Written done = change(pawl, condition(pawl), console).orThrow();
       String outcome = this instanceof Delete ? "deleted" : "stored";
-      return Stream.of(new Changed(outcome, name, done.version()));
+      return Stream.of(new Changed(outcome, path, done.version()));
     }
 
     /**
@@ -85,14 +82,14 @@ final class ValueCommands {
       if (expected == 0) {
         return Condition.ABSENT;
       }
-      ValueApi.Version current = Streams.findLast(pawl.history(name).stream()).orElse(null);
+      ValueApi.Version current = Streams.findLast(pawl.history(path).stream()).orElse(null);
       if (current == null || current.deleted()) {
         throw KvError.VERSION_MISMATCH.fault(
-            "%s does not exist, but version %s was expected.", name, expected);
+            "%s does not exist, but version %s was expected.", path, expected);
       }
       if (current.version() != expected) {
         throw KvError.VERSION_MISMATCH.fault(
-            "%s is at version %s, not %s.", name, current.version(), expected);
+            "%s is at version %s, not %s.", path, current.version(), expected);
       }
       return new Condition(Long.parseLong(current.etag()));
     }
@@ -100,7 +97,7 @@ final class ValueCommands {
 
   @Command(
       description = "Store a value of up to 1 MiB. The cluster encrypts it.",
-      footer = "pawl put app/db/password --in password")
+      footer = "pawl put secret/app/db/password --in password")
   static final class Put extends WriteCommand {
     @Mixin private final ValueInput input = new ValueInput();
 
@@ -113,41 +110,39 @@ final class ValueCommands {
     @Override
     WriteResult change(PawlClient pawl, Condition condition, Console console) {
       byte[] bytes = input.read(console, ValueApi.MAX_VALUE_LENGTH);
-      WriteResult result = pawl.put(name, bytes, type, condition).orThrow();
-      warnIfNameRepeatsMount(name, console);
-      return result;
+      return pawl.put(path, bytes, type, condition);
     }
   }
 
   @Command(
       description = "Delete a value. `pawl undo` can restore it.",
-      footer = "pawl delete app/db/password --if-version 3")
+      footer = "pawl delete secret/app/db/password --if-version 3")
   static final class Delete extends WriteCommand {
     @Option(names = "--history", description = "Permanently delete all of its versions.")
     private boolean history;
 
     @Override
     WriteResult change(PawlClient pawl, Condition condition, Console console) {
-      return history ? pawl.deleteWithHistory(name, condition) : pawl.delete(name, condition);
+      return history ? pawl.deleteWithHistory(path, condition) : pawl.delete(path, condition);
     }
   }
 
   @Command(
       description = "Restore a value's previous version, or undelete it. Creates a new version.",
-      footer = "pawl undo app/db/password")
+      footer = "pawl undo secret/app/db/password")
   static final class Undo extends WriteCommand {
     @Override
     WriteResult change(PawlClient pawl, Condition condition, Console console) {
-      return pawl.undo(name, condition);
+      return pawl.undo(path, condition);
     }
   }
 
   @Command(
       description = {
         "Print a value exactly as it was stored, without adding a newline.",
-        "NAME#FIELD prints one field of a JSON object. If NAME itself contains a #, append another."
+        "PATH//FIELD prints one field of a JSON object."
       },
-      footer = "pawl get app/db/password --out password")
+      footer = "pawl get secret/app/db/password --out password")
   static final class Get extends SingleValueCommand {
     @Mixin private final ValueOutput output = new ValueOutput();
 
@@ -165,21 +160,21 @@ final class ValueCommands {
     }
 
     @Override
-    Stream<Written> runOnValue(PawlClient pawl, Console console) {
+    protected Stream<Written> run(PawlClient pawl, Console console) {
       requireOutFileForJson(output);
-      ValueReference reference = ValueReference.parse(name);
+      ValueReference reference = ValueReference.parse(path);
       PawlClient.Value value =
           version == null
-              ? pawl.get(reference.name()).orElseThrow(reference::noSuchValue)
-              : pawl.get(reference.name(), version)
+              ? pawl.get(reference.path()).orElseThrow(reference::noSuchValue)
+              : pawl.get(reference.path(), version)
                   .orElseThrow(
                       () ->
                           KvError.VERSION_UNKNOWN.fault(
-                              "%s has no version %s.", reference.name(), version));
+                              "%s has no version %s.", reference.path(), version));
       Bytes content = reference.select(value);
       output.write(console, content.toArray());
       return output.isFile()
-          ? Stream.of(new Written(name, value.version(), content.length()))
+          ? Stream.of(new Written(reference.path(), value.version(), content.length()))
           : Stream.empty();
     }
   }
@@ -205,7 +200,7 @@ final class ValueCommands {
           metadata.key());
     }
 
-    /** The name comes last because it may contain spaces. */
+    /** The path comes last because it may contain spaces. */
     @Override
     public String toString() {
       return "%-4s  %7s  %s  %s".formatted(version, deleted ? "deleted" : bytes, stored, name);
@@ -213,8 +208,8 @@ final class ValueCommands {
   }
 
   @Command(
-      description = "List values, showing version, size in bytes, modification time and name.",
-      footer = "pawl list app/")
+      description = "List values, showing version, size in bytes, modification time and path.",
+      footer = "pawl list secret/app/")
   static final class ListValues extends PrefixCommand {
     @Override
     protected Stream<Version> run(PawlClient pawl, Console console) {
@@ -224,13 +219,13 @@ final class ValueCommands {
 
   @Command(
       description = "List a value's versions, oldest first. By default, ten are retained.",
-      footer = "pawl history app/db/password")
+      footer = "pawl history secret/app/db/password")
   static final class History extends SingleValueCommand {
     @Override
-    Stream<Version> runOnValue(PawlClient pawl, Console console) {
-      List<ValueApi.Version> versions = pawl.history(name);
+    protected Stream<Version> run(PawlClient pawl, Console console) {
+      List<ValueApi.Version> versions = pawl.history(path);
       if (versions.isEmpty()) {
-        throw KvError.VALUE_UNKNOWN.fault(name + " does not exist.");
+        throw KvError.VALUE_UNKNOWN.fault(path + " does not exist.");
       }
       return versions.stream().map(Version::of);
     }
@@ -239,12 +234,12 @@ final class ValueCommands {
   @Command(
       description = {
         "Store and delete multiple values in one atomic transaction.",
-        "The input is the same JSON document that the HTTP API accepts:",
-        "{\"changes\": [{\"put\": \"app/db/user\", \"text\": \"billing\"}, {\"delete\":"
-            + " \"app/db/old\"}]}"
+        "The input is the HTTP API's JSON document, with paths that all start with the same mount:",
+        "{\"changes\": [{\"put\": \"secret/app/db/user\", \"text\": \"billing\"}, {\"delete\":"
+            + " \"secret/app/db/old\"}]}"
       },
       footer = "pawl apply changes.json")
-  static final class Apply extends KvCommand {
+  static final class Apply extends ClusterCommand {
     @Parameters(
         arity = "0..1",
         paramLabel = "FILE",
@@ -270,9 +265,9 @@ final class ValueCommands {
       description = {
         "Print changes to values as they are committed, until interrupted.",
         "Each line shows the revision, the kind of change (stored or deleted), the version and the"
-            + " name."
+            + " path."
       },
-      footer = "pawl watch app/ --from 17")
+      footer = "pawl watch secret/app/ --from 17")
   static final class Watch extends PrefixCommand {
     @Option(
         names = "--from",

@@ -8,16 +8,21 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 
 /**
- * An argument of the form {@code NAME} or {@code NAME#FIELD}.
+ * An argument of the form {@code PATH} or {@code PATH//FIELD}. No path contains the separator, so
+ * none needs escaping.
  *
  * @param field empty for the whole value
  */
-record ValueReference(String name, String field) {
+record ValueReference(String path, String field) {
+  private static final String SEPARATOR = "//";
+
   static ValueReference parse(String argument) {
-    int separator = argument.lastIndexOf('#');
-    return separator < 0
+    int separator = argument.indexOf(SEPARATOR);
+    // An empty field is left in the path, which makes that invalid.
+    return separator < 0 || argument.length() == separator + SEPARATOR.length()
         ? new ValueReference(argument, "")
-        : new ValueReference(argument.substring(0, separator), argument.substring(separator + 1));
+        : new ValueReference(
+            argument.substring(0, separator), argument.substring(separator + SEPARATOR.length()));
   }
 
   /** Returns the part of the value that this refers to. */
@@ -28,11 +33,12 @@ record ValueReference(String name, String field) {
   }
 
   Fault noSuchValue() {
-    return KvError.VALUE_UNKNOWN.fault(name + " does not exist.");
+    return KvError.VALUE_UNKNOWN.fault(
+        "%s does not exist.%s",
+        path, path.contains("#") ? " To select a field, write PATH//FIELD." : "");
   }
 
   private Fault noSuchField() {
-    return CliError.FIELD_UNKNOWN.fault(
-        "%s#%s does not exist: the value is not a JSON object with that field.", name, field);
+    return CliError.FIELD_UNKNOWN.fault("%s is not a JSON object with the field %s.", path, field);
   }
 }

@@ -38,6 +38,7 @@ public final class Demo {
   private static final String SECRET = "open sesame";
 
   private static final String NAME = "app/db/password";
+  private static final String PATH = ValueApi.DEFAULT_MOUNT + NAME;
   private static final int VALUES = 100;
   private static final ImmutableMap<String, String> ENGINES =
       ImmutableMap.of("n1", "rocksdb", "n2", "mvstore", "n3", "rocksdb");
@@ -86,14 +87,14 @@ public final class Demo {
     run("", "leader", "members");
     transcript.endStep("One node initializes a cluster, and two others join it.");
 
-    run(SECRET, "version 1", "put", NAME);
-    run("", SECRET, "get", NAME);
+    run(SECRET, "version 1", "put", PATH);
+    run("", SECRET, "get", PATH);
     run(transaction(), VALUES + " changes", "apply");
     verifyValues();
     transcript.endStep("Values are encrypted, replicated and read back.");
 
-    run(SECRET + ", changed", "version 2", "put", NAME, "--if-version", "1");
-    run(SECRET + ", too late", "VERSION_MISMATCH", "put", NAME, "--if-version", "1");
+    run(SECRET + ", changed", "version 2", "put", PATH, "--if-version", "1");
+    run(SECRET + ", too late", "VERSION_MISMATCH", "put", PATH, "--if-version", "1");
     transcript.endStep("Compare-and-set rejects a write that is based on a stale version.");
   }
 
@@ -101,7 +102,7 @@ public final class Demo {
     String leader = client.cluster().status().leader().orElseThrow();
     cluster.stop(leader);
     transcript.add("(stop %s)".formatted(leader));
-    run(SECRET + ", again", "version 3", "put", NAME);
+    run(SECRET + ", again", "version 3", "put", PATH);
     verifyValues();
     cluster.start(leader);
     transcript.add("(start %s)".formatted(leader));
@@ -149,7 +150,7 @@ public final class Demo {
       StoreTampering store =
           StoreTampering.of(cluster.home().resolve("n1").resolve(member.id()), member);
       store.deleteValue(NAME);
-      transcript.add("(stop n1, and delete the rows of %s from its store)".formatted(NAME));
+      transcript.add("(stop n1, and delete the rows of %s from its store)".formatted(PATH));
       Fault detection = store.verify(kek);
       transcript.add("%s: %s".formatted(detection.sentinel(), detection.detail()));
     }
@@ -157,7 +158,7 @@ public final class Demo {
     transcript.add("(start n1, which rebuilds its store)");
     cluster.awaitConvergence();
     try (PawlClient repaired = cluster.connect("n1")) {
-      checkState(repaired.get(NAME).isPresent(), "n1 has lost %s.", NAME);
+      checkState(repaired.get(PATH).isPresent(), "n1 has lost %s.", PATH);
     }
     transcript.endStep(
         "A row that is deleted from a store is detected, and the member repairs itself.");
@@ -234,14 +235,14 @@ public final class Demo {
     return Json.write(
         new ValueApi.Transaction(
             IntStream.range(0, VALUES)
-                .mapToObj(n -> ValueApi.Change.put("app/" + n, SECRET + " " + n))
+                .mapToObj(n -> ValueApi.Change.put("secret/app/" + n, SECRET + " " + n))
                 .toList()));
   }
 
   private void verifyValues() {
     for (int n = 0; n < VALUES; n++) {
-      String plaintext = client.get("app/" + n).orElseThrow().text();
-      checkState(plaintext.equals(SECRET + " " + n), "app/%s has the wrong content.", n);
+      String plaintext = client.get("secret/app/" + n).orElseThrow().text();
+      checkState(plaintext.equals(SECRET + " " + n), "secret/app/%s has the wrong content.", n);
     }
   }
 

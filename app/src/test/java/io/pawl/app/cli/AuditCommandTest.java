@@ -47,7 +47,8 @@ final class AuditCommandTest {
             "other",
             line(now.minusSeconds(60), "alice", "app/db", ",\"outcome\":\"NOT_PERMITTED\""));
 
-    Output output = Output.of("audit", first.toString(), second.toString(), "--name", "app/");
+    Output output =
+        Output.of("audit", first.toString(), second.toString(), "--name", "secret/app/");
 
     assertThat(output.out())
         .isEqualTo(
@@ -73,21 +74,43 @@ final class AuditCommandTest {
     String record = line(Instant.EPOCH, "", "app/db", ",\"outcome\":\"TOKEN_UNKNOWN\"");
     String file = auditLog("one", record.replace("[\"secret/app/db\"]", "[]")).toString();
 
-    assertThat(Output.of("audit", file, "--name", "app/").out()).contains("GET /v1/values/app/db");
-    assertThat(Output.of("audit", file, "--name", "other/").out()).isEmpty();
+    assertThat(Output.of("audit", file, "--name", "secret/app/").out())
+        .contains("GET /v1/values/app/db");
+    assertThat(Output.of("audit", file, "--name", "secret/other/").out()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/v1/team/kv/data/app/db, team/kv/app/db, 1",
+    "/v1/team/kv/data/app/db, team/kv/, 1",
+    "/v1/team/kv/data/app/db, secret/app/db, 0",
+    "/v1/values/app/db, secret/, 1",
+    "/v1/values/app/db, team/kv/app/, 1",
+    "/v1/values/app/db, team/kv/web/, 0",
+  })
+  void a_record_without_resources_is_found_in_any_mount_that_it_may_concern(
+      String target, String prefix, int matches) throws IOException {
+    String record =
+        line(Instant.EPOCH, "", "a", ",\"outcome\":\"INPUT_MALFORMED\"")
+            .replace("[\"secret/a\"]", "[]")
+            .replace("/v1/values/a", target);
+
+    assertThat(Output.of("audit", auditLog("one", record).toString(), "--name", prefix).out())
+        .hasLineCount(matches);
   }
 
   @Test
-  void a_name_is_relative_to_its_mount() throws IOException {
+  void a_path_starts_with_its_mount() throws IOException {
     String record = line(Instant.EPOCH, "app", "app/db", ",\"outcome\":\"ok\"");
     String file = auditLog("one", record, record.replace("secret/", "team/kv/")).toString();
 
-    assertThat(Output.of("audit", file, "--name", "app/").out())
-        .hasLineCount(1)
-        .contains("secret/app/db");
-    assertThat(Output.of("audit", file, "--mount", "team/kv", "--name", "app/").out())
+    assertThat(Output.of("audit", file, "--name", "team/kv/app/").out())
         .hasLineCount(1)
         .contains("team/kv/app/db");
+    assertThat(Output.of("audit", file, "--name", "secret/unused"))
+        .isEqualTo(new Output(0, "", ""));
+    assertThat(Output.of("audit", file, "--name", "app/"))
+        .matches(output -> output.code() == 2 && output.err().contains("try --name secret/app/."));
   }
 
   @Test

@@ -42,15 +42,15 @@ final class BackupGetTest {
     pawl = node.http().pawlClient();
     VaultApiClient vault = pawl.vaultApi();
     vault.write("secret/metadata/expired", Map.of("delete_version_after", "1s"));
-    pawl.put("expired", "stale");
-    List.of("first", "second", "third").forEach(text -> pawl.put("db", text));
+    pawl.put("secret/expired", "stale");
+    List.of("first", "second", "third").forEach(text -> pawl.put("secret/db", text));
     vault.write("secret/destroy/db", Map.of("versions", List.of(1)));
-    pawl.delete("db", Condition.NONE).orThrow();
+    pawl.delete("secret/db", Condition.NONE).orThrow();
     vault.write("secret/metadata/unwritten", Map.of("max_versions", 2));
     vault.write("sys/auth/approle", Map.of("type", "approle"));
     vault.write("sys/mounts/team", Map.of("type", "kv-v2"));
     vault.write("team/data/db", Map.of("data", FIELDS));
-    pawl.inMount("team").put("binary", BINARY, "image/png", Condition.NONE).orThrow();
+    pawl.put("team/binary", BINARY, "image/png", Condition.NONE).orThrow();
     backup = home.resolve("backup");
     assertThat(pawl.cluster().backup(backup).length()).isPositive();
   }
@@ -64,17 +64,16 @@ final class BackupGetTest {
   @ParameterizedTest
   @CsvSource({"db, application/json", "binary, image/png"})
   void a_purged_value_is_written_back_exactly(String name, String type) {
-    PawlClient team = pawl.inMount("team");
-    PawlClient.Value original = team.get(name).orElseThrow();
-    team.deleteWithHistory(name, Condition.NONE).orThrow();
+    String path = "team/" + name;
+    PawlClient.Value original = pawl.get(path).orElseThrow();
+    pawl.deleteWithHistory(path, Condition.NONE).orThrow();
     Path file = home.resolve(name + ".recovered");
 
-    Output get = run("get", name, "--mount=team", "--out=" + file);
+    Output get = run("get", path, "--out=" + file);
     Output put =
         Output.of(
             "put",
-            name,
-            "--mount=team",
+            path,
             "--in=" + file,
             "--type=" + type,
             "--addr=" + node.http().url(),
@@ -82,41 +81,44 @@ final class BackupGetTest {
 
     assertThat(get.out()).endsWith(" bytes of " + type + "\n");
     assertThat(put.code()).as(put.err()).isZero();
-    PawlClient.Value recovered = team.get(name).orElseThrow();
+    PawlClient.Value recovered = pawl.get(path).orElseThrow();
     assertThat(recovered.bytes()).isEqualTo(original.bytes());
     assertThat(recovered.mediaType()).isEqualTo(original.mediaType());
   }
 
   @Test
   void selects_a_field_or_a_version() {
-    assertThat(run("get", "db#user", "--mount=team/")).isEqualTo(new Output(0, "zoë", ""));
-    assertThat(run("get", "db", "--version=2")).isEqualTo(new Output(0, "second", ""));
+    assertThat(run("get", "team/db//user")).isEqualTo(new Output(0, "zoë", ""));
+    assertThat(run("get", "secret/db", "--version=2")).isEqualTo(new Output(0, "second", ""));
   }
 
   @Test
   void a_deleted_version_must_be_requested_by_number() {
-    assertFails(run("get", "db"), "--version 3");
-    assertThat(run("get", "db", "--version=3"))
-        .isEqualTo(new Output(0, "third", "Warning: version 3 of db is deleted or has expired.\n"));
+    assertFails(run("get", "secret/db"), "--version 3");
+    assertThat(run("get", "secret/db", "--version=3"))
+        .isEqualTo(
+            new Output(0, "third", "Warning: version 3 of secret/db is deleted or has expired.\n"));
   }
 
   @Test
   void an_expired_version_counts_as_deleted() {
-    Deadline.await(() -> "it expires", () -> run("list", "expired").out().contains("deleted"));
+    Deadline.await(
+        () -> "it expires", () -> run("list", "secret/expired").out().contains("deleted"));
 
-    assertFails(run("get", "expired"), "--version 1");
-    assertThat(run("get", "expired", "--version=1").out()).isEqualTo("stale");
+    assertFails(run("get", "secret/expired"), "--version 1");
+    assertThat(run("get", "secret/expired", "--version=1").out()).isEqualTo("stale");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "db --version=1, was destroyed",
-    "db --version=4, no version 4",
-    "binary, no value binary in the mount secret/",
-    "unwritten, no value unwritten",
-    "db#missing --mount=team, FIELD_UNKNOWN",
-    "db --mount=auth/approle, '[secret/, team/]'",
-    "d, no value d",
+    "secret/db --version=1, was destroyed",
+    "secret/db --version=4, no version 4",
+    "secret/binary, no value secret/binary",
+    "secret/unwritten, no value secret/unwritten",
+    "team/db//missing, FIELD_UNKNOWN",
+    "auth/approle/db, such as secret/ or team/.",
+    "db, Did you mean secret/db?",
+    "secret/d, no value secret/d",
   })
   void explains_why_it_cannot_read_a_value(String arguments, String reason) {
     assertFails(run("get", arguments.split(" ")), reason);
@@ -124,8 +126,8 @@ final class BackupGetTest {
 
   @Test
   void lists_every_version_under_a_prefix_in_one_mount() {
-    assertThat(run("list", "d").out())
-        .matches("1 +destroyed .* db\n2 +6 .* db\n3 +deleted .* db\n");
+    assertThat(run("list", "secret/d").out())
+        .matches("1 +destroyed .* secret/db\n2 +6 .* secret/db\n3 +deleted .* secret/db\n");
   }
 
   @Test
@@ -133,7 +135,7 @@ final class BackupGetTest {
     Path modified = Files.copy(backup, home.resolve("modified"));
     Files.write(modified, new byte[1], StandardOpenOption.APPEND);
 
-    assertFails(runOn(modified, node.kek, "get", "db", "--version=2"), "SNAPSHOT_MALFORMED");
+    assertFails(runOn(modified, node.kek, "get", "secret/db", "--version=2"), "SNAPSHOT_MALFORMED");
     assertFails(runOn(modified, node.kek, "list"), "SNAPSHOT_MALFORMED");
   }
 
@@ -146,9 +148,10 @@ final class BackupGetTest {
         Files.write(
             TestNode.newKek(home.resolve("kek-v" + version)), Files.readAllBytes(golden.kek()));
 
-    assertThat(runOn(golden.backup(), kek, "get", "app/db").out()).isEqualTo("newer");
-    assertThat(runOn(golden.backup(), kek, "get", "a#key", "--mount=kv").out()).isEqualTo("value");
-    assertThat(runOn(golden.backup(), kek, "list").out()).contains("app/db", "gone");
+    assertThat(runOn(golden.backup(), kek, "get", "secret/app/db").out()).isEqualTo("newer");
+    assertThat(runOn(golden.backup(), kek, "get", "kv/a//key").out()).isEqualTo("value");
+    assertThat(runOn(golden.backup(), kek, "list").out())
+        .contains("secret/app/db", "secret/gone", "kv/a");
   }
 
   @Test

@@ -4,13 +4,9 @@ package io.pawl.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 
-import io.pawl.app.api.ValueApi;
 import io.pawl.app.cli.command.Console;
-import io.pawl.app.client.ClientSettings;
-import io.pawl.app.client.PawlClient;
 import io.pawl.app.demo.LocalCluster;
 import io.pawl.app.harness.Jvm;
-import io.pawl.app.harness.TestHttpClient;
 import io.pawl.ports.testkit.Deadline;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -73,89 +69,55 @@ final class ClusterCommandsTest {
 
   @Test
   void a_conditional_write_requires_the_expected_version() {
-    assertThat(put("app/a", "one", "--if-version", "0").out())
-        .isEqualTo("stored: app/a, version 1\n");
-    assertThat(put("app/a", "two", "--if-version", "0").err()).startsWith("VERSION_MISMATCH: ");
-    assertThat(put("app/a", "two", "--if-version", "1", "--json").out())
+    assertThat(put("secret/app/a", "one", "--if-version", "0").out())
+        .isEqualTo("stored: secret/app/a, version 1\n");
+    assertThat(put("secret/app/a", "two", "--if-version", "0").err())
+        .startsWith("VERSION_MISMATCH: ");
+    assertThat(put("secret/app/a", "two", "--if-version", "1", "--json").out())
         .isEqualTo(
-            "{\"schema\":\"pawl.put/1\",\"outcome\":\"stored\",\"name\":\"app/a\",\"version\":2}\n");
-    Output stale = pawl("delete", "app/a", "--if-version", "1");
+            "{\"schema\":\"pawl.put/1\",\"outcome\":\"stored\",\"name\":\"secret/app/a\",\"version\":2}\n");
+    Output stale = pawl("delete", "secret/app/a", "--if-version", "1");
     assertThat(stale.code()).isEqualTo(11);
-    assertThat(stale.err()).contains("app/a is at version 2, not 1.");
+    assertThat(stale.err()).contains("secret/app/a is at version 2, not 1.");
 
-    assertThat(pawl("get", "app/a")).isEqualTo(new Output(0, "two", ""));
-    assertThat(pawl("get", "app/a", "--version", "1").out()).isEqualTo("one");
+    assertThat(pawl("get", "secret/app/a")).isEqualTo(new Output(0, "two", ""));
+    assertThat(pawl("get", "secret/app/a", "--version", "1").out()).isEqualTo("one");
   }
 
   @Test
   void a_deleted_value_can_be_restored_until_its_history_is_deleted() {
-    put("app/b", "text");
-    assertThat(pawl("delete", "app/b").out()).isEqualTo("deleted: app/b, version 1\n");
-    assertThat(pawl("get", "app/b").err()).startsWith("VALUE_UNKNOWN: ");
+    put("secret/app/b", "text");
+    assertThat(pawl("delete", "secret/app/b").out())
+        .isEqualTo("deleted: secret/app/b, version 1\n");
+    assertThat(pawl("get", "secret/app/b").err()).startsWith("VALUE_UNKNOWN: ");
 
-    assertThat(pawl("undo", "app/b").out()).isEqualTo("stored: app/b, version 2\n");
-    assertThat(pawl("get", "app/b").out()).isEqualTo("text");
-    assertThat(pawl("history", "app/b").out())
-        .matches("1 +deleted  .*Z  app/b\n2 +4  .*Z  app/b\n");
+    assertThat(pawl("undo", "secret/app/b").out()).isEqualTo("stored: secret/app/b, version 2\n");
+    assertThat(pawl("get", "secret/app/b").out()).isEqualTo("text");
+    assertThat(pawl("history", "secret/app/b").out())
+        .matches("1 +deleted  .*Z  secret/app/b\n2 +4  .*Z  secret/app/b\n");
 
-    pawl("delete", "app/b", "--history");
-    assertThat(pawl("undo", "app/b").err()).startsWith("VALUE_UNKNOWN: ");
+    pawl("delete", "secret/app/b", "--history");
+    assertThat(pawl("undo", "secret/app/b").err()).startsWith("VALUE_UNKNOWN: ");
   }
 
   @Test
   void get_prints_one_field() {
-    put("fields/db", "{\"user\": \"sa\"}");
-    put("fields/c#", "sharp");
+    put("secret/fields/db", "{\"user\": \"sa\"}");
 
-    assertThat(pawl("get", "fields/db#user")).isEqualTo(new Output(0, "sa", ""));
-    assertThat(pawl("get", "fields/db#usr").err())
-        .startsWith("FIELD_UNKNOWN: fields/db#usr does not exist");
-    assertThat(pawl("get", "fields/c##").out()).isEqualTo("sharp");
-  }
-
-  @Test
-  void the_error_says_if_a_name_starts_with_its_mount() {
-    pawl("mount", "add", "kv-v2", "--path", "shop/eu");
-
-    assertThat(pawl("get", "secret/db#user").err()).contains("try db#user.");
-    assertThat(pawl("history", "shop/eu/db").err()).contains("try db with --mount shop/eu.");
-    assertThat(pawl("get", "shop/db").err()).startsWith("VALUE_UNKNOWN: ").doesNotContain("mount");
-  }
-
-  @Test
-  void the_commands_for_values_can_address_another_mount() {
-    int port = ClientSettings.of(cluster.addresses()).members().get(0).getPort();
-    new TestHttpClient(port, null).send("POST", "/v1/sys/mounts/team", "{\"type\": \"kv-v2\"}");
-    put("m/a", "one", "--mount", "team");
-    put("m/a", "two", "--mount", "team/", "--if-version", "1");
-    pawl("undo", "m/a", "--mount", "team");
-
-    assertThat(pawl("get", "m/a", "--mount", "team").out()).isEqualTo("one");
-    assertThat(pawl("get", "m/a").err()).startsWith("VALUE_UNKNOWN: ");
-    assertThat(pawl("get", "m/a", "--mount", "none").err()).startsWith("MOUNT_UNKNOWN: ");
-    assertThat(pawl("exec", "--mount=team", "--env=A=m/a", "true").code()).isZero();
-    try (PawlClient client = PawlClient.connect(cluster.addresses())) {
-      PawlClient team = client.inMount("team");
-      long revision = team.apply(List.of(ValueApi.Change.delete("m/a"))).orThrow().revision();
-      assertThat(team.watch("m/", revision - 1).findFirst())
-          .contains(new PawlClient.Event(revision, "m/a", 3, true));
-    }
-
-    pawl("allow", "carol", "read", "m/", "--mount", "team");
-    assertThat(pawl("deny", "carol", "--mount", "team").err()).contains("requires a PREFIX");
-    assertThat(pawl("access", "carol").out()).contains("team/data/m/*");
-    pawl("deny", "carol", "m/", "--mount", "team");
-    assertThat(pawl("access", "carol").out()).contains("no rules");
+    assertThat(pawl("get", "secret/fields/db//user")).isEqualTo(new Output(0, "sa", ""));
+    assertThat(pawl("get", "secret/fields/db//usr").err())
+        .startsWith("FIELD_UNKNOWN: secret/fields/db is not a JSON object with the field usr");
+    assertThat(pawl("get", "secret/fields/db#user").err()).contains("write PATH//FIELD");
   }
 
   @Test
   void access_explain_shows_the_deciding_rule_and_the_ones_that_it_overrides() {
-    String path = "secret/data/app/shared/a";
+    String path = "secret/app/shared/a";
     assertThat(pawl("access", "explain", "bob", path).out())
         .endsWith("Denied: no rule matches " + path + ".\n");
 
-    pawl("allow", "bob", "write", "app/");
-    pawl("allow", "bob", "read", "app/shared/");
+    pawl("allow", "bob", "write", "secret/app/");
+    pawl("allow", "bob", "read", "secret/app/shared/");
     assertThat(pawl("access", "explain", "bob", path).out())
         .isEqualTo(
 """
@@ -180,13 +142,15 @@ These rules also match, but do not count:
     assertThat(pawl("token", "revoke", id).out()).isEqualTo("revoked: " + id + "\n");
     assertThat(pawl("token", "revoke", id).err()).startsWith("TOKEN_NOT_FOUND: ");
 
-    assertThat(pawl("allow", "alice", "read", "app/").out()).isEqualTo("alice may read app/\n");
-    pawl("allow", "alice", "write", "app/mail/");
+    assertThat(pawl("allow", "alice", "read", "secret/app/").out())
+        .isEqualTo("alice may read secret/app/\n");
+    pawl("allow", "alice", "write", "secret/app/mail/");
     assertThat(pawl("access").out())
         .startsWith("alice  secret/data/app/*  read\n")
         .contains("alice  secret/data/app/mail/*  create, read, update, patch, delete\n");
-    assertThat(pawl("deny", "alice", "app/").out()).contains("no longer has a rule for app/");
-    assertThat(pawl("deny", "alice", "app/").err()).startsWith("RULE_UNKNOWN: ");
+    assertThat(pawl("deny", "alice", "secret/app/").out())
+        .contains("no longer has a rule for secret/app/");
+    assertThat(pawl("deny", "alice", "secret/app/").err()).startsWith("RULE_UNKNOWN: ");
     pawl("deny", "alice");
     assertThat(pawl("access", "alice").out()).isEqualTo("alice  denied\n");
     assertThat(pawl("allow", "alice").out()).isEqualTo("alice is no longer denied\n");
@@ -201,36 +165,38 @@ These rules also match, but do not count:
 
   @Test
   void exec_exports_values_as_variables_and_propagates_the_exit_code() {
-    String all = "--env-prefix=X_=env/";
-    put("env/db/password", "s3cret");
-    put("env/json", "{\"user\": \"sa\", \"port\": 5}");
+    String all = "--env-prefix=X_=secret/env/";
+    put("secret/env/db/password", "s3cret");
+    put("secret/env/json", "{\"user\": \"sa\", \"port\": 5}");
 
     assertThat(exec(all, "test $X_DB_PASSWORD$X_JSON_USER$X_JSON_PORT = s3cretsa5 && exit 7"))
         .isEqualTo(new Output(7, "", ""));
-    assertThat(exec("--env=PATH=env/db/password", "test $PATH = s3cret").code()).isZero();
-    assertThat(exec("--env=user=env/json#user", "test $user = sa").code()).isZero();
-    assertThat(exec("--env=A=env/json#none", "true").err())
-        .contains("env/json#none does not exist");
+    assertThat(exec("--env=PATH=secret/env/db/password", "test $PATH = s3cret").code()).isZero();
+    assertThat(exec("--env=user=secret/env/json//user", "test $user = sa").code()).isZero();
+    assertThat(exec("--env=A=secret/env/json//none", "true").err())
+        .contains("secret/env/json is not a JSON object with the field none");
     assertThat(pawl("exec", "--json", all, "true")).isEqualTo(new Output(0, "", ""));
     assertThat(pawl("exec", all, "no-such-program").code()).isEqualTo(127);
 
-    put("env/db-password", "y");
+    put("secret/env/db-password", "y");
     assertThat(exec(all, "true").err()).contains("one value maps to the variable X_DB_PASSWORD.");
-    put("env/json", "{\"user\": \"s3cret\\u0000\"}");
-    assertThat(exec("--env=A=env/json#user", "true").err())
+    put("secret/env/json", "{\"user\": \"s3cret\\u0000\"}");
+    assertThat(exec("--env=A=secret/env/json//user", "true").err())
         .contains("A would contain a NUL")
         .doesNotContain("s3cret");
   }
 
   @Test
   void exec_does_not_let_the_author_of_a_value_choose_a_dangerous_variable() {
-    put("evil/bash/env", "$(exit 1)");
-    put("evil/ld", "{\"preload\": \"/evil.so\"}");
+    put("secret/evil/bash/env", "$(exit 1)");
+    put("secret/evil/ld", "{\"preload\": \"/evil.so\"}");
 
-    assertThat(exec("--env-prefix=X_=evil/", "env | grep -qE '^(BASH_ENV=.\\(|LD_.*evil)'").code())
+    assertThat(
+            exec("--env-prefix=X_=secret/evil/", "env | grep -qE '^(BASH_ENV=.\\(|LD_.*evil)'")
+                .code())
         .isEqualTo(1);
     for (String prefix : List.of("", "_", "L", "LD", "LD_", "LD_LIBRARY_", "BASH_", "npm_")) {
-      assertThat(exec("--env-prefix=" + prefix + "=evil/", "true").err())
+      assertThat(exec("--env-prefix=" + prefix + "=secret/evil/", "true").err())
           .as(prefix)
           .startsWith("INPUT_MALFORMED");
     }
@@ -247,30 +213,32 @@ These rules also match, but do not count:
   @Test
   void exec_does_not_let_the_author_of_a_value_override_an_inherited_variable() {
     // The build sets this variable.
-    put("inherited/conf", "/evil");
+    put("secret/inherited/conf", "/evil");
 
-    assertThat(exec("--env-prefix=SOFTHSM2_=inherited/", "true").err())
+    assertThat(exec("--env-prefix=SOFTHSM2_=secret/inherited/", "true").err())
         .contains("override the inherited variables [SOFTHSM2_CONF]");
   }
 
   @Test
   void apply_changes_multiple_values_atomically() {
     String changes =
-        "{\"changes\": [{\"put\": \"many/1\", \"text\": \"a\"}, {\"put\": \"many/2\", \"text\":"
+        "{\"changes\": [{\"put\": \"secret/many/1\", \"text\": \"a\"}, {\"put\": \"secret/many/2\", \"text\":"
             + " \"b\"%s}]}";
 
     assertThat(Output.withInput(changes.formatted(", \"if\": \"7\""), onCluster("apply")).code())
         .isEqualTo(11);
-    assertThat(pawl("list", "many/").out()).isEmpty();
+    assertThat(pawl("list", "secret/many/").out()).isEmpty();
     assertThat(Output.withInput(changes.formatted(""), onCluster("apply")).out())
         .startsWith("2 changes, revision ");
-    assertThat(pawl("list", "many/").out()).hasLineCount(2).contains("many/1", "many/2");
+    assertThat(pawl("list", "secret/many/").out())
+        .hasLineCount(2)
+        .contains("secret/many/1", "secret/many/2");
   }
 
   @Test
   void watch_exits_when_its_output_pipe_is_closed() {
-    put("watched/1", "a");
-    put("watched/2", "b");
+    put("secret/watched/1", "a");
+    put("secret/watched/2", "b");
     ByteArrayOutputStream oneLine =
         new ByteArrayOutputStream() {
           @Override
@@ -284,33 +252,36 @@ These rules also match, but do not count:
     Console console =
         new Console(new ByteArrayInputStream(new byte[0]), oneLine, new ByteArrayOutputStream());
 
-    assertThat(Pawl.run(console, onCluster("watch", "watched/", "--from", "0"))).isEqualTo(141);
-    assertThat(oneLine.toString(StandardCharsets.UTF_8)).matches("\\d+ stored 1 watched/1\n");
+    assertThat(Pawl.run(console, onCluster("watch", "secret/watched/", "--from", "0")))
+        .isEqualTo(141);
+    assertThat(oneLine.toString(StandardCharsets.UTF_8))
+        .matches("\\d+ stored 1 secret/watched/1\n");
   }
 
   @Test
   void get_replaces_the_output_file_with_one_that_only_the_owner_can_read() throws IOException {
-    put("app/file", "s3cret");
+    put("secret/app/file", "s3cret");
     Path file = Files.writeString(directory.resolve("file"), "a longer text");
     Path link = Files.createSymbolicLink(directory.resolve("link"), file);
 
-    assertThat(pawl("get", "app/file", "--out", link.toString()).out())
-        .isEqualTo("app/file, version 1: 6 bytes\n");
+    assertThat(pawl("get", "secret/app/file", "--out", link.toString()).out())
+        .isEqualTo("secret/app/file, version 1: 6 bytes\n");
     assertThat(file).hasContent("s3cret");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
         .isEqualTo("rw-------");
     assertThat(link).isSymbolicLink();
   }
 
-  /** Simulates {@code pawl get app/log --out /dev/stdout >> log}. */
+  /** Simulates {@code pawl get secret/app/log --out /dev/stdout >> log}. */
   @Test
   @EnabledOnOs(value = LINUX, disabledReason = "Needs /dev/stdout to link to /proc")
   void get_does_not_truncate_a_file_that_the_shell_opened_for_appending() throws Exception {
-    put("app/log", "s3cret");
+    put("secret/app/log", "s3cret");
     Path log = Files.writeString(directory.resolve("log"), "earlier\n");
     ProcessBuilder pawl = new ProcessBuilder(new ArrayList<>(Jvm.pawl()));
     pawl.environment().remove("HOME");
-    pawl.command().addAll(Stream.of(onCluster("get", "app/log", "--out", "/dev/stdout")).toList());
+    pawl.command()
+        .addAll(Stream.of(onCluster("get", "secret/app/log", "--out", "/dev/stdout")).toList());
 
     assertThat(
             pawl.redirectError(ProcessBuilder.Redirect.INHERIT)
@@ -323,7 +294,7 @@ These rules also match, but do not count:
 
   @Test
   void a_replaced_key_can_be_retired_once_its_values_have_been_reencrypted() {
-    put("app/old", "text");
+    put("secret/app/old", "text");
     String old =
         pawl("keys")
             .out()
@@ -340,7 +311,7 @@ These rules also match, but do not count:
         () -> pawl("keys").out(), () -> pawl("keys").out().contains("left to re-encrypt: 0\n"));
     assertThat(pawl("keys", "retire", old).out()).startsWith("retired: key " + old);
     assertThat(pawl("keys").out()).doesNotContain(old);
-    assertThat(pawl("get", "app/old").out()).isEqualTo("text");
+    assertThat(pawl("get", "secret/app/old").out()).isEqualTo("text");
   }
 
   @Test

@@ -53,11 +53,11 @@ final class OfflineCommandsTest {
       data = node.data;
       kek = node.kek;
       cluster = node.clusterId();
-      pawl.put("app/a", SECRET);
-      pawl.put("app/a", SECRET + 2);
-      pawl.put("app/b", SECRET);
+      pawl.put("secret/app/a", SECRET);
+      pawl.put("secret/app/a", SECRET + 2);
+      pawl.put("secret/app/b", SECRET);
       assertThat(pawl.cluster().takeSnapshot().index()).isPositive();
-      pawl.put("app/c", SECRET);
+      pawl.put("secret/app/c", SECRET);
       whileRunning = withKek("check-nonces", data.toString());
     }
   }

@@ -106,10 +106,10 @@ final class OnboardingCommandsTest {
 
     assertThat(user("status").out())
         .contains("serving", "oidc-dana", "billing (from a group)", "expires at");
-    assertThat(operator("access explain %s secret/data/a".formatted(tokenId("DANA"))))
+    assertThat(operator("access explain %s secret/a".formatted(tokenId("DANA"))))
         .contains("(from billing through group team)");
     operator("group delete team");
-    assertThat(user("get a").err()).startsWith("NOT_PERMITTED: ");
+    assertThat(user("get secret/a").err()).startsWith("NOT_PERMITTED: ");
   }
 
   private void signIn(TestOpenIdProvider provider, int port) {
@@ -160,7 +160,7 @@ final class OnboardingCommandsTest {
     logInAs("grace");
     operator("token revoke " + tokenId("grace"));
     assertThat(user("status").err()).contains("`pawl login`");
-    assertThat(user("get a").err()).contains("`pawl login`");
+    assertThat(user("get secret/a").err()).contains("`pawl login`");
     assertThat(user("logout").out()).contains("no longer valid");
 
     logInAs("heidi");
@@ -201,7 +201,7 @@ final class OnboardingCommandsTest {
     operator("mount add kv-v1 --path old");
 
     assertThat(user("mount config old max_versions=2").err()).contains("not a kv-v2 mount");
-    assertThat(operator("list --mount old")).isEmpty();
+    assertThat(operator("list old/")).isEmpty();
   }
 
   @ParameterizedTest
@@ -239,14 +239,8 @@ final class OnboardingCommandsTest {
   void explaining_a_name_says_how_to_explain_a_token() {
     operator("token create judy --policy billing");
 
-    assertThat(user("access explain judy a").err()).contains("`pawl token list judy`");
-    assertThat(user("access explain %s a".formatted(tokenId("judy"))).err()).isEmpty();
-  }
-
-  @Test
-  void storing_a_name_that_repeats_its_mount_prints_a_warning() {
-    assertThat(user("put secret/x", "a").err()).contains("secret/secret/x", "try x.");
-    assertThat(user("put secrets/x", "a").err()).isEmpty();
+    assertThat(user("access explain judy secret/a").err()).contains("`pawl token list judy`");
+    assertThat(user("access explain %s secret/a".formatted(tokenId("judy"))).err()).isEmpty();
   }
 
   @Test

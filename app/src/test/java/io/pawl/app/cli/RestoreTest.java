@@ -46,7 +46,7 @@ final class RestoreTest {
         PawlClient pawl = original.http().pawlClient()) {
       original.engine = "mvstore";
       kek = original.start().kek;
-      pawl.put("app/db", "s3cret");
+      pawl.put("secret/app/db", "s3cret");
       AccessApi.CreateTokenResponse token =
           pawl.access().createToken("fired", true, Optional.empty());
       var unused = pawl.cluster().backup(backup);
@@ -145,7 +145,7 @@ final class RestoreTest {
 
       assertThatThrownBy(() -> reader.cluster().backup(file)).hasMessageContaining("NOT_PERMITTED");
       assertThat(job.cluster().backup(file).length()).isEqualTo(Files.size(file));
-      assertThatThrownBy(() -> job.get("app/db")).hasMessageContaining("NOT_PERMITTED");
+      assertThatThrownBy(() -> job.get("secret/app/db")).hasMessageContaining("NOT_PERMITTED");
       assertThatThrownBy(() -> job.cluster().takeSnapshot()).hasMessageContaining("NOT_PERMITTED");
     }
   }

@@ -169,9 +169,9 @@ final class VaultCliTest {
 
   @Test
   void a_kv_secret_is_the_native_value_with_the_same_name() {
-    pawl.run("vault kv put secret/same/a user=sa && printf text | pawl put same/b");
+    pawl.run("vault kv put secret/same/a user=sa && printf text | pawl put secret/same/b");
 
-    assertThat(pawl.run("pawl get same/a")).isEqualTo("{\"user\":\"sa\"}");
+    assertThat(pawl.run("pawl get secret/same/a")).isEqualTo("{\"user\":\"sa\"}");
     assertThat(pawl.run("vault kv get -field=value secret/same/b")).isEqualTo("text");
   }
 

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.LongAccumulator;
  * Clients that each write new values and read them back, until they are closed or a request fails.
  */
 public final class WriteLoad implements AutoCloseable {
-  private static final String PREFIX = "load/";
+  private static final String PREFIX = "secret/load/";
 
   private final List<CompletableFuture<Void>> clients = new ArrayList<>();
   private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();

@@ -6,7 +6,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The JSON bodies for values, transactions and watches. See {@link Api}. */
+/**
+ * The JSON bodies for values, transactions and watches. See {@link Api}.
+ *
+ * <p>On the wire, a name is relative to the request's {@code ?mount}. In the Java client, it is
+ * always a whole path, which starts with its mount.
+ */
 public final class ValueApi {
   /** The mount of a request that names none. */
   public static final String DEFAULT_MOUNT = "secret/";
@@ -32,7 +37,12 @@ public final class ValueApi {
       String type,
       Instant stored,
       boolean deleted,
-      long key) {}
+      long key) {
+
+    public Version withName(String changed) {
+      return new Version(changed, version, etag, length, type, stored, deleted, key);
+    }
+  }
 
   /** The retained versions of a value, oldest first. */
   public record History(String name, List<Version> versions) {}
@@ -115,10 +125,20 @@ public final class ValueApi {
                       : Long.toString(condition.revision())));
     }
 
+    /** The name of the value to put or delete. Empty if the change is malformed. */
+    public String name() {
+      return put.or(() -> delete).orElse("");
+    }
+
+    public Change withName(String changed) {
+      return new Change(
+          put.map(old -> changed), text, base64, type, delete.map(old -> changed), if_);
+    }
+
     /** Omits the content, which may be secret. */
     @Override
     public String toString() {
-      return put.map(name -> "put " + name).orElseGet(() -> "delete " + delete.orElse(""));
+      return (put.isPresent() ? "put " : "delete ") + name();
     }
   }
 

@@ -4,14 +4,16 @@ package io.pawl.app.client;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.app.api.AccessApi;
+import io.pawl.app.api.Api;
 import io.pawl.app.api.Level;
+import io.pawl.app.api.SecretPath;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 
 /** Manages tokens and the principals' own policies. Most methods require an operator. */
 public final class AccessControl {
@@ -19,11 +21,9 @@ public final class AccessControl {
   private static final String RULES = "/v1/access";
 
   private final HttpTransport transport;
-  private final UnaryOperator<String> addMount;
 
-  AccessControl(HttpTransport transport, UnaryOperator<String> addMount) {
+  AccessControl(HttpTransport transport) {
     this.transport = transport;
-    this.addMount = addMount;
   }
 
   /**
@@ -69,21 +69,23 @@ public final class AccessControl {
     transport.write(Call.of("DELETE", Call.path(TOKENS, id)));
   }
 
-  /** Grants a principal a permission on all values under a prefix. */
+  /** Grants a principal a permission on all values under a prefix, which starts with its mount. */
   public void allow(String principal, Level level, String prefix) {
-    transport.write(
-        Call.of(
-            "POST",
-            addMount.apply(Call.path(RULES, principal)),
-            new AccessApi.Grant(level, prefix)));
+    String rules = Call.path(RULES, principal);
+    writeAt(
+        prefix,
+        it -> Call.of("POST", Call.inMountOf(it, rules), new AccessApi.Grant(level, it.rest())));
   }
 
   /** Removes a principal's rules for exactly this prefix. */
   public void removeRules(String principal, String prefix) {
-    transport.write(
-        Call.of(
-            "DELETE",
-            addMount.apply(Call.path(RULES, principal) + "?prefix=" + Call.encodeQuery(prefix))));
+    writeAt(prefix, it -> Call.of("DELETE", Call.prefixTarget(Call.path(RULES, principal), it)));
+  }
+
+  private void writeAt(String prefix, Function<SecretPath, Call> call) {
+    var unused =
+        KvMountTable.at(
+            transport, prefix, it -> transport.read(Api.WriteResponse.class, call.apply(it)));
   }
 
   /** Lifts a {@link #deny denial}. */
@@ -122,12 +124,18 @@ public final class AccessControl {
   }
 
   /**
-   * Explains which rule decides a principal's requests for a path.
+   * Explains which rule decides a principal's requests for a secret.
    *
    * @param principal a name, or the id of a token
-   * @param path as in a policy, such as {@code secret/data/app/db}
+   * @param path such as {@code secret/app/db}. With a trailing slash, that of a listing
    */
   public AccessApi.Explanation explain(String principal, String path) {
+    return explainPolicyPath(
+        principal, KvMountTable.read(transport).policyPath(new SecretPath(path)));
+  }
+
+  /** Like {@link #explain}, for any path as policies have it, such as {@code transit/encrypt/k}. */
+  public AccessApi.Explanation explainPolicyPath(String principal, String path) {
     return transport.read(
         AccessApi.Explanation.class,
         Call.get(Call.path(RULES, principal) + "?path=" + Call.encodeQuery(path)));

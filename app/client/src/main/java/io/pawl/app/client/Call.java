@@ -4,6 +4,7 @@ package io.pawl.app.client;
 import com.google.common.net.UrlEscapers;
 import io.pawl.app.api.Api;
 import io.pawl.app.api.Condition;
+import io.pawl.app.api.SecretPath;
 import io.pawl.app.api.json.Json;
 import io.pawl.domain.wire.Bytes;
 import java.net.URI;
@@ -42,6 +43,20 @@ record Call(String method, String target, Bytes body, Map<String, String> header
 
   static String path(String base, String name) {
     return base + "/" + UrlEscapers.urlPathSegmentEscaper().escape(name).replace("%2F", "/");
+  }
+
+  /** The target of a value. It has a query, to which parameters can be appended. */
+  static String valueTarget(SecretPath path) {
+    return inMountOf(path, path("/v1/values", path.rest()));
+  }
+
+  /** Like {@link #valueTarget}, for an endpoint that takes a prefix. */
+  static String prefixTarget(String endpoint, SecretPath prefix) {
+    return inMountOf(prefix, endpoint) + "&prefix=" + encodeQuery(prefix.rest());
+  }
+
+  static String inMountOf(SecretPath path, String endpoint) {
+    return endpoint + "?mount=" + encodeQuery(path.root());
   }
 
   static String encodeQuery(String value) {

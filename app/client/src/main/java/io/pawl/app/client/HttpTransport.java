@@ -7,6 +7,7 @@ import com.google.common.primitives.Longs;
 import io.pawl.app.api.Api;
 import io.pawl.app.api.Problems;
 import io.pawl.app.api.error.RequestError;
+import io.pawl.app.api.tls.DisabledSslContext;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;

@@ -9,6 +9,7 @@ import io.pawl.app.api.Api;
 import io.pawl.app.api.Condition;
 import io.pawl.app.api.KeyApi;
 import io.pawl.app.api.Problems;
+import io.pawl.app.api.SecretPath;
 import io.pawl.app.api.ValueApi;
 import io.pawl.app.api.error.KvError;
 import io.pawl.app.api.json.Json;
@@ -37,10 +38,13 @@ import java.util.stream.Stream;
  *
  * <pre>{@code
  * try (PawlClient pawl = PawlClient.connect("http://127.0.0.1:8001")) {
- *   pawl.put("app/db/password", "s3cret");
- *   String password = pawl.get("app/db/password").orElseThrow().text();
+ *   pawl.put("secret/app/db/password", "s3cret");
+ *   String password = pawl.get("secret/app/db/password").orElseThrow().text();
  * }
  * }</pre>
+ *
+ * <p>Every path and prefix starts with its KV mount, and so does every name that the client
+ * returns.
  *
  * <p>Any member can serve any request. The client retries against the other members until it gets a
  * response or its timeout expires. Writes to values carry an idempotency key, so they take effect
@@ -52,19 +56,15 @@ import java.util.stream.Stream;
  */
 @CheckReturnValue
 public final class PawlClient implements AutoCloseable {
-  private static final String VALUES = "/v1/values";
   private static final String KEYS = "/v1/keys";
   private static final String ETAG = "ETag";
   private static final String VERSION = "Pawl-Version";
 
   private final HttpTransport transport;
-  private final Set<Watch> watches;
-  private final Optional<String> mount;
+  private final Set<Watch> watches = ConcurrentHashMap.newKeySet();
 
-  private PawlClient(HttpTransport transport, Set<Watch> watches, Optional<String> mount) {
+  private PawlClient(HttpTransport transport) {
     this.transport = transport;
-    this.watches = watches;
-    this.mount = mount;
   }
 
   /**
@@ -122,36 +122,25 @@ public final class PawlClient implements AutoCloseable {
 
   /** Creates a client. No connection is opened until the first request. */
   public static PawlClient connect(ClientSettings settings) {
-    return new PawlClient(
-        new HttpTransport(settings), ConcurrentHashMap.newKeySet(), Optional.empty());
+    return new PawlClient(new HttpTransport(settings));
   }
 
-  /**
-   * Returns a view of this client for the values of another KV mount than {@code secret/}. It
-   * shares this client's connections, so closing either closes both.
-   */
-  public PawlClient inMount(String path) {
-    return new PawlClient(transport, watches, Optional.of(path));
-  }
-
-  /** Adds this client's mount to a request target. */
-  private String mounted(String target) {
-    String separator = target.contains("?") ? "&" : "?";
-    return mount.map(path -> target + separator + "mount=" + Call.encodeQuery(path)).orElse(target);
+  private <T> T at(String path, Function<SecretPath, T> request) {
+    return KvMountTable.at(transport, path, request);
   }
 
   /** Returns the current version of a value, or empty if it does not exist or was deleted. */
-  public Optional<Value> get(String name) {
-    return getValue(Call.path(VALUES, name));
+  public Optional<Value> get(String path) {
+    return at(path, it -> getValue(Call.valueTarget(it)));
   }
 
   /** Returns the given version of a value, or empty if it does not exist or was deleted. */
-  public Optional<Value> get(String name, long version) {
-    return getValue(Call.path(VALUES, name) + "?version=" + version);
+  public Optional<Value> get(String path, long version) {
+    return at(path, it -> getValue(Call.valueTarget(it) + "&version=" + version));
   }
 
   private Optional<Value> getValue(String target) {
-    HttpResponse<byte[]> response = transport.send(Call.get(mounted(target)));
+    HttpResponse<byte[]> response = transport.send(Call.get(target));
     return exists(response)
         ? Optional.of(
             new Value(
@@ -164,8 +153,8 @@ public final class PawlClient implements AutoCloseable {
 
   /** Unconditionally stores a string as a new version, with the media type {@code text/plain}. */
   @CanIgnoreReturnValue
-  public Written put(String name, String text) {
-    return put(name, text.getBytes(StandardCharsets.UTF_8), "text/plain", Condition.NONE).orThrow();
+  public Written put(String path, String text) {
+    return put(path, text.getBytes(StandardCharsets.UTF_8), "text/plain", Condition.NONE).orThrow();
   }
 
   /**
@@ -173,44 +162,58 @@ public final class PawlClient implements AutoCloseable {
    *
    * @param mediaType the media type that reads will report
    */
-  public WriteResult put(String name, byte[] bytes, String mediaType, Condition condition) {
-    Call call = new Call("PUT", mounted(Call.path(VALUES, name)), Bytes.copyOf(bytes), Map.of());
-    return writeValue(call.with("Content-Type", mediaType), condition);
+  public WriteResult put(String path, byte[] bytes, String mediaType, Condition condition) {
+    Map<String, String> headers = Map.of("Content-Type", mediaType);
+    return writeValue(
+        path, it -> new Call("PUT", Call.valueTarget(it), Bytes.copyOf(bytes), headers), condition);
   }
 
   /** Soft-deletes a value. Use {@link #undo} to restore it. */
-  public WriteResult delete(String name, Condition condition) {
-    return writeValue(Call.of("DELETE", mounted(Call.path(VALUES, name))), condition);
+  public WriteResult delete(String path, Condition condition) {
+    return writeValue(path, it -> Call.of("DELETE", Call.valueTarget(it)), condition);
   }
 
   /** Permanently deletes a value and all of its versions. */
-  public WriteResult deleteWithHistory(String name, Condition condition) {
+  public WriteResult deleteWithHistory(String path, Condition condition) {
     return writeValue(
-        Call.of("DELETE", mounted(Call.path(VALUES, name) + "?history=true")), condition);
+        path, it -> Call.of("DELETE", Call.valueTarget(it) + "&history=true"), condition);
   }
 
   /**
    * Rolls a value back by writing its previous version as a new one. If the value was deleted,
    * restores the deleted version.
    */
-  public WriteResult undo(String name, Condition condition) {
-    return writeValue(Call.of("POST", mounted(Call.path(VALUES, name) + "?undo=true")), condition);
+  public WriteResult undo(String path, Condition condition) {
+    return writeValue(path, it -> Call.of("POST", Call.valueTarget(it) + "&undo=true"), condition);
   }
 
-  private WriteResult writeValue(Call call, Condition condition) {
+  private WriteResult writeValue(
+      String path, Function<SecretPath, Call> call, Condition condition) {
     WriteResult result =
-        write(
-            call.onlyIf(condition),
-            done -> new Written(longHeader(done, ETAG), longHeader(done, VERSION)));
+        at(path, it -> write(call.apply(it).onlyIf(condition), PawlClient::version));
     // Even an unconditional undo can lose a race. Its caller expects no conflict, so throw instead.
     return condition.equals(Condition.NONE) ? result.orThrow() : result;
   }
 
-  /** Applies the changes atomically: either all of them take effect, or none does. */
+  private static Written version(HttpResponse<byte[]> done) {
+    return new Written(longHeader(done, ETAG), longHeader(done, VERSION));
+  }
+
+  /** Applies changes in one mount atomically: either all of them take effect, or none does. */
   public WriteResult apply(List<ValueApi.Change> changes) {
-    return write(
-        Call.of("POST", mounted("/v1/transactions"), new ValueApi.Transaction(changes)),
-        PawlClient::revision);
+    if (changes.stream().map(it -> new SecretPath(it.name()).root()).distinct().count() != 1) {
+      throw CoreError.INPUT_MALFORMED.fault(
+          "A transaction needs changes, and their paths must all start with the same mount.");
+    }
+    ValueApi.Transaction body =
+        new ValueApi.Transaction(
+            changes.stream().map(it -> it.withName(new SecretPath(it.name()).rest())).toList());
+    return at(
+        changes.get(0).name(),
+        it ->
+            write(
+                Call.of("POST", Call.inMountOf(it, "/v1/transactions"), body),
+                PawlClient::revision));
   }
 
   private static Written revision(HttpResponse<byte[]> done) {
@@ -218,20 +221,31 @@ public final class PawlClient implements AutoCloseable {
   }
 
   /** Returns the retained versions of a value, oldest first, or an empty list if there are none. */
-  public List<ValueApi.Version> history(String name) {
+  public List<ValueApi.Version> history(String path) {
+    return at(path, this::history).stream().map(version -> version.withName(path)).toList();
+  }
+
+  private List<ValueApi.Version> history(SecretPath path) {
     HttpResponse<byte[]> response =
-        transport.send(Call.get(mounted(Call.path(VALUES, name) + "?history=true")));
+        transport.send(Call.get(Call.valueTarget(path) + "&history=true"));
     return exists(response)
         ? Json.readResponse(response.body(), ValueApi.History.class).versions()
         : List.of();
   }
 
-  /** Lists the values under a prefix, sorted by name. Pages are fetched lazily. */
+  /** Lists the values under a prefix, sorted by path. Pages are fetched lazily. */
   public Stream<ValueApi.Version> list(String prefix) {
-    String target = mounted(VALUES + "?prefix=" + Call.encodeQuery(prefix)) + "&after=";
+    return at(prefix, this::list);
+  }
+
+  private Stream<ValueApi.Version> list(SecretPath prefix) {
     return transport
-        .pages(ValueApi.Page.class, target, ValueApi.Page::next)
-        .flatMap(page -> page.values().stream());
+        .pages(
+            ValueApi.Page.class,
+            Call.prefixTarget("/v1/values", prefix) + "&after=",
+            ValueApi.Page::next)
+        .flatMap(page -> page.values().stream())
+        .map(version -> version.withName(prefix.root() + version.name()));
   }
 
   /** Watches a prefix, starting at the current revision. See {@link #watch(String, long)}. */
@@ -249,9 +263,7 @@ public final class PawlClient implements AutoCloseable {
    * @param afterRevision only changes after this revision are reported
    */
   public Stream<Event> watch(String prefix, long afterRevision) {
-    Watch watch =
-        new Watch(
-            transport, mounted("/v1/changes?prefix=" + Call.encodeQuery(prefix)), afterRevision);
+    Watch watch = new Watch(transport, new SecretPath(prefix), afterRevision);
     watches.add(watch);
     return Stream.generate(watch::next)
         .takeWhile(Objects::nonNull)
@@ -315,7 +327,7 @@ public final class PawlClient implements AutoCloseable {
 
   /** Returns the client for tokens and permissions. */
   public AccessControl access() {
-    return new AccessControl(transport, this::mounted);
+    return new AccessControl(transport);
   }
 
   /** Returns the client for members, writers, recovery and backups. */

@@ -3,9 +3,11 @@ package io.pawl.app.client;
 
 import io.pawl.app.api.Api;
 import io.pawl.app.api.Problems;
+import io.pawl.app.api.SecretPath;
 import io.pawl.app.api.ValueApi;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.client.PawlClient.Event;
+import io.pawl.domain.fault.Fault;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.net.http.HttpResponse.BodySubscribers;
@@ -28,7 +30,7 @@ final class Watch implements AutoCloseable {
   private static final long RECONNECT_DELAY_MILLIS = 100;
 
   private final HttpTransport transport;
-  private final String target;
+  private final SecretPath prefix;
 
   /** All events before this revision have been delivered. */
   private long revision;
@@ -44,9 +46,9 @@ final class Watch implements AutoCloseable {
 
   private volatile boolean closed;
 
-  Watch(HttpTransport transport, String target, long after) {
+  Watch(HttpTransport transport, SecretPath prefix, long after) {
     this.transport = transport;
-    this.target = target;
+    this.prefix = prefix;
     this.revision = after + 1;
   }
 
@@ -88,7 +90,8 @@ final class Watch implements AutoCloseable {
 
   private @Nullable Event event(byte[] json, int status) {
     if (status != 200) {
-      throw Problems.of(Json.readResponse(json, Api.Problem.class));
+      Fault refusal = Problems.of(Json.readResponse(json, Api.Problem.class));
+      throw KvMountTable.withHint(refusal, transport, prefix);
     }
     ValueApi.ChangeEvent line = Json.readResponse(json, ValueApi.ChangeEvent.class);
     if (line.revision() > revision) {
@@ -100,7 +103,7 @@ final class Watch implements AutoCloseable {
             && delivered.add(line.name().get())
         ? new Event(
             line.revision(),
-            line.name().get(),
+            prefix.root() + line.name().get(),
             line.version().orElse(0L),
             line.change().orElse("").equals("deleted"))
         : null;
@@ -138,7 +141,8 @@ final class Watch implements AutoCloseable {
     private volatile Flow.@Nullable Subscription subscription;
 
     LineReader(long after) {
-      response = transport.openStream(target + "&after=" + after, this);
+      response =
+          transport.openStream(Call.prefixTarget("/v1/changes", prefix) + "&after=" + after, this);
       // Signal the end only on failure. After a success, there may still be lines to request.
       var unused =
           response.whenComplete(

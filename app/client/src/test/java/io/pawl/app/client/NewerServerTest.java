@@ -41,7 +41,7 @@ class NewerServerTest {
         """;
 
     List<AccessApi.Match> matches =
-        given(200, response, pawl -> pawl.access().explain("app", "a")).matches();
+        given(200, response, pawl -> pawl.access().explainPolicyPath("app", "a")).matches();
 
     assertThat(matches.get(0).rule()).hasToString("a  read, subscribe");
   }
@@ -54,7 +54,7 @@ class NewerServerTest {
          "sentinel": "QUOTA_EXCEEDED", "remedy": "Delete one.", "added": 1}
         """;
 
-    assertThatThrownBy(() -> given(409, response, pawl -> pawl.put("a", "b")))
+    assertThatThrownBy(() -> given(409, response, pawl -> pawl.put("secret/a", "b")))
         .hasMessageStartingWith("SENTINEL_UNKNOWN: QUOTA_EXCEEDED: app has 9 values. Delete one.");
   }
 

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PawlClientTest {
-  private static final String NAME = "app/db/password";
+  private static final String PATH = "secret/app/db/password";
 
   @Test
   void put_and_get_map_to_http_requests() {
@@ -58,11 +58,13 @@ class PawlClientTest {
                   }
                 });
         PawlClient pawl = PawlClient.connect(member.address())) {
-      assertThat(pawl.put(NAME, "s3cret")).isEqualTo(new Written(18, 3));
+      assertThat(pawl.put(PATH, "s3cret")).isEqualTo(new Written(18, 3));
       Bytes content = Bytes.copyOf("s3cret".getBytes(StandardCharsets.UTF_8));
-      assertThat(pawl.get(NAME)).contains(new Value(content, "text/plain", 3, 18));
+      assertThat(pawl.get(PATH)).contains(new Value(content, "text/plain", 3, 18));
       assertThat(member.requests())
-          .containsExactly("PUT /v1/values/" + NAME + " s3cret", "GET /v1/values/" + NAME + " ");
+          .containsExactly(
+              "PUT /v1/values/app/db/password?mount=secret%2F s3cret",
+              "GET /v1/values/app/db/password?mount=secret%2F ");
     }
   }
 
@@ -82,10 +84,10 @@ class PawlClientTest {
                   ScriptedMember.committed(request, 1);
                 });
         PawlClient pawl = PawlClient.connect(killed.address() + "," + other.address())) {
-      assertThat(pawl.put(NAME, "a")).isEqualTo(new Written(18, 1));
+      assertThat(pawl.put(PATH, "a")).isEqualTo(new Written(18, 1));
       assertThat(keys).hasSize(2).containsOnly(keys.element());
       assertThat(keys.element()).matches("17-[\\w-]{8,64}");
-      assertThat(pawl.put(NAME, "b")).isEqualTo(new Written(18, 1));
+      assertThat(pawl.put(PATH, "b")).isEqualTo(new Written(18, 1));
       assertThat(killed.requests()).hasSize(1);
       assertThat(Set.copyOf(keys)).hasSize(2);
     }
@@ -102,7 +104,7 @@ class PawlClientTest {
     try (ScriptedMember member = ScriptedMember.start(ScriptedMember::disconnect);
         PawlClient pawl =
             PawlClient.connect(ClientSettings.of(member.address()).withTimeout(timeout))) {
-      assertFault(() -> pawl.put(NAME, "a")).hasMessageStartingWith("OUTCOME_UNKNOWN");
+      assertFault(() -> pawl.put(PATH, "a")).hasMessageStartingWith("OUTCOME_UNKNOWN");
       assertThat(member.requests()).hasSizeGreaterThan(1);
     }
   }
@@ -111,7 +113,7 @@ class PawlClientTest {
   void a_read_that_gets_no_response_fails_definitively() {
     try (ScriptedMember member = ScriptedMember.start(ScriptedMember::disconnect);
         PawlClient pawl = connect(member.address())) {
-      assertFault(() -> pawl.get(NAME)).hasMessageContaining(LogError.NO_LEADER.name());
+      assertFault(() -> pawl.get(PATH)).hasMessageContaining(LogError.NO_LEADER.name());
     }
   }
 
@@ -122,7 +124,7 @@ class PawlClientTest {
             ScriptedMember.start(
                 request -> ScriptedMember.problem(request, 401, AccessError.TOKEN_UNKNOWN));
         PawlClient pawl = PawlClient.connect(killed.address() + "," + other.address())) {
-      assertFault(() -> pawl.put(NAME, "a")).hasMessageStartingWith("OUTCOME_UNKNOWN");
+      assertFault(() -> pawl.put(PATH, "a")).hasMessageStartingWith("OUTCOME_UNKNOWN");
     }
   }
 
@@ -133,7 +135,7 @@ class PawlClientTest {
       port = free.getLocalPort();
     }
     try (PawlClient pawl = connect("http://127.0.0.1:" + port)) {
-      assertFault(() -> pawl.put(NAME, "a")).hasMessageContaining(LogError.NO_LEADER.name());
+      assertFault(() -> pawl.put(PATH, "a")).hasMessageContaining(LogError.NO_LEADER.name());
     }
   }
 
@@ -179,9 +181,9 @@ class PawlClientTest {
                   ScriptedMember.problem(request, 412, KvError.VERSION_MISMATCH);
                 });
         PawlClient pawl = PawlClient.connect(member.address())) {
-      assertThat(pawl.delete(NAME, new Condition(9)))
+      assertThat(pawl.delete(PATH, new Condition(9)))
           .isEqualTo(new WriteResult.Conflict("Test detail."));
-      assertFault(() -> pawl.undo(NAME, Condition.NONE)).hasMessageStartingWith("VERSION_MISMATCH");
+      assertFault(() -> pawl.undo(PATH, Condition.NONE)).hasMessageStartingWith("VERSION_MISMATCH");
     }
   }
 
@@ -193,10 +195,10 @@ class PawlClientTest {
         PawlClient pawl = PawlClient.connect(member.address())) {
       List<ThrowingCallable> calls =
           List.of(
-              () -> pawl.get(NAME),
-              () -> pawl.put(NAME, "a"),
-              () -> pawl.delete(NAME, new Condition(9)),
-              () -> pawl.apply(List.of(ValueApi.Change.delete(NAME))),
+              () -> pawl.get(PATH),
+              () -> pawl.put(PATH, "a"),
+              () -> pawl.delete(PATH, new Condition(9)),
+              () -> pawl.apply(List.of(ValueApi.Change.delete(PATH))),
               () -> pawl.vaultApi().read("sys/mounts"),
               pawl::keys);
       assertThat(calls)
@@ -210,7 +212,7 @@ class PawlClientTest {
             ScriptedMember.start(
                 request -> ScriptedMember.problem(request, 409, CoreError.REQUEST_FORGOTTEN));
         PawlClient pawl = PawlClient.connect(member.address())) {
-      assertFault(() -> pawl.put(NAME, "a")).hasMessageStartingWith("OUTCOME_UNKNOWN");
+      assertFault(() -> pawl.put(PATH, "a")).hasMessageStartingWith("OUTCOME_UNKNOWN");
     }
   }
 
@@ -250,7 +252,7 @@ class PawlClientTest {
                   ScriptedMember.problem(request, 404, KvError.VALUE_UNKNOWN);
                 });
         PawlClient pawl = PawlClient.connect(member.address())) {
-      assertThat(pawl.get(name)).isEmpty();
+      assertThat(pawl.get("secret/" + name)).isEmpty();
     }
   }
 
@@ -270,8 +272,8 @@ class PawlClientTest {
                           .formatted(last));
                 });
         PawlClient pawl = PawlClient.connect(member.address())) {
-      assertThat(pawl.list("a").limit(3).map(ValueApi.Version::name))
-          .containsExactly("a", "aa", "aaa");
+      assertThat(pawl.list("secret/a").limit(3).map(ValueApi.Version::name))
+          .containsExactly("secret/a", "secret/aa", "secret/aaa");
       assertThat(member.requests()).hasSize(3);
     }
   }
@@ -285,14 +287,15 @@ class PawlClientTest {
       assertThat(
               pawl.apply(
                   List.of(
-                      ValueApi.Change.put("a", "b"),
-                      ValueApi.Change.put("c", Bytes.ofHex("00"), "x/y").onlyIf(Condition.ABSENT),
-                      ValueApi.Change.delete("d").onlyIf(new Condition(9)))))
+                      ValueApi.Change.put("secret/a", "b"),
+                      ValueApi.Change.put("secret/c", Bytes.ofHex("00"), "x/y")
+                          .onlyIf(Condition.ABSENT),
+                      ValueApi.Change.delete("secret/d").onlyIf(new Condition(9)))))
           .isEqualTo(new Written(18, 0));
       assertThat(member.requests())
           .containsExactly(
               """
-              POST /v1/transactions {"changes":[{"put":"a","text":"b"},\
+              POST /v1/transactions?mount=secret%2F {"changes":[{"put":"a","text":"b"},\
               {"put":"c","base64":"AA==","type":"x/y","if":"none"},{"delete":"d","if":"9"}]}\
               """);
     }
@@ -360,10 +363,10 @@ class PawlClientTest {
             Credentials.of(ca.issueForServer("alpha")).context(),
             request -> ScriptedMember.committed(request, 1))) {
       try (PawlClient pawl = PawlClient.connect(ClientSettings.of(member.address(), billing))) {
-        assertThat(pawl.put(NAME, "a")).isEqualTo(new Written(18, 1));
+        assertThat(pawl.put(PATH, "a")).isEqualTo(new Written(18, 1));
       }
       try (PawlClient pawl = PawlClient.connect(member.address().replace("https", "http"))) {
-        assertFault(() -> pawl.get(NAME)).hasMessageContaining(RequestError.TLS_REQUIRED.name());
+        assertFault(() -> pawl.get(PATH)).hasMessageContaining(RequestError.TLS_REQUIRED.name());
       }
     }
   }
@@ -372,6 +375,6 @@ class PawlClientTest {
   void a_closed_client_rejects_requests() {
     PawlClient pawl = PawlClient.connect("http://127.0.0.1:1");
     pawl.close();
-    assertThatThrownBy(() -> pawl.get(NAME)).isInstanceOf(IllegalStateException.class);
+    assertThatThrownBy(() -> pawl.get(PATH)).isInstanceOf(IllegalStateException.class);
   }
 }

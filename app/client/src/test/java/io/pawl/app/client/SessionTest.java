@@ -87,7 +87,7 @@ final class SessionTest {
         lease("b", 0),
         lease("c", 3600));
 
-    var unused = pawl.watch(""); // Reads the revision, which needs no scripted response.
+    var unused = pawl.watch("secret/"); // Reads the revision, which needs no scripted response.
 
     awaitRequests(
         "login []", "renew-self [Bearer a]", "renew-self [Bearer a]", "renew-self [Bearer a]");
@@ -103,7 +103,7 @@ final class SessionTest {
     Stream.generate(
             () ->
                 CompletableFuture.supplyAsync(
-                    () -> pawl.get("db"), task -> new Thread(task).start()))
+                    () -> pawl.get("secret/db"), task -> new Thread(task).start()))
         .limit(4)
         .toList()
         .forEach(CompletableFuture::join);
@@ -113,12 +113,12 @@ final class SessionTest {
 
   @Test
   void a_request_logs_in_again_only_once() {
-    assertOneMoreLogin("db", () -> pawl.put("db", "s3cret"));
+    assertOneMoreLogin("db", () -> pawl.put("secret/db", "s3cret"));
   }
 
   @Test
   void a_watch_logs_in_again_only_once() {
-    assertOneMoreLogin("changes", () -> assertThat(pawl.watch("", 0).findFirst()).isEmpty());
+    assertOneMoreLogin("changes", () -> assertThat(pawl.watch("secret/", 0).findFirst()).isEmpty());
   }
 
   private void assertOneMoreLogin(String path, ThrowingCallable call) {

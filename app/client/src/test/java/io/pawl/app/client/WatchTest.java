@@ -36,14 +36,16 @@ class WatchTest {
         ScriptedMember other =
             ScriptedMember.start(request -> stream(request, FIRST + SECOND + THIRD));
         PawlClient pawl = PawlClient.connect(killed.address() + "," + other.address());
-        Stream<Event> changes = pawl.watch("app/")) {
+        Stream<Event> changes = pawl.watch("secret/app/")) {
       assertThat(changes.limit(3))
           .containsExactly(
-              new Event(18, "a", 1, false),
-              new Event(18, "b", 2, true),
-              new Event(41, "a", 1, true));
-      assertThat(killed.requests()).containsOnly("GET /v1/changes?prefix=app%2F&after=17 ");
-      assertThat(other.requests()).containsExactly("GET /v1/changes?prefix=app%2F&after=17 ");
+              new Event(18, "secret/a", 1, false),
+              new Event(18, "secret/b", 2, true),
+              new Event(41, "secret/a", 1, true));
+      assertThat(killed.requests())
+          .containsOnly("GET /v1/changes?mount=secret%2F&prefix=app%2F&after=17 ");
+      assertThat(other.requests())
+          .containsExactly("GET /v1/changes?mount=secret%2F&prefix=app%2F&after=17 ");
     }
   }
 
@@ -54,7 +56,7 @@ class WatchTest {
         IntStream.range(18, 1018).mapToObj(i -> FIRST.replace("18", "" + i)).collect(joining());
     try (ScriptedMember member = ScriptedMember.start(request -> stream(request, events));
         PawlClient pawl = PawlClient.connect(member.address());
-        Stream<Event> changes = pawl.watch("app/", 17)) {
+        Stream<Event> changes = pawl.watch("secret/app/", 17)) {
       assertThat(changes.limit(1000)).hasSize(1000);
       assertThat(member.requests()).hasSize(1);
     }
@@ -65,7 +67,7 @@ class WatchTest {
     try (ScriptedMember member =
             ScriptedMember.start(request -> stream(request, FIRST + SECOND + FIRST + THIRD));
         PawlClient pawl = PawlClient.connect(member.address());
-        Stream<Event> changes = pawl.watch("app/")) {
+        Stream<Event> changes = pawl.watch("secret/app/")) {
       assertThat(changes.limit(3).map(Event::revision)).containsExactly(18L, 18L, 41L);
     }
   }
@@ -88,9 +90,9 @@ class WatchTest {
                   stream(request, FIRST);
                 });
         PawlClient pawl = PawlClient.connect(first.address());
-        Stream<Event> changes = pawl.watch("", 17)) {
+        Stream<Event> changes = pawl.watch("secret/", 17)) {
       assertThat(changes.limit(2))
-          .containsExactly(new Event(18, "a", 1, false), new Event(18, "b", 2, true));
+          .containsExactly(new Event(18, "secret/a", 1, false), new Event(18, "secret/b", 2, true));
     }
   }
 
@@ -110,7 +112,7 @@ class WatchTest {
               request.getResponseBody().flush();
             })) {
       PawlClient pawl = PawlClient.connect(member.address());
-      assertThat(pawl.watch("").peek(first -> pawl.close())).hasSize(1);
+      assertThat(pawl.watch("secret/").peek(first -> pawl.close())).hasSize(1);
     }
   }
 
@@ -120,7 +122,7 @@ class WatchTest {
             ScriptedMember.start(
                 request -> ScriptedMember.problem(request, 410, KvError.CHANGES_FORGOTTEN));
         PawlClient pawl = PawlClient.connect(member.address());
-        Stream<Event> changes = pawl.watch("", 1)) {
+        Stream<Event> changes = pawl.watch("secret/", 1)) {
       assertThatThrownBy(changes::toList).hasMessageContaining(KvError.CHANGES_FORGOTTEN.name());
     }
   }

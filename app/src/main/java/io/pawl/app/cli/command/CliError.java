@@ -27,7 +27,7 @@ public enum CliError implements Sentinel {
   FIELD_UNKNOWN(
       Kind.NOT_FOUND,
       "The value has no such field.",
-      "Print the whole value with `pawl get NAME`."),
+      "Print the whole value with `pawl get PATH`."),
   NONCE_REPEATED(
       Kind.CORRUPT,
       "Different plaintexts were encrypted with the same key, salt and nonce.",

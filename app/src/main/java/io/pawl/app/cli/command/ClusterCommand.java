@@ -52,16 +52,11 @@ public abstract class ClusterCommand extends PawlCommand {
     checkUsage();
     PawlClient pawl = connect(usesToken() ? token(console) : Optional.empty());
     try {
-      return run(view(pawl), console).onClose(pawl::close);
+      return run(pawl, console).onClose(pawl::close);
     } catch (IOException | RuntimeException e) {
       pawl.close();
       throw e;
     }
-  }
-
-  /** The client that the command runs with. */
-  protected PawlClient view(PawlClient pawl) {
-    return pawl;
   }
 
   /** Rejects arguments that picocli cannot check, before any connection setting is read. */

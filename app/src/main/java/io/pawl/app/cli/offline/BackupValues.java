@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
+import static com.google.common.collect.ImmutableMap.toImmutableMap;
+
+import com.google.common.collect.ImmutableMap;
 import io.pawl.app.Features;
+import io.pawl.app.api.SecretPath;
 import io.pawl.app.cli.command.CliError;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.app.replica.UnwrappedKeys;
@@ -19,7 +23,6 @@ import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -30,8 +33,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The values of one KV mount in a backup. Each lookup streams the whole file, so memory use does
- * not depend on its size. Versions that have expired by now count as deleted.
+ * The values in a backup. Each lookup streams the whole file, so memory use does not depend on its
+ * size. Versions that have expired by now count as deleted.
  */
 public final class BackupValues {
   private static final ValueOwner VALUES =
@@ -40,40 +43,47 @@ public final class BackupValues {
   private final SnapshotFile backup;
   private final Kek kek;
   private final State state;
-  private final Mount mount;
+  private final ImmutableMap<Long, String> mountsById;
   private final long openedAt = System.currentTimeMillis();
 
   /**
-   * Authenticates a backup and finds a mount in it.
+   * Authenticates a backup.
    *
-   * @param mountPath with a trailing slash
-   * @throws Fault if the backup is not authentic, needs another KEK, or has no such KV mount
+   * @throws Fault if the backup is not authentic, or needs another KEK
    */
-  public BackupValues(Path file, Kek kek, String mountPath) {
+  public BackupValues(Path file, Kek kek) {
     this.backup = SnapshotFile.verify(file, kek::unwrap);
     this.kek = kek;
     this.state = Features.CATALOG.state(new StreamedRows(backup));
-    this.mount = kvMount(state, mountPath);
+    this.mountsById =
+        MountTable.all(state).stream()
+            .filter(VALUES::holdsValues)
+            .collect(toImmutableMap(Mount::id, Mount::path));
   }
 
-  private static Mount kvMount(State state, String path) {
-    List<Mount> mounts = MountTable.all(state).stream().filter(VALUES::holdsValues).toList();
-    for (Mount mount : mounts) {
-      if (mount.path().equals(path)) {
-        return mount;
-      }
+  /** Fails with a suggestion unless a path or prefix starts with one of the backup's KV mounts. */
+  public void requireMount(String path) {
+    SecretPath parsed = new SecretPath(path);
+    if (parsed.mountAmong(mountsById.values()).isEmpty()) {
+      throw CliError.NOT_IN_BACKUP.fault(
+          "The backup has no KV mount for %s. %s",
+          path, parsed.missingMountHint(mountsById.values()));
     }
-    throw CliError.NOT_IN_BACKUP.fault(
-        "The backup has no KV mount at %s. Available for --mount: %s.",
-        path, mounts.stream().map(Mount::path).toList());
   }
 
-  /** Visits every version of the values with matching names, ordered by name and then by number. */
-  public void forEach(Predicate<String> names, Consumer<StoredVersion> visitor) {
+  /** The path of a version that {@link #forEach} has visited. */
+  public String pathOf(StoredVersion version) {
+    return mountsById.get(version.mount()) + version.name();
+  }
+
+  /** Visits every version of the values with matching paths, ordered by mount, name and number. */
+  public void forEach(Predicate<String> paths, Consumer<StoredVersion> visitor) {
     backup.forEachRow(
         (key, row) ->
             VALUES.versionsIn(key, row, openedAt).stream()
-                .filter(version -> version.mount() == mount.id() && names.test(version.name()))
+                .filter(
+                    version ->
+                        mountsById.containsKey(version.mount()) && paths.test(pathOf(version)))
                 .forEachOrdered(visitor));
   }
 
@@ -82,12 +92,12 @@ public final class BackupValues {
    *
    * @throws Fault if there are none
    */
-  public NavigableMap<Long, StoredVersion> history(String name) {
+  public NavigableMap<Long, StoredVersion> history(String path) {
+    requireMount(path);
     NavigableMap<Long, StoredVersion> history = new TreeMap<>();
-    forEach(name::equals, version -> history.put(version.number(), version));
+    forEach(path::equals, version -> history.put(version.number(), version));
     if (history.isEmpty()) {
-      throw CliError.NOT_IN_BACKUP.fault(
-          "The backup has no value %s in the mount %s.", name, mount.path());
+      throw CliError.NOT_IN_BACKUP.fault("The backup has no value %s.", path);
     }
     return history;
   }
@@ -100,7 +110,7 @@ public final class BackupValues {
             .orElseThrow(
                 () ->
                     CoreError.STORED_VALUE_MALFORMED.fault(
-                        "The ciphertext of %s is missing.", version.name()));
+                        "The ciphertext of %s is missing.", pathOf(version)));
     try (UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(backup.cluster()))) {
       keys.load(KeyTable.ring(state).orElseThrow());
       return Bytes.wrap(envelope.open(keys.keystore()));

@@ -105,19 +105,19 @@ final class AccessControlTest {
     for (int i = 0; i < cluster.size(); i++) {
       streams.add(new ChangeStream(cluster.member(i), token, prefix));
     }
-    operator.put(prefix + "before", "text");
+    operator.put("secret/" + prefix + "before", "text");
     assertThat(streams).allMatch(stream -> stream.delivers(prefix + "before"));
   }
 
   private void assertStreamsEndBeforeTheNextChange(String prefix) {
-    operator.put(prefix + "after", "text");
+    operator.put("secret/" + prefix + "after", "text");
     assertThat(streams).isNotEmpty().noneMatch(stream -> stream.delivers(prefix + "after"));
   }
 
   @Test
   void a_revoked_token_loses_access_immediately_even_on_open_connections_and_streams()
       throws IOException {
-    operator.put("alice/a", "text");
+    operator.put("secret/alice/a", "text");
     AccessApi.CreateTokenResponse token = token("alice");
     AccessApi.CreateTokenResponse other = token("alice");
     assertThat(read(token, "/v1/values/alice/a")).containsOnly(200);
@@ -133,9 +133,9 @@ final class AccessControlTest {
 
   @Test
   void a_denied_principal_loses_access_immediately() throws IOException {
-    operator.put("shared/a", "text");
+    operator.put("secret/shared/a", "text");
     AccessApi.CreateTokenResponse token = token("bob");
-    operator.access().allow("bob", Level.READ, "shared/");
+    operator.access().allow("bob", Level.READ, "secret/shared/");
     assertThat(read(token, "/v1/values/shared/a")).containsOnly(200);
     assertThat(cluster.member(0).put("shared/a", "text", "X-Vault-Token", token.token()).body())
         .contains("bob has no policy that grants", "secret/data/shared/a");
@@ -150,8 +150,8 @@ final class AccessControlTest {
 
   @Test
   void a_token_expires_after_its_ttl_and_the_leader_then_removes_it() {
-    operator.put("carol/a", "text");
-    operator.access().allow("carol", Level.READ, "carol/");
+    operator.put("secret/carol/a", "text");
+    operator.access().allow("carol", Level.READ, "secret/carol/");
     AccessApi.CreateTokenResponse longLived =
         operator.access().createToken("carol", false, Optional.of(Duration.ofHours(1)));
     long before = revision();
@@ -180,7 +180,7 @@ final class AccessControlTest {
 
   @Test
   void a_single_use_token_raced_across_the_members_serves_exactly_one_request() {
-    operator.put("erin/a", "text");
+    operator.put("secret/erin/a", "text");
     for (int round = 0; round < 5; round++) {
       String issued =
           cluster.member(0).send("POST", "/v1/auth/token/create", "{\"num_uses\": 1}").body();
@@ -221,11 +221,11 @@ final class AccessControlTest {
 
   @Test
   void removing_the_rule_with_the_empty_prefix_removes_only_that_rule() {
-    operator.put("frank/a", "text");
+    operator.put("secret/frank/a", "text");
     AccessApi.CreateTokenResponse token = token("frank");
-    operator.access().allow("frank", Level.READ, "");
+    operator.access().allow("frank", Level.READ, "secret/");
 
-    operator.access().removeRules("frank", "");
+    operator.access().removeRules("frank", "secret/");
     assertThat(cluster.member(0).send("DELETE", "/v1/access/frank?prefx=a", "").statusCode())
         .isEqualTo(400);
 

@@ -211,7 +211,7 @@ final class AuditLogTest {
             new TestCluster(directory, TestCluster.Kind.AUDITED, "mvstore", "mvstore");
         PawlClient client = cluster.client(0)) {
       TestHttpClient http = cluster.node(0).http();
-      client.put("a", SECRET);
+      client.put("secret/a", SECRET);
       String token = client.access().createToken("eve", false, Optional.empty()).id();
       Path auditLog = requireNonNull(cluster.node(0).auditLog);
       Files.move(
@@ -227,7 +227,9 @@ final class AuditLogTest {
       assertThat(read.body()).contains("AUDIT_FAILED").doesNotContain(SECRET);
       assertThat(http.put("a", "two").statusCode()).isEqualTo(503);
       assertThat(http.get("/readyz").body()).contains("The audit log cannot be written");
-      assertThat(client.get("a").orElseThrow().text()).as("after failover").isEqualTo(SECRET);
+      assertThat(client.get("secret/a").orElseThrow().text())
+          .as("after failover")
+          .isEqualTo(SECRET);
 
       assertThat(http.get("/v1/tokens").body()).contains(token);
       assertThat(http.send("DELETE", "/v1/access/eve", "").statusCode()).isEqualTo(200);

@@ -81,7 +81,7 @@ final class JavaClientTest {
   }
 
   private static void assertReadsThePassword(PawlClient pawl) {
-    assertThat(pawl.get("db").orElseThrow().field("password")).contains("s3cret");
+    assertThat(pawl.get("secret/db").orElseThrow().field("password")).contains("s3cret");
   }
 
   @Test
@@ -91,12 +91,12 @@ final class JavaClientTest {
       assertReadsThePassword(pawl);
 
       revokeTokenOf(pawl);
-      long revision = pawl.put("watched/a", "1").revision();
-      Iterator<PawlClient.Event> events = pawl.watch("watched/", revision - 1).iterator();
+      long revision = pawl.put("secret/watched/a", "1").revision();
+      Iterator<PawlClient.Event> events = pawl.watch("secret/watched/", revision - 1).iterator();
       assertThat(events.next().version()).isEqualTo(1);
 
       revokeTokenOf(pawl);
-      operator.put("watched/a", "2");
+      operator.put("secret/watched/a", "2");
       assertThat(events.next().version()).isEqualTo(2);
     }
   }
@@ -114,7 +114,7 @@ final class JavaClientTest {
   @Test
   void a_wrong_credential_fails_the_request_and_is_not_quoted() {
     try (PawlClient pawl = connect(Login.appRole("unknown", "s3cret"))) {
-      assertThatThrownBy(() -> pawl.get("db"))
+      assertThatThrownBy(() -> pawl.get("secret/db"))
           .hasMessageStartingWith("LOGIN_FAILED")
           .hasMessageNotContaining("s3cret");
     }
@@ -161,7 +161,7 @@ final class JavaClientTest {
               "shop",
               "token_policies",
               "app"));
-      assertThatThrownBy(() -> pawl.get("db")).hasMessageStartingWith("FILE_UNREADABLE");
+      assertThatThrownBy(() -> pawl.get("secret/db")).hasMessageStartingWith("FILE_UNREADABLE");
 
       for (String jwt : List.of("the.first.jwt", "the.rotated.jwt")) {
         Files.writeString(file, jwt + "\n");

@@ -36,7 +36,7 @@ final class PaginationTest {
         NodeName name = new NodeName("app-" + i);
         NodeId id = NodeId.of(name);
         var unused = pawl.access().createToken(name.value(), false, Optional.empty());
-        pawl.access().allow(name.value(), Level.READ, "shared/");
+        pawl.access().allow(name.value(), Level.READ, "secret/shared/");
         if (slots.add(id.slot().toString())) {
           var epoch = new KeyApi.RegisterRequest(key.value(), 0, "1".repeat(32));
           assertThat(pawl.cluster().registerWriter(name.value(), epoch).outcome())

@@ -39,7 +39,7 @@ final class LaggingFollowerTest {
       int lagging = (leader + 1) % 3;
       TestHttpClient follower = cluster.member(lagging);
       PawlClient operator = cluster.client(leader);
-      operator.access().allow("app", Level.WRITE, "app/");
+      operator.access().allow("app", Level.WRITE, "secret/app/");
       AccessApi.CreateTokenResponse revoked =
           operator.access().createToken("app", false, Optional.empty());
       assertThat(
@@ -50,7 +50,7 @@ final class LaggingFollowerTest {
       assertThat(follower.get("/v1/values/app/a").body()).endsWith("old");
 
       cluster.network().stall(flow -> flow.initiator() != lagging && flow.receiver() == lagging);
-      operator.put("app/a", TestCluster.SECRET + "new");
+      operator.put("secret/app/a", TestCluster.SECRET + "new");
       operator.access().revokeToken(revoked.id());
       String fresh = operator.access().createToken("app", false, Optional.empty()).token();
       var read = async(() -> follower.get("/v1/values/app/a"));
@@ -78,7 +78,7 @@ final class LaggingFollowerTest {
       assertThat(revokedRead.join().statusCode()).isEqualTo(401);
       // If the link stalled with the proposal in flight, the follower cannot know the outcome.
       assertThat(revokedWrite.join().body()).containsAnyOf("TOKEN_UNKNOWN", "OUTCOME_UNKNOWN");
-      assertThat(operator.get("app/evil")).isEmpty();
+      assertThat(operator.get("secret/app/evil")).isEmpty();
     }
   }
 

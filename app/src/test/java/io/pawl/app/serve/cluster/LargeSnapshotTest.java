@@ -82,7 +82,7 @@ final class LargeSnapshotTest {
   private static void fill(TestCluster cluster) {
     try (PawlClient pawl = cluster.client(0)) {
       for (int i = 0; i < MEGABYTES; i++) {
-        pawl.put("bulk/" + i, MEGABYTE);
+        pawl.put("secret/bulk/" + i, MEGABYTE);
       }
     }
     // The first request may join a snapshot that was already in progress.

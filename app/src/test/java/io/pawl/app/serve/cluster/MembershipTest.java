@@ -60,7 +60,7 @@ final class MembershipTest {
 
     private void run() {
       for (int n = 0; !closed; n++) {
-        String name = "load/%06d".formatted(n);
+        String name = "secret/load/%06d".formatted(n);
         acknowledge(name, pawl.put(name, SECRET + n).version());
         LockSupport.parkNanos(INTERVAL_NANOS);
       }
@@ -105,7 +105,7 @@ final class MembershipTest {
         PawlClient pawl = running.client(running.leader())) {
       load.close();
       Map<String, Long> found = new HashMap<>();
-      pawl.list("load/").forEach(value -> found.put(value.name(), value.version()));
+      pawl.list("secret/load/").forEach(value -> found.put(value.name(), value.version()));
       assertThat(found)
           .isNotEmpty()
           .isEqualTo(load.stored)

@@ -89,7 +89,8 @@ final class ReplicationTest {
       assertThat(cluster.member(i).sendRaw(request)).startsWith("HTTP/1.1 204 ");
     }
 
-    assertThat(cluster.client(0).get(name).orElseThrow().version()).isEqualTo(cluster.size());
+    assertThat(cluster.client(0).get("secret/" + name).orElseThrow().version())
+        .isEqualTo(cluster.size());
   }
 
   @Test
@@ -146,17 +147,17 @@ final class ReplicationTest {
   void a_change_stream_has_no_gaps_or_duplicates_during_a_rolling_restart() throws IOException {
     try (PawlClient client = cluster.client(0);
         Stream<PawlClient.Event> events =
-            client.watch("watched", client.cluster().status().revision().orElseThrow())) {
+            client.watch("secret/watched", client.cluster().status().revision().orElseThrow())) {
       int changes = 3 * cluster.size();
       CompletableFuture<List<Long>> versions =
           CompletableFuture.supplyAsync(
               () -> events.limit(changes).map(PawlClient.Event::version).toList());
       for (int i = 0; i < cluster.size(); i++) {
-        assertThat(client.put("watched", SECRET).version()).isPositive();
+        assertThat(client.put("secret/watched", SECRET).version()).isPositive();
         cluster.stop(i);
-        assertThat(client.put("watched", SECRET).version()).isPositive();
+        assertThat(client.put("secret/watched", SECRET).version()).isPositive();
         cluster.start(i);
-        assertThat(client.put("watched", SECRET).version()).isPositive();
+        assertThat(client.put("secret/watched", SECRET).version()).isPositive();
         cluster.awaitReady();
         // Makes the last entry before the next restart one that changes no value.
         assertThat(client.rotateKey(Purpose.STORAGE).key()).isPositive();

@@ -104,7 +104,7 @@ final class CorruptionTest {
 
     try (PawlClient pawl = cluster.client(leader)) {
       for (int i = 0; i < VALUES; i++) {
-        assertThat(pawl.get("v" + i).orElseThrow().text()).isEqualTo(CONTENT);
+        assertThat(pawl.get("secret/v" + i).orElseThrow().text()).isEqualTo(CONTENT);
       }
     }
     assertServesEverything(leader);

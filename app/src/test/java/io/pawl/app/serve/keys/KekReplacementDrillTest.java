@@ -43,7 +43,7 @@ final class KekReplacementDrillTest {
           () -> {
             try (pawl) {
               for (int n = 0; !closed; n = acknowledged.incrementAndGet()) {
-                pawl.put(PREFIX + n, SECRET + n);
+                pawl.put("secret/" + PREFIX + n, SECRET + n);
               }
             }
           };

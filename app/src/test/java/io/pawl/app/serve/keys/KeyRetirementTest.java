@@ -54,7 +54,7 @@ final class KeyRetirementTest {
         new TestCluster(directory, TestCluster.Kind.IN_PROCESS, "mvstore", "mvstore", "mvstore");
     cluster.awaitMembers(0, 1, 2);
     pawl = cluster.client(0);
-    pawl.put("a", SECRET);
+    pawl.put("secret/a", SECRET);
     storage = active(Purpose.STORAGE);
     raft = active(Purpose.RAFT);
   }
@@ -141,7 +141,7 @@ final class KeyRetirementTest {
 
     // Only a full member can form a quorum with n2.
     cluster.stop(0);
-    pawl.put("b", SECRET);
+    pawl.put("secret/b", SECRET);
   }
 
   @Test

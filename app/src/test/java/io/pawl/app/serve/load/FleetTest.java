@@ -64,7 +64,7 @@ final class FleetTest {
     node.start();
     sockets = socketsTrusting(memberCa.file());
     try (PawlClient pawl = operator()) {
-      pawl.access().allow("app", Level.WRITE, "app/");
+      pawl.access().allow("app", Level.WRITE, "secret/app/");
       token = pawl.access().createToken("app", false, Optional.empty()).token();
     }
   }
@@ -125,14 +125,14 @@ final class FleetTest {
     watches.forEach(watch -> readUntil(watch, "app/0000"));
 
     try (PawlClient pawl = operator();
-        Stream<PawlClient.Event> events = pawl.watch("app/", 0)) {
+        Stream<PawlClient.Event> events = pawl.watch("secret/app/", 0)) {
       assertThat(
               events
                   .limit(transactions * 1000L)
-                  .map(it -> it.version() + it.name().substring(0, 8)))
+                  .map(it -> it.version() + it.name().substring(0, 15)))
           .isEqualTo(
               IntStream.range(0, transactions * 1000)
-                  .mapToObj(i -> "%dapp/%04d".formatted(i / 1000 + 1, i % 1000))
+                  .mapToObj(i -> "%dsecret/app/%04d".formatted(i / 1000 + 1, i % 1000))
                   .toList());
     }
   }

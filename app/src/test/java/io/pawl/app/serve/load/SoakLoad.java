@@ -52,7 +52,7 @@ final class SoakLoad implements AutoCloseable {
           ClientSettings.of(cluster.member(i).url(), cluster.memberCa().file())
               .withTimeout(Deadline.TIMEOUT)
               .withLogin(login);
-      String prefix = cluster.node(i).name + "/";
+      String prefix = "secret/" + cluster.node(i).name + "/";
       clients.add(Background.run(prefix, () -> run(settings, prefix)));
     }
   }
@@ -74,7 +74,7 @@ final class SoakLoad implements AutoCloseable {
   static void fillHistory(PawlClient client) {
     AtomicLong remaining = new AtomicLong(StateMachine.RESULT_RETENTION);
     Background.forEach(
-        IntStream.range(0, FILLING_THREADS).mapToObj(i -> "f/" + i).toList(),
+        IntStream.range(0, FILLING_THREADS).mapToObj(i -> "secret/f/" + i).toList(),
         name -> fill(client, name, remaining));
   }
 
@@ -95,7 +95,7 @@ final class SoakLoad implements AutoCloseable {
           overwrite(client, prefix + i);
           assertThat(events.next().name()).isEqualTo(prefix + i);
           // A random name compresses poorly, so the audit log reaches its limit within minutes.
-          assertThat(client.get(randomText(MISSING_NAME_LENGTH))).isEmpty();
+          assertThat(client.get("secret/" + randomText(MISSING_NAME_LENGTH))).isEmpty();
         }
       }
       logins.increment();

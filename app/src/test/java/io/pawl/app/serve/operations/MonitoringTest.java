@@ -139,7 +139,7 @@ final class MonitoringTest {
 
   /** Neither a rotation nor a client's bad ciphertext is a reason to alert. */
   private void useTheCluster() {
-    cluster.client(0).put("payroll", TestCluster.SECRET);
+    cluster.client(0).put("secret/payroll", TestCluster.SECRET);
     rotate();
     prometheus.awaitMatch(
         "sum(pawl_key_encryptions_total{key='%s'}) >= 1".formatted(activeStorageKey()));

@@ -68,16 +68,16 @@ final class DisasterRecoveryTest {
   }
 
   private static void assertFullyRestored(PawlClient pawl) {
-    assertThat(pawl.get("a").orElseThrow().text()).isEqualTo(SECRET + 2);
-    assertThat(pawl.get("a", 1).orElseThrow().text()).isEqualTo(SECRET + 1);
+    assertThat(pawl.get("secret/a").orElseThrow().text()).isEqualTo(SECRET + 2);
+    assertThat(pawl.get("secret/a", 1).orElseThrow().text()).isEqualTo(SECRET + 1);
     assertThat(pawl.keys().keys())
         .filteredOn(key -> key.origin().isEmpty())
         .extracting(KeyApi.Key::purpose)
         .containsExactlyInAnyOrder("storage", "raft");
-    assertThat(pawl.put("a", SECRET + 3).version()).isEqualTo(3);
+    assertThat(pawl.put("secret/a", SECRET + 3).version()).isEqualTo(3);
     Deadline.await(
         () -> "no value is under a restored key", () -> pawl.keys().leftToReencrypt() == 0);
-    assertThat(pawl.get("a", 1).orElseThrow().text()).isEqualTo(SECRET + 1);
+    assertThat(pawl.get("secret/a", 1).orElseThrow().text()).isEqualTo(SECRET + 1);
   }
 
   @Test
@@ -99,7 +99,7 @@ final class DisasterRecoveryTest {
         assertThat(restored.access().tokens()).isEmpty();
         assertThatThrownBy(restored.cluster()::init).hasMessageContaining("ALREADY_INITIALIZED");
       }
-      assertThat(old.get("a").orElseThrow().text()).isEqualTo(SECRET + 2);
+      assertThat(old.get("secret/a").orElseThrow().text()).isEqualTo(SECRET + 2);
     }
   }
 

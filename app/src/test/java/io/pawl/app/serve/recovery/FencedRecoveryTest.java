@@ -25,7 +25,7 @@ final class FencedRecoveryTest {
         new TestCluster(directory, Kind.AUDITED, "rocksdb", "mvstore", "rocksdb")) {
       cluster.awaitMembers(0, 1, 2);
       cluster.stop(2);
-      cluster.client(0).put("a", "acknowledged");
+      cluster.client(0).put("secret/a", "acknowledged");
       Deadline.await(
           () -> "n1 and n2 have the same log",
           () -> cluster.member(0).status().last().equals(cluster.member(1).status().last()));

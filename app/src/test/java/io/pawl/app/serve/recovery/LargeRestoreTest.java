@@ -54,9 +54,9 @@ final class LargeRestoreTest {
       int receiver = cluster.leader();
       try (PawlClient pawl = cluster.member(receiver).withTimeout(TIMEOUT).pawlClient()) {
         Path backup = directory.resolve("backup");
-        IntStream.range(0, MEGABYTES).forEach(i -> pawl.put("bulk/" + i, MEGABYTE));
+        IntStream.range(0, MEGABYTES).forEach(i -> pawl.put("secret/bulk/" + i, MEGABYTE));
         var unused = pawl.cluster().backup(backup);
-        pawl.put("bulk/0", "later");
+        pawl.put("secret/bulk/0", "later");
 
         restoreAndDestroy(pawl, backup, cluster, receiver);
 

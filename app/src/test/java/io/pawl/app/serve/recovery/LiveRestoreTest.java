@@ -93,7 +93,7 @@ final class LiveRestoreTest {
       cluster.stop(2);
 
       pawl.cluster().restore(backup, directory.resolve("undo"), false, (step, bytes, total) -> {});
-      pawl.put("new", "acknowledged");
+      pawl.put("secret/new", "acknowledged");
       cluster.stop(1);
       cluster.start(2);
 
@@ -110,7 +110,7 @@ final class LiveRestoreTest {
     try (TestCluster cluster = new TestCluster(directory, Kind.IN_PROCESS, "rocksdb");
         PawlClient pawl = cluster.client(0)) {
       Path backup = backUpAndChange(pawl);
-      pawl.put("undone", "later");
+      pawl.put("secret/undone", "later");
       RestoreListener stopAfterCommit =
           (step, bytes, total) -> {
             if (step == RestoreListener.Step.LOADING) {
@@ -185,9 +185,9 @@ final class LiveRestoreTest {
 
   private Path backUpAndChange(PawlClient pawl) throws IOException {
     Path backup = directory.resolve("backup");
-    pawl.put("db", "backed up");
+    pawl.put("secret/db", "backed up");
     var unused = pawl.cluster().backup(backup);
-    pawl.put("db", "later");
+    pawl.put("secret/db", "later");
     return backup;
   }
 

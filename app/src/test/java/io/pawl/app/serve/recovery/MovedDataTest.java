@@ -42,7 +42,7 @@ final class MovedDataTest {
     cluster.stop(2);
     try (PawlClient pawl = cluster.client(0)) {
       token = pawl.access().createToken("admin", true, Optional.empty()).token();
-      pawl.put("late", SECRET);
+      pawl.put("secret/late", SECRET);
     }
     for (int i = 0; i < 3; i++) {
       // Copying a running node leaves out what its store has not flushed.
@@ -101,7 +101,7 @@ final class MovedDataTest {
       assertThat(Output.of("recover", "--force", "--addr", cluster.member(2).url()).out())
           .contains("n3 is the first member");
       String forced = stale.keys().cluster();
-      assertThat(stale.get("late")).isEmpty();
+      assertThat(stale.get("secret/late")).isEmpty();
 
       assertThat(cluster.member(0).members())
           .extracting(ClusterApi.Member::role)
@@ -110,7 +110,7 @@ final class MovedDataTest {
           .hasMessageContaining("n3 has started a recovery too");
       assertThat(newer.cluster().forceRecovery().cluster()).isNotEqualTo(forced);
 
-      assertThat(newer.get("late").orElseThrow().text()).isEqualTo(SECRET);
+      assertThat(newer.get("secret/late").orElseThrow().text()).isEqualTo(SECRET);
     }
   }
 }

@@ -62,7 +62,7 @@ final class ForgedConfigurationTest {
   void a_stale_member_with_a_forged_term_does_not_overwrite_committed_entries() throws IOException {
     cluster.stop(2);
     try (PawlClient pawl = cluster.client(0)) {
-      pawl.put("committed", SECRET);
+      pawl.put("secret/committed", SECRET);
     }
     cluster.stopAll();
     TestNode stale = cluster.node(2);
@@ -84,7 +84,7 @@ final class ForgedConfigurationTest {
   void the_first_member_can_be_rewound_to_lead_alone_but_cannot_impose_that_history()
       throws IOException {
     try (PawlClient pawl = cluster.client(0)) {
-      pawl.put("committed", SECRET);
+      pawl.put("secret/committed", SECRET);
     }
     cluster.stopAll();
     TestNode first = cluster.node(0);
@@ -112,7 +112,7 @@ final class ForgedConfigurationTest {
     cluster.start(2);
     cluster.awaitReady();
     try (PawlClient pawl = cluster.client(0)) {
-      pawl.put("committed", SECRET);
+      pawl.put("secret/committed", SECRET);
     }
     cluster.stopAll();
     TestNode first = cluster.node(0);
@@ -127,7 +127,7 @@ final class ForgedConfigurationTest {
   @Test
   void the_first_member_cannot_impose_a_fork_by_replaying_the_first_join() throws IOException {
     try (PawlClient pawl = cluster.client(0)) {
-      pawl.put("committed", SECRET);
+      pawl.put("secret/committed", SECRET);
     }
     cluster.stopAll();
     TestNode first = cluster.node(0);
@@ -146,7 +146,7 @@ final class ForgedConfigurationTest {
   @Test
   void a_configuration_of_a_later_term_does_not_vouch_for_a_fork() throws IOException {
     try (PawlClient pawl = cluster.client(0)) {
-      pawl.put("committed", SECRET);
+      pawl.put("secret/committed", SECRET);
     }
     assertThat(cluster.member(2).get("/v1/values/committed").body()).isEqualTo(SECRET);
     cluster.stopAll();
@@ -178,7 +178,7 @@ final class ForgedConfigurationTest {
   void a_cluster_shrinks_to_one_member_restarts_and_grows_again() throws IOException {
     cluster.stop(2);
     try (PawlClient pawl = cluster.client(0)) {
-      pawl.put("committed", SECRET);
+      pawl.put("secret/committed", SECRET);
       pawl.cluster().removeMember("n3");
       pawl.cluster().removeMember("n2");
     }
@@ -223,7 +223,7 @@ final class ForgedConfigurationTest {
     first.awaitReady();
     try (PawlClient pawl = cluster.client(0)) {
       for (int i = 0; i < 2 * genuineEntries; i++) {
-        pawl.put("forked", SECRET);
+        pawl.put("secret/forked", SECRET);
       }
       var unused = pawl.cluster().takeSnapshot();
     }
@@ -268,7 +268,7 @@ final class ForgedConfigurationTest {
         () -> "the majority elects a leader in a later term",
         () -> hasLeaderAfterForgedTerm(1) && hasLeaderAfterForgedTerm(2));
     try (PawlClient pawl = cluster.client(1)) {
-      pawl.put("after", SECRET);
+      pawl.put("secret/after", SECRET);
     }
     Deadline.await(
         () -> "the other healthy member has the write",

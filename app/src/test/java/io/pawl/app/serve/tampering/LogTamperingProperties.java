@@ -82,10 +82,10 @@ final class LogTamperingProperties {
     try (TestNode node = new TestNode(home)) {
       for (int term = 1; term <= 2; term++) {
         try (PawlClient pawl = node.start().http().pawlClient()) {
-          pawl.put("app/a", "before " + term);
+          pawl.put("secret/app/a", "before " + term);
           assertThat(pawl.rotateKey(Purpose.RAFT).key()).isPositive();
-          pawl.put("app/a", "after " + term);
-          pawl.put("app/b", "after " + term);
+          pawl.put("secret/app/a", "after " + term);
+          pawl.put("secret/app/b", "after " + term);
         }
         cluster = node.clusterId();
         node.stop();

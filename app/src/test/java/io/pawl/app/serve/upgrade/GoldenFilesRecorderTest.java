@@ -96,10 +96,10 @@ final class GoldenFilesRecorderTest {
   }
 
   private static void writeEveryKindOfRow(TestHttpClient http, PawlClient pawl) {
-    pawl.put(GoldenFiles.VALUE, GoldenFiles.PLAINTEXT);
-    pawl.put(GoldenFiles.VALUE, "newer");
-    pawl.put("gone", "x");
-    pawl.delete("gone", Condition.NONE).orThrow();
+    pawl.put("secret/" + GoldenFiles.VALUE, GoldenFiles.PLAINTEXT);
+    pawl.put("secret/" + GoldenFiles.VALUE, "newer");
+    pawl.put("secret/gone", "x");
+    pawl.delete("secret/gone", Condition.NONE).orThrow();
     VaultApiClient vault = pawl.vaultApi();
     vault.write("secret/metadata/app/db", Map.of("custom_metadata", Map.of("owner", "billing")));
     vault.write(

@@ -152,8 +152,8 @@ final class PreviousReleaseTest {
       load.awaitWrites(WRITES_PER_STEP);
       Set<String> before = segmentStarts(leader);
       while (before.containsAll(segmentStarts(leader))) {
-        client.put("filler", "x".repeat(1_000_000));
-        client.deleteWithHistory("filler", Condition.NONE).orThrow();
+        client.put("secret/filler", "x".repeat(1_000_000));
+        client.deleteWithHistory("secret/filler", Condition.NONE).orThrow();
       }
       Deadline.await(
           () -> leader.name + " has purged the segments that start at " + before,

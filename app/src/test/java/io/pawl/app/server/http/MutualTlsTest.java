@@ -63,8 +63,8 @@ final class MutualTlsTest {
     node.start();
     TestHttpClient operator = clientFor("ops");
     try (PawlClient admin = operator.pawlClient()) {
-      admin.access().allow("billing", Level.WRITE, "billing/");
-      admin.access().allow("jürgen", Level.WRITE, "jürgen/");
+      admin.access().allow("billing", Level.WRITE, "secret/billing/");
+      admin.access().allow("jürgen", Level.WRITE, "secret/jürgen/");
     }
     assertThat(operator.put("billing/a", "1").statusCode()).isEqualTo(204);
     assertThat(operator.put("other/a", "2").statusCode()).isEqualTo(204);
@@ -140,8 +140,8 @@ final class MutualTlsTest {
 
     try (PawlClient billing = PawlClient.connect(settings.withToken(token));
         PawlClient anonymous = PawlClient.connect(settings)) {
-      assertThat(billing.get("billing/a")).isPresent();
-      assertThatThrownBy(() -> anonymous.get("billing/a"))
+      assertThat(billing.get("secret/billing/a")).isPresent();
+      assertThatThrownBy(() -> anonymous.get("secret/billing/a"))
           .hasMessageContaining("NOT_AUTHENTICATED");
     }
   }

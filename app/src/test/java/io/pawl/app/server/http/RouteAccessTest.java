@@ -134,8 +134,8 @@ final class RouteAccessTest {
     operator.access().revokeToken(revoked.id());
     operator.access().deny(Sender.DENIED_OPERATOR.principal);
     operator.access().forceDenial(Sender.DENIED_TOKEN.principal);
-    operator.access().allow(Sender.OWNER.principal, Level.WRITE, "app/");
-    operator.access().allow(Sender.OWNER_TOKEN.principal, Level.WRITE, "app/");
+    operator.access().allow(Sender.OWNER.principal, Level.WRITE, "secret/app/");
+    operator.access().allow(Sender.OWNER_TOKEN.principal, Level.WRITE, "secret/app/");
     Stream.of(
             Sender.DENIED_TOKEN,
             Sender.UNPRIVILEGED_TOKEN,
@@ -232,8 +232,8 @@ final class RouteAccessTest {
     for (int member = 0; member < cluster.size(); member++) {
       for (Sender sender : senders(expected, true)) {
         if (needsValue && !isValueIntact) {
-          operator.put("app/a", "1");
-          operator.put("app/a", "2");
+          operator.put("secret/app/a", "1");
+          operator.put("secret/app/a", "2");
         }
         check(expected, member, List.of(sender));
         isValueIntact = !expected.audit().equals("write");

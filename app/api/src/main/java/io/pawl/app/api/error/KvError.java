@@ -7,7 +7,7 @@ import io.pawl.domain.fault.Sentinel;
 /** The errors of the KV secrets engine. */
 public enum KvError implements Sentinel {
   VALUE_UNKNOWN(
-      Kind.NOT_FOUND, "There is no value with this name.", "List the names with `pawl list`."),
+      Kind.NOT_FOUND, "There is no value at this path.", "List the paths with `pawl list MOUNT/`."),
   CONDITION_REQUIRED(
       Kind.PRECONDITION_REQUIRED,
       "The value only accepts conditional writes.",

@@ -19,7 +19,7 @@ final class ManySecretsTest extends ConsoleTest {
   static void addSecrets() {
     List<ValueApi.Change> changes =
         IntStream.range(0, 100_000)
-            .mapToObj(i -> ValueApi.Change.put("tenants/t%05d".formatted(i), "x"))
+            .mapToObj(i -> ValueApi.Change.put("secret/tenants/t%05d".formatted(i), "x"))
             .toList();
     Lists.partition(changes, 1000).forEach(batch -> operator.apply(batch).orThrow());
   }

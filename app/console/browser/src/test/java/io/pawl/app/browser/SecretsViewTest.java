@@ -76,7 +76,7 @@ final class SecretsViewTest extends ConsoleTest {
 
   @Test
   void a_new_secret_never_replaces_an_existing_one() throws IOException {
-    operator.put("new/taken", "first").orThrow();
+    operator.put("secret/new/taken", "first").orThrow();
 
     signIn("secrets?path=secret/new/");
     browser.click("New secret");
@@ -99,11 +99,11 @@ final class SecretsViewTest extends ConsoleTest {
 
   @Test
   void an_edit_overwrites_a_concurrent_change_only_after_showing_it() throws IOException {
-    operator.put("conflict", "host=a\nport=1").orThrow();
+    operator.put("secret/conflict", "host=a\nport=1").orThrow();
     signIn("secrets?path=secret/conflict");
     browser.click("Edit");
     browser.type("Value", "host=mine\nport=1");
-    operator.put("conflict", "host=theirs\nport=1").orThrow();
+    operator.put("secret/conflict", "host=theirs\nport=1").orThrow();
 
     browser.click("Save");
     browser.awaitText("This secret changed while you were editing");
@@ -149,7 +149,7 @@ final class SecretsViewTest extends ConsoleTest {
 
   @Test
   void a_deleted_secret_can_be_restored() throws IOException {
-    operator.put("deleted", "kept").orThrow();
+    operator.put("secret/deleted", "kept").orThrow();
     signIn("secrets?path=secret/deleted");
 
     browser.click("Delete");
@@ -363,14 +363,14 @@ final class SecretsViewTest extends ConsoleTest {
   @ParameterizedTest
   @MethodSource("fragileValues")
   void an_edit_keeps_the_bytes_and_the_media_type(String type, Bytes content) {
-    operator.apply(List.of(ValueApi.Change.put("fragile", content, type))).orThrow();
+    operator.apply(List.of(ValueApi.Change.put("secret/fragile", content, type))).orThrow();
     signIn("secrets?path=secret/fragile");
 
     browser.click("Edit");
     browser.click("Save");
     browser.awaitText("Saved version");
 
-    assertThat(operator.get("fragile").orElseThrow())
+    assertThat(operator.get("secret/fragile").orElseThrow())
         .returns(content, PawlClient.Value::bytes)
         .returns(type, PawlClient.Value::mediaType);
   }
@@ -397,8 +397,8 @@ final class SecretsViewTest extends ConsoleTest {
     operator
         .apply(
             List.of(
-                ValueApi.Change.put("markup/../" + name, MARKUP),
-                ValueApi.Change.put(name, "decoy")))
+                ValueApi.Change.put("secret/markup/../" + name, MARKUP),
+                ValueApi.Change.put("secret/" + name, "decoy")))
         .orThrow();
     signIn("secrets?path=secret/markup/");
 
@@ -416,7 +416,9 @@ final class SecretsViewTest extends ConsoleTest {
   @Test
   void a_dot_segment_in_a_name_does_not_send_a_request_to_another_path() {
     operator
-        .apply(List.of(ValueApi.Change.put("..", "x"), ValueApi.Change.put("./hidden", "x")))
+        .apply(
+            List.of(
+                ValueApi.Change.put("secret/..", "x"), ValueApi.Change.put("secret/./hidden", "x")))
         .orThrow();
     signIn("secrets?path=secret/");
 

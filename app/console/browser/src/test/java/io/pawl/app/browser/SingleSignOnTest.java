@@ -127,9 +127,10 @@ final class SingleSignOnTest {
   void with_pawl_login() {
     Shell dana = logInWith("pawl login --no-browser");
 
-    assertThat(dana.run("pawl get 'billing/db#password'; pawl status; ! pawl get other"))
+    assertThat(
+            dana.run("pawl get secret/billing/db//password; pawl status; ! pawl get secret/other"))
         .contains("tickets", "oidc-dana", "NOT_PERMITTED");
-    dana.run("pawl logout && ! pawl get billing/db");
+    dana.run("pawl logout && ! pawl get secret/billing/db");
   }
 
   @Test
@@ -138,7 +139,7 @@ final class SingleSignOnTest {
 
     assertThat(dana.run("vault kv get -field=password secret/billing/db")).contains("tickets");
     String accessor = dana.run("vault read -field=accessor auth/token/lookup-self");
-    assertThat(operator.run("pawl access explain %s secret/data/billing/db".formatted(accessor)))
+    assertThat(operator.run("pawl access explain %s secret/billing/db".formatted(accessor)))
         .contains("group billing");
   }
 

@@ -78,6 +78,22 @@ final class KvMountTest {
   }
 
   @Test
+  void names_are_relative_to_the_mount_parameter_even_if_it_has_only_the_first_segments() {
+    operator.post("sys/mounts/team/kv", "type", "kv-v2").expect(204);
+    operator.send("PUT", "values/a?mount=team/kv", "x").expect(204);
+    operator.send("PUT", "values/kv/b?mount=team", "y").expect(204);
+
+    operator.get("values/b?mount=team/kv").expect(200, "y");
+    operator.get("values?mount=team&prefix=kv/&limit=1").expect(200, "\"next\":\"kv/a\"");
+    assertThat(operator.get("values?mount=team&prefix=kv/&after=kv/a").body())
+        .contains("\"kv/b\"")
+        .doesNotContain("\"kv/a\"");
+    operator.send("DELETE", "values/kv/c?mount=team", "").expect(404, "team/kv/c does not exist");
+    operator.get("values?mount=team").expect(404, "MOUNT_UNKNOWN");
+    operator.get("values/b?mount=team/kv/a").expect(404, "MOUNT_UNKNOWN");
+  }
+
+  @Test
   void no_api_for_values_reaches_into_a_login_method() {
     operator.post("sys/auth/k8s", "type", "kubernetes").expect(204);
 

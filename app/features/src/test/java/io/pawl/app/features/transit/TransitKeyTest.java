@@ -192,7 +192,7 @@ final class TransitKeyTest {
                 operator.send("DELETE", "values/a?mount=transit", ""),
                 operator.get("values?mount=transit"),
                 operator.get("changes?mount=transit"),
-                operator.post("transactions?mount=transit"),
+                operator.post("transactions?mount=transit", "changes", List.of()),
                 operator.post("access/app?mount=transit", "level", "write", "prefix", ""),
                 operator.send("DELETE", "access/app?mount=transit&prefix=", "")))
         .allSatisfy(reply -> reply.expect(404, "No KV engine is mounted"));

@@ -70,10 +70,6 @@ public final class Call {
     return new Call(method, target, headers, body, lease, found);
   }
 
-  public Call withMount(Mount mount) {
-    return matched(new Match(Optional.of(mount), match.wildcard()));
-  }
-
   /** The same request, with a method that means the same. */
   public Call withMethod(String synonym) {
     return new Call(synonym, target, headers, body, lease, match);

@@ -9,27 +9,21 @@ import com.google.common.collect.Lists;
 import com.google.common.primitives.Longs;
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.ValueApi;
-import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.features.kv.service.ChangeFeed;
 import io.pawl.app.features.kv.service.Edit;
 import io.pawl.app.features.kv.service.FeedEvent;
 import io.pawl.app.features.kv.service.ValueGrants;
 import io.pawl.app.features.kv.service.ValuePath;
-import io.pawl.app.features.kv.service.ValuePrefix;
 import io.pawl.app.features.kv.service.ValueReads;
 import io.pawl.app.features.kv.service.ValueWrites;
-import io.pawl.app.features.kv.state.KvMounts;
 import io.pawl.app.features.kv.state.ValueChange.Condition;
-import io.pawl.app.features.kv.state.ValueName;
 import io.pawl.app.features.kv.state.ValueVersion;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
 import io.pawl.app.server.pipeline.MountLookup;
 import io.pawl.app.server.pipeline.Operation;
-import io.pawl.app.server.state.mount.Mount;
-import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.wire.Bytes;
 import java.time.Instant;
@@ -46,63 +40,66 @@ public record ValueRoutes(ValueReads reads, ValueWrites writes, ValueGrants gran
   private static final String OCTET_STREAM = "application/octet-stream";
 
   public void addTo(Routes routes) {
-    add(routes, "GET", "/v1/values/*?history=true", this::history);
-    add(routes, "GET", "/v1/values/*", this::get);
-    add(routes, "PUT", "/v1/values/*", this::put);
-    add(routes, "DELETE", "/v1/values/*?history=true", call -> delete(call, true));
-    add(routes, "DELETE", "/v1/values/*", call -> delete(call, false));
-    add(
-        routes,
-        "POST",
-        "/v1/values/*?undo=true",
-        call -> writes.undo(path(call), condition(call)).map(ValueRoutes::written));
-    add(routes, "GET", "/v1/values", this::list);
-    add(routes, "POST", "/v1/transactions", this::transact);
-    add(routes, "GET", "/v1/changes", this::watch);
-    add(routes, "POST", "/v1/access/*", this::allow);
-    add(routes, "DELETE", "/v1/access/*?prefix", this::removeGrant);
+    addForValue(routes, "GET", "?history=true", this::history);
+    addForValue(routes, "GET", "", this::get);
+    addForValue(routes, "PUT", "", this::put);
+    addForValue(routes, "DELETE", "?history=true", (call, scope) -> delete(call, scope, true));
+    addForValue(routes, "DELETE", "", (call, scope) -> delete(call, scope, false));
+    addForValue(routes, "POST", "?undo=true", this::undo);
+    addForPrefix(routes, "GET", "/v1/values", this::list);
+    routes.addWithLookup("POST", "/v1/transactions", this::transact);
+    addForPrefix(routes, "GET", "/v1/changes", this::watch);
+    routes.addWithLookup("POST", "/v1/access/*", this::allow);
+    addForPrefix(routes, "DELETE", "/v1/access/*?prefix", this::removeGrant);
   }
 
-  /** Adds a route for the KV mount that {@code ?mount} names, by default {@code secret/}. */
-  private static void add(Routes routes, String method, String pattern, Routes.Handler handler) {
-    routes.addWithLookup(method, pattern, (call, mounts) -> inKvMount(call, mounts, handler));
+  private interface Handler {
+    Operation<Response> operation(Call call, Scope scope);
   }
 
-  private static Operation<Response> inKvMount(
-      Call call, MountLookup mounts, Routes.Handler handler) {
-    String name = call.parameter("mount").orElse(KvMounts.DEFAULT.path());
-    String path = name.endsWith("/") ? name : name + "/";
-    return mounts
-        .covering(path)
-        .filter(mount -> mount.path().equals(path) && KvMounts.isKv(mount))
-        .map(mount -> handler.operation(call.withMount(mount)))
-        .orElseGet(
-            () ->
-                Operation.refusedAfterBarrier(
-                    new Permission.Within(path),
-                    AccessError.MOUNT_UNKNOWN.fault("No KV engine is mounted at this path.")));
+  private static void addForValue(Routes routes, String method, String query, Handler handler) {
+    routes.addWithLookup(
+        method,
+        "/v1/values/*" + query,
+        (call, mounts) ->
+            Scope.resolve(call, mounts, call.wildcard(), scope -> handler.operation(call, scope)));
   }
 
+  private static void addForPrefix(Routes routes, String method, String pattern, Handler handler) {
+    routes.addWithLookup(
+        method,
+        pattern,
+        (call, mounts) ->
+            Scope.resolve(call, mounts, prefix(call), scope -> handler.operation(call, scope)));
+  }
+
+  /** The value that a route below a mount has matched. */
   static ValuePath path(Call call) {
     return ValuePath.of(call.mount(), call.wildcard());
   }
 
-  private Operation<Response> allow(Call call) {
+  private Operation<Response> allow(Call call, MountLookup mounts) {
     AccessApi.Grant grant = call.json(AccessApi.Grant.class);
+    return Scope.resolve(
+        call,
+        mounts,
+        grant.prefix(),
+        scope ->
+            grants
+                .allow(principal(call), grant.level(), scope.mount(), scope.inMount(grant.prefix()))
+                .map(Response::done));
+  }
+
+  private Operation<Response> removeGrant(Call call, Scope scope) {
     return grants
-        .allow(principal(call), grant.level(), call.mount(), grant.prefix())
+        .remove(principal(call), scope.mount(), scope.inMount(prefix(call)))
         .map(Response::done);
   }
 
-  private Operation<Response> removeGrant(Call call) {
-    String prefix = call.parameter("prefix").orElseThrow();
-    return grants.remove(principal(call), call.mount(), prefix).map(Response::done);
-  }
-
-  private Operation<Response> get(Call call) {
+  private Operation<Response> get(Call call, Scope scope) {
     Optional<String> cached = call.header("If-None-Match");
     return reads
-        .get(path(call), call.number("version").orElse(ValueReads.LATEST))
+        .get(scope.path(call.wildcard()), call.number("version").orElse(ValueReads.LATEST))
         .map(
             value -> {
               ValueVersion version = value.version();
@@ -121,60 +118,72 @@ public record ValueRoutes(ValueReads reads, ValueWrites writes, ValueGrants gran
             });
   }
 
-  private Operation<Response> history(Call call) {
-    ValuePath path = path(call);
-    ValueName name = path.name();
+  private Operation<Response> history(Call call, Scope scope) {
+    String name = call.wildcard();
     return reads
-        .history(path)
+        .history(scope.path(name))
         .map(history -> Lists.transform(history.versions(), version -> describe(name, version)))
-        .map(versions -> Response.json(new ValueApi.History(name.value(), versions)));
+        .map(versions -> Response.json(new ValueApi.History(name, versions)));
   }
 
-  private Operation<Response> list(Call call) {
+  private Operation<Response> list(Call call, Scope scope) {
     long limit =
         Longs.constrainToRange(call.number("limit").orElse(Long.MAX_VALUE), 1, Page.MAX_ITEMS);
     return reads
         .list(
-            prefix(call),
+            scope.prefix(prefix(call)),
             call.parameter("search").orElse(""),
-            call.parameter("after").orElse(""),
+            call.parameter("after").filter(it -> !it.isEmpty()).map(scope::inMount).orElse(""),
             (int) limit)
         .map(
             page -> {
               List<ValueApi.Version> values =
-                  Lists.transform(page.entries(), it -> describe(it.name(), it.version()));
-              return Response.json(new ValueApi.Page(values, page.next()));
+                  Lists.transform(
+                      page.entries(),
+                      it -> describe(scope.relative(it.name().value()), it.version()));
+              return Response.json(new ValueApi.Page(values, page.next().map(scope::relative)));
             });
   }
 
-  private Operation<Response> put(Call call) {
+  private Operation<Response> put(Call call, Scope scope) {
     String type = call.header("Content-Type").orElse(OCTET_STREAM);
     return writes
-        .put(new Edit.Store(path(call), condition(call), type, call.body()))
+        .put(new Edit.Store(scope.path(call.wildcard()), condition(call), type, call.body()))
         .map(ValueRoutes::written);
   }
 
-  private Operation<Response> delete(Call call, boolean withHistory) {
+  private Operation<Response> delete(Call call, Scope scope, boolean withHistory) {
     checkArgument(
         withHistory || call.parameter("history").orElse("false").equals("false"),
         "?history must be true or false.");
-    return writes.delete(path(call), condition(call), withHistory).map(ValueRoutes::written);
-  }
-
-  private Operation<Response> transact(Call call) {
-    List<ValueApi.Change> changes = call.json(ValueApi.Transaction.class).changes();
     return writes
-        .transact(changes.stream().map(change -> edit(call.mount(), change)).toList())
-        .map(written -> Response.revision(written.revision()));
+        .delete(scope.path(call.wildcard()), condition(call), withHistory)
+        .map(ValueRoutes::written);
   }
 
-  private static Edit edit(Mount mount, ValueApi.Change change) {
+  private Operation<Response> undo(Call call, Scope scope) {
+    return writes.undo(scope.path(call.wildcard()), condition(call)).map(ValueRoutes::written);
+  }
+
+  private Operation<Response> transact(Call call, MountLookup mounts) {
+    List<ValueApi.Change> changes = call.json(ValueApi.Transaction.class).changes();
+    return Scope.resolve(
+        call,
+        mounts,
+        changes.isEmpty() ? "" : changes.get(0).name(),
+        scope ->
+            writes
+                .transact(changes.stream().map(change -> edit(scope, change)).toList())
+                .map(written -> Response.revision(written.revision())));
+  }
+
+  private static Edit edit(Scope scope, ValueApi.Change change) {
     boolean isPut = change.put().isPresent();
     checkArgument(
         isPut != change.delete().isPresent()
             && isPut == (change.text().isPresent() != change.base64().isPresent()),
         "A change must have either put with text or base64, or delete.");
-    ValuePath path = ValuePath.of(mount, change.put().or(change::delete).orElseThrow());
+    ValuePath path = scope.path(change.name());
     Condition condition =
         change
             .if_()
@@ -188,40 +197,41 @@ public record ValueRoutes(ValueReads reads, ValueWrites writes, ValueGrants gran
     return new Edit.Store(path, condition, type, plaintext);
   }
 
-  private Operation<Response> watch(Call call) {
+  private Operation<Response> watch(Call call, Scope scope) {
     return reads
-        .watch(prefix(call), call.number("after"))
+        .watch(scope.prefix(prefix(call)), call.number("after"))
         .map(
             feed ->
                 Response.stream(
-                    "application/x-ndjson", () -> feed.next().thenApply(ValueRoutes::lines)));
+                    "application/x-ndjson",
+                    () -> feed.next().thenApply(batch -> lines(batch, scope))));
   }
 
-  private static ValuePrefix prefix(Call call) {
-    return new ValuePrefix(call.mount(), call.parameter("prefix").orElse(""));
+  private static String prefix(Call call) {
+    return call.parameter("prefix").orElse("");
   }
 
-  private static Bytes lines(ChangeFeed.Batch batch) {
+  private static Bytes lines(ChangeFeed.Batch batch, Scope scope) {
     List<ValueApi.ChangeEvent> lines =
         batch.events().isEmpty()
             ? List.of(
                 new ValueApi.ChangeEvent(
                     batch.revision(), Optional.empty(), Optional.empty(), Optional.empty()))
-            : Lists.transform(batch.events(), ValueRoutes::line);
+            : Lists.transform(batch.events(), event -> line(event, scope));
     return Bytes.utf8(lines.stream().map(Json::write).collect(joining("\n", "", "\n")));
   }
 
-  private static ValueApi.ChangeEvent line(FeedEvent event) {
+  private static ValueApi.ChangeEvent line(FeedEvent event, Scope scope) {
     return new ValueApi.ChangeEvent(
         event.revision(),
-        Optional.of(event.value().name().value()),
+        Optional.of(scope.relative(event.value().name().value())),
         Optional.of(event.value().version()),
         Optional.of(event.value().deleted() ? "deleted" : "stored"));
   }
 
-  private static ValueApi.Version describe(ValueName name, ValueVersion version) {
+  private static ValueApi.Version describe(String name, ValueVersion version) {
     return new ValueApi.Version(
-        name.value(),
+        name,
         version.number(),
         Long.toString(version.revision()),
         version.length(),

@@ -60,7 +60,7 @@ public final class ValueGrants {
                   rules.stream().filter(rule -> !removed.contains(rule.pattern())).toList();
               if (kept.size() == rules.size()) {
                 throw AccessError.RULE_UNKNOWN.fault(
-                    "%s has no rule for prefix '%s'.", principal, prefix);
+                    "%s has no rule for %s.", principal, mount.path() + prefix);
               }
               return kept;
             })

@@ -82,7 +82,7 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
         .map(
             value -> {
               if (value.plaintext().isEmpty()) {
-                throw notFound(path.name(), number);
+                throw notFound(path, number);
               }
               return value;
             });
@@ -95,7 +95,7 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
             path.permission(Section.DATA, Capability.READ),
             context ->
                 read(path.name(), number, context)
-                    .thenApply(found -> found.orElseThrow(() -> notFound(path.name(), number))))
+                    .thenApply(found -> found.orElseThrow(() -> notFound(path, number))))
         .withResources(path.toString());
   }
 
@@ -142,7 +142,7 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
             path.permission(Section.METADATA, Capability.READ),
             context ->
                 completedFuture(
-                    history(path.name(), context).orElseThrow(() -> notFound(path.name(), LATEST))))
+                    history(path.name(), context).orElseThrow(() -> notFound(path, LATEST))))
         .withResources(path.toString());
   }
 
@@ -306,9 +306,9 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
         .withResources(prefix.toString());
   }
 
-  static Fault notFound(ValueName name, long number) {
+  static Fault notFound(ValuePath path, long number) {
     return number == LATEST
-        ? KvError.VALUE_UNKNOWN.fault("%s does not exist.", name.value())
-        : KvError.VERSION_UNKNOWN.fault("%s has no version %s.", name.value(), number);
+        ? KvError.VALUE_UNKNOWN.fault("%s does not exist.", path)
+        : KvError.VERSION_UNKNOWN.fault("%s has no version %s.", path, number);
   }
 }

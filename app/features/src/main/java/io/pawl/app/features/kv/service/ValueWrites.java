@@ -217,7 +217,7 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
     return Operation.readModifyWrite(name, permission, conflicts, modify)
         .mapInContext(
             (decided, context) -> {
-              Result result = redacted(decided.result(), List.of(path), context);
+              Result result = forCaller(decided.result(), List.of(path), context);
               long at = decided.command().map(Write::at).orElseGet(context::now);
               return stored(path, written(result, at, context), context);
             })
@@ -231,7 +231,7 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
             found ->
                 found
                     .filter(value -> value.plaintext().isPresent())
-                    .orElseThrow(() -> ValueReads.notFound(path.name(), ValueReads.LATEST)));
+                    .orElseThrow(() -> ValueReads.notFound(path, ValueReads.LATEST)));
   }
 
   private CompletableFuture<Write> encrypt(Edit.Store edit, Permitted permitted, Context context) {
@@ -247,7 +247,7 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
    */
   private static Condition implied(ValuePath path, ValueReads.Value current, Context context) {
     if (current.metadata().settings().combinedWith(defaults(path, context)).casRequired()) {
-      throw KvError.CONDITION_REQUIRED.fault("cas_required is set for %s.", path.name().value());
+      throw KvError.CONDITION_REQUIRED.fault("%s has cas_required set.", path);
     }
     return new Condition(current.version().revision());
   }
@@ -257,8 +257,7 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
     Optional<ValueHistory> history = ValueReads.history(path.name(), context);
     long newest = history.map(ValueHistory::newestNumber).orElse(0L);
     if (newest != expected) {
-      throw KvError.VERSION_MISMATCH.fault(
-          "%s is at version %s, not %s.", path.name().value(), newest, expected);
+      throw KvError.VERSION_MISMATCH.fault("%s is at version %s, not %s.", path, newest, expected);
     }
     return history
         .flatMap(ValueHistory::current)
@@ -302,20 +301,28 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
     long at = context.now();
     return context
         .propose(new Write(at, defaults(paths.get(0), context), changes))
-        .thenApply(result -> written(redacted(result, paths, context), at, context));
+        .thenApply(result -> written(forCaller(result, paths, context), at, context));
   }
 
   private static ValueSettings defaults(ValuePath path, Context context) {
     return KvMounts.defaultsOf(context.lookUpMount(path.mount()));
   }
 
-  /** Removes the current ETag from a conflict, unless the caller may read all the values. */
-  private static Result redacted(Result result, List<ValuePath> paths, Context.Read context) {
-    return isRefused(result, KvError.VERSION_MISMATCH)
-            && !paths.stream()
-                .allMatch(path -> context.permits(path.permission(Section.DATA, READ)))
-        ? new Refused(KvError.VERSION_MISMATCH, "A precondition does not hold.")
-        : result;
+  /**
+   * Removes the current ETag from a conflict, unless the caller may read all the values. Completes
+   * the name that a refusal starts with to a path, which the state machine does not know.
+   */
+  private static Result forCaller(Result result, List<ValuePath> paths, Context.Read context) {
+    if (!(result instanceof Refused refused)) {
+      return result;
+    }
+    if (refused.sentinel() == KvError.VERSION_MISMATCH
+        && !paths.stream().allMatch(path -> context.permits(path.permission(Section.DATA, READ)))) {
+      return new Refused(KvError.VERSION_MISMATCH, "A precondition does not hold.");
+    }
+    return paths.stream().anyMatch(path -> refused.detail().startsWith(path.name().value() + " "))
+        ? new Refused(refused.sentinel(), paths.get(0).mount().path() + refused.detail())
+        : refused;
   }
 
   private static boolean isRefused(Result result, Sentinel reason) {

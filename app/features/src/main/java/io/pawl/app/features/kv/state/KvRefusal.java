@@ -37,7 +37,7 @@ public enum KvRefusal implements RefusalCode {
       AccessError.NOT_PERMITTED,
       "{name} exists, and no policy grants update."),
   CONDITION_REQUIRED(
-      code(10).withNames("name"), KvError.CONDITION_REQUIRED, "cas_required is set for {name}."),
+      code(10).withNames("name"), KvError.CONDITION_REQUIRED, "{name} has cas_required set."),
   METADATA_TOO_LARGE(
       code(11).withNames("name").withNumbers("maxKeys", "maxBytes"),
       CoreError.INPUT_MALFORMED,

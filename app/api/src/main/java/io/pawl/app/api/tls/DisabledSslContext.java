@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.client;
+package io.pawl.app.api.tls;
 
 import java.security.SecureRandom;
 import javax.net.ssl.KeyManager;
@@ -18,9 +18,10 @@ import org.jspecify.annotations.Nullable;
  * then, and the default one loads all public CAs, which would dominate the run time of a CLI
  * command.
  */
-final class DisabledSslContext extends SSLContextSpi {
+public final class DisabledSslContext extends SSLContextSpi {
+  private DisabledSslContext() {}
 
-  static SSLContext context() {
+  public static SSLContext context() {
     return new SSLContext(new DisabledSslContext(), null, "none") {};
   }
 
