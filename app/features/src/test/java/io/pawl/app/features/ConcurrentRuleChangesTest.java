@@ -40,8 +40,8 @@ final class ConcurrentRuleChangesTest {
       operator = api.operator;
       operator.post("sys/mounts/team", "type", "kv-v2").expect(204);
       operator.post("sys/auth/approle", "type", "approle").expect(204);
-      operator.post(ROLE, "token_policies", "app").expect(204);
       api.putPolicy("app", Rule.of("secret/*", CREATE, UPDATE), Rule.of("team/data/*", READ));
+      operator.post(ROLE, "token_policies", "app").expect(204);
       app = api.withToken(operator.post("auth/token/create", "policies", List.of("app")));
       // Each member registers its epoch with its first write.
       app.race("PUT", "values/db", "first").forEach(reply -> reply.expect(204));

@@ -125,7 +125,7 @@ final class AppRoleApiTest {
   void a_member_that_lags_refuses_a_destroyed_secret_id_and_uses_the_current_role() {
     for (int i = 0; i < 10; i++) {
       String secretId = secretId();
-      operator.post(WEB, "token_policies", "p" + i).expect(204);
+      operator.post(WEB, "token_policies", "p" + i).expect(200);
       logIn(secretId).expect(200, "p" + i);
       operator.post(SECRET_ID + "/destroy", "secret_id", secretId).expect(204);
       logIn(secretId).expect(400, INVALID);

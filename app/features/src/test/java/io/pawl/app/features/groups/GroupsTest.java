@@ -92,6 +92,25 @@ class GroupsTest {
   }
 
   @Test
+  void a_lookup_finds_a_group_by_any_one_identifier() {
+    String lookup = "identity/lookup/group";
+    Reply group = operator.get("identity/group/name/billing");
+    String accessor = group.text("data.alias.mount_accessor");
+
+    assertThat(
+            List.of(
+                operator.post(lookup, "name", "billing"),
+                operator.post(lookup, "id", group.text("data.id")),
+                operator.post(lookup, "alias_id", group.text("data.alias.id")),
+                operator.post(lookup, "alias_name", "/Billing", "alias_mount_accessor", accessor)))
+        .allSatisfy(found -> assertThat(found.field("data")).isEqualTo(group.field("data")));
+    operator.post(lookup, "name", "other").expect(204);
+    operator.post(lookup, "alias_name", "/Billing", "alias_mount_accessor", "other").expect(204);
+    operator.post(lookup, "name", "billing", "id", "other").expect(400, "exactly one");
+    memberOf("/Billing").post(lookup, "name", "billing").expect(403);
+  }
+
+  @Test
   void a_member_has_the_policies_of_its_group_and_explain_names_it() {
     Reply issued = login("sso", List.of("unknown", "/Billing"));
 

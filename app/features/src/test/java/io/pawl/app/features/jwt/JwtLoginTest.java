@@ -14,6 +14,8 @@ import io.pawl.app.features.login.state.Endpoint;
 import io.pawl.app.server.http.InMemoryApi;
 import io.pawl.app.server.http.InMemoryApi.Client;
 import io.pawl.app.server.http.InMemoryApi.Reply;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Rule;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,6 +40,7 @@ class JwtLoginTest {
   void enable() {
     operator.post("sys/auth/ci", "type", "jwt").expect(204);
     trust(ISSUER);
+    api.putPolicy("deploy", Rule.of("deploy", Capability.READ));
     operator
         .post(
             "auth/ci/role/deploy",
@@ -131,7 +134,7 @@ class JwtLoginTest {
     String jwt = ISSUER.sign(CLAIMS);
 
     providers.duringNextCall(
-        () -> operator.post("auth/ci/role/deploy", "token_policies", "less").expect(204));
+        () -> operator.post("auth/ci/role/deploy", "token_policies", "less").expect(200));
     assertThat(login(jwt).field("auth.policies")).isEqualTo(List.of("default", "less"));
 
     providers.duringNextCall(() -> trust(TestIssuer.ec("2")));
@@ -139,7 +142,7 @@ class JwtLoginTest {
 
     trust(ISSUER);
     providers.duringNextCall(
-        () -> operator.post("auth/ci/role/deploy", "bound_subject", "other").expect(204));
+        () -> operator.post("auth/ci/role/deploy", "bound_subject", "other").expect(200));
     login(jwt).expect(400, "(sub)");
   }
 

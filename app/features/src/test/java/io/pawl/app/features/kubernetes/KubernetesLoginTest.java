@@ -18,6 +18,7 @@ import io.pawl.app.features.state.model.Tables;
 import io.pawl.app.server.http.InMemoryApi;
 import io.pawl.app.server.http.InMemoryApi.Client;
 import io.pawl.app.server.http.InMemoryApi.Reply;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -192,7 +194,7 @@ class KubernetesLoginTest {
     operator
         .post("auth/prod/role/billing", "bound_service_account_namespace_selector", "{}")
         .expect(400, "namespace_selector");
-    for (String field : List.of("pem_keys", "issuer", "token_reviewer_jwt")) {
+    for (String field : List.of("pem_keys", "token_reviewer_jwt")) {
       operator
           .post("auth/prod/config", "kubernetes_host", "https://a", field, "a b")
           .expect(400, field);
@@ -203,5 +205,30 @@ class KubernetesLoginTest {
     operator
         .post("auth/prod/config", "kubernetes_host", "https://user:password@a")
         .expect(400, "https://HOST");
+  }
+
+  @Test
+  void an_issuer_is_only_read_back_so_it_is_refused_if_it_should_be_validated() {
+    String issuer = "https://oidc.eks.eu-central-1.amazonaws.com/id/" + "0A".repeat(16);
+    Function<Boolean, Object[]> fields =
+        skipsIssuer ->
+            new Object[] {
+              "kubernetes_host",
+              "https://a",
+              "issuer",
+              issuer,
+              "disable_iss_validation",
+              skipsIssuer
+            };
+
+    operator.post("auth/prod/config", fields.apply(false)).expect(400, "disable_iss_validation");
+    operator.post("auth/prod/config", fields.apply(true)).expect(204);
+
+    assertThat(operator.get("auth/prod/config").text("data.issuer")).isEqualTo(issuer);
+    Client old =
+        new InMemoryApi(List.of(providers.asFeature(), KV, LOGIN, KUBERNETES), ClusterVersion.V2)
+            .operator;
+    old.post("sys/auth/prod", "type", "kubernetes").expect(204);
+    old.post("auth/prod/config", fields.apply(true)).expect(400, "pawl upgrade");
   }
 }

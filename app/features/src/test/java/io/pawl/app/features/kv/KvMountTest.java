@@ -27,6 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The values of a mount, through its life cycle on three members. */
 final class KvMountTest {
@@ -44,6 +46,25 @@ final class KvMountTest {
     operator
         .get("sys/internal/ui/mounts/team/kv/a")
         .expect(200, "\"path\":\"team/kv/\"", "\"version\":\"2\"");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "password, 5s, 0, 2764800",
+    "password, 5s, 1h, 3600",
+    "ttl, 5s, 1h, 5",
+    "ttl, 7200, 1h, 7200",
+    "lease, 1m, 1h, 60",
+    "ttl, soon, 1h, 3600"
+  })
+  void the_lease_in_version_1_is_the_ttl_field_or_else_the_mounts_default(
+      String field, String value, String mountDefault, long seconds) {
+    operator
+        .post("sys/mounts/old", "type", "kv", "config", Map.of("default_lease_ttl", mountDefault))
+        .expect(204);
+    operator.post("old/db", field, value).expect(204);
+
+    assertThat(operator.get("old/db").field("lease_duration")).isEqualTo(seconds);
   }
 
   @Test

@@ -41,6 +41,7 @@ final class RoleApiTest {
 
   RoleApiTest() {
     operator.post("sys/auth/approle", "type", "approle").expect(204);
+    List.of("a", "b").forEach(name -> api.putPolicy(name, Rule.of(name, Capability.READ)));
   }
 
   private Client withRules(Rule... rules) {
@@ -163,7 +164,7 @@ final class RoleApiTest {
     Client admin = withRules(Rule.of(WEB, Capability.CREATE, Capability.UPDATE, Capability.SUDO));
 
     admin.post(WEB, "policies", "Principal:billing").expect(403, "not an operator");
-    operator.post(WEB, "policies", "principal:billing").expect(204);
+    operator.post(WEB, "policies", "principal:billing").expect(200, "does not exist");
     admin.post(WEB, "role_id", "mine").expect(403, "not an operator");
   }
 
@@ -193,7 +194,7 @@ final class RoleApiTest {
     operator
         .post("sys/auth/approle/tune", "default_lease_ttl", mountTtl, "max_lease_ttl", mountMax)
         .expect(204);
-    operator.post(WEB, "token_ttl", ttl, "token_max_ttl", max).expect(204);
+    operator.post(WEB, "token_ttl", ttl, "token_max_ttl", max).expect(ttl.equals("5h") ? 200 : 204);
 
     Reply issued = logIn();
     Reply renewed = api.withToken(issued).post(RENEW_SELF, "increment", "9999h");

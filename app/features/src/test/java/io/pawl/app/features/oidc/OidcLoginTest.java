@@ -30,6 +30,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -252,7 +253,7 @@ class OidcLoginTest extends ProviderFixture {
     String first = callbackFor(authUrl());
     String second = callbackFor(authUrl());
 
-    providers.duringNextCall(() -> operator.post(ROLE, "token_policies", "less").expect(204));
+    providers.duringNextCall(() -> operator.post(ROLE, "token_policies", "less").expect(200));
     assertThat(anonymous.get(first).field("auth.policies")).isEqualTo(List.of("default", "less"));
     providers.duringNextCall(api::deposeLeader);
     anonymous.get(second).expect(200);
@@ -373,5 +374,18 @@ class OidcLoginTest extends ProviderFixture {
         .operator
         .post("sys/auth/sso", "type", "oidc")
         .expect(400, "pawl upgrade");
+  }
+
+  @Test
+  void code_is_the_only_response_type() {
+    Map<String, Object> config = new HashMap<>(openId.config());
+    config.put("oidc_response_types", List.of("code", "id_token"));
+    operator.send("POST", "auth/sso/config", Json.write(config)).expect(400, "only code");
+
+    config.put("oidc_response_types", List.of("code"));
+    operator.send("POST", "auth/sso/config", Json.write(config)).expect(204);
+
+    operator.get("auth/sso/config").expect(200, "\"oidc_response_types\":[\"code\"]");
+    login().expect(200);
   }
 }

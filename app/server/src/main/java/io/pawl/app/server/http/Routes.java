@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -36,6 +37,7 @@ public final class Routes {
   private final BiFunction<Call, Fault, Response> errorFormat;
   private final List<Route> table = new ArrayList<>();
   private UnaryOperator<Call> preparation = call -> call;
+  private Function<Call, Optional<Fault>> screen = call -> Optional.empty();
   private Handler fallback =
       call -> refuse(RequestError.REQUEST_MALFORMED, "There is no such path.");
 
@@ -106,6 +108,11 @@ public final class Routes {
     preparation = step;
   }
 
+  /** Sets a check that may refuse any request, even to a caller without a credential. */
+  public void screenWith(Function<Call, Optional<Fault>> check) {
+    screen = check;
+  }
+
   /** Every route, as its method and pattern. */
   public List<String> declared() {
     return table.stream().map(Route::toString).toList();
@@ -131,6 +138,10 @@ public final class Routes {
   }
 
   Operation<Response> operation(Call request, MountLookup mounts) {
+    Optional<Fault> refusal = screen.apply(request);
+    if (refusal.isPresent()) {
+      return Operation.refused(Permission.PUBLIC, refusal.get());
+    }
     Call call = preparation.apply(request);
     for (Route route : table) {
       Optional<Call.Match> match =

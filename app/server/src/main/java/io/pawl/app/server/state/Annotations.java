@@ -14,8 +14,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Settings of a mount or a role that affect neither tokens nor data. They are stored because
- * clients such as Terraform expect to read back what they have written.
+ * Settings of a mount, a role or a login configuration that affect neither tokens nor data. They
+ * are stored because clients such as Terraform expect to read back what they have written.
  *
  * <pre>
  * annotations   count u16, at least 1 | each, in ascending order: len u16 | name | len u16 | value
@@ -24,7 +24,8 @@ import java.util.TreeMap;
 public record Annotations(SortedMap<String, String> byName) {
   public static final Annotations NONE = new Annotations(ImmutableSortedMap.of());
 
-  private static final int MAX_VALUE_LENGTH = 64;
+  private static final int MAX_VALUE_LENGTH = 512;
+  private static final int MAX_VALUE_LENGTH_IN_V2 = 64;
 
   public Annotations {
     byName = ImmutableSortedMap.copyOf(byName);
@@ -57,12 +58,15 @@ public record Annotations(SortedMap<String, String> byName) {
 
   /** The first cluster version that can store them. */
   public ClusterVersion since() {
+    if (byName.values().stream().anyMatch(value -> value.length() > MAX_VALUE_LENGTH_IN_V2)) {
+      return ClusterVersion.V3;
+    }
     return isEmpty() ? ClusterVersion.INITIAL : ClusterVersion.V2;
   }
 
   /** Returns these annotations, or none at cluster version 1, which accepts but drops them. */
   public Annotations storableIn(State state) {
-    return state.clusterVersion().isAtLeast(since()) ? this : NONE;
+    return state.clusterVersion().isAtLeast(ClusterVersion.V2) ? this : NONE;
   }
 
   public ByteWriter writeTo(ByteWriter out) {

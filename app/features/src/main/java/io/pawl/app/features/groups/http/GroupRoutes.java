@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.groups.http;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.base.Ascii;
 import io.pawl.app.features.groups.service.AliasService;
 import io.pawl.app.features.groups.service.GroupRef;
 import io.pawl.app.features.groups.service.GroupService;
@@ -12,8 +15,10 @@ import io.pawl.app.server.http.Routes;
 import io.pawl.app.server.http.vault.Fields;
 import io.pawl.app.server.http.vault.VaultResponse;
 import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.service.access.Warnings.Warned;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.policy.PolicyName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +53,11 @@ public record GroupRoutes(GroupService groups, AliasService aliases) {
       routes.delete(
           directory + "/+", call -> VaultResponse.noContent(groups.delete(ref(selector, call))));
     }
+    routes.post(
+        "/v1/" + GroupRef.LOOKUP,
+        call ->
+            Fields.read(call, this::lookUp)
+                .map(found -> found.map(GroupRoutes::group).orElseGet(() -> Response.of(204))));
     addAliasesTo(routes);
   }
 
@@ -72,13 +82,31 @@ public record GroupRoutes(GroupService groups, AliasService aliases) {
     return new GroupRef(selector, call.wildcard());
   }
 
+  private Operation<Optional<GroupService.Found>> lookUp(Fields fields) {
+    List<Operation<Optional<GroupService.Found>>> lookups = new ArrayList<>();
+    for (Selector selector : Selector.values()) {
+      fields
+          .nonEmpty(Ascii.toLowerCase(selector.name()))
+          .ifPresent(value -> lookups.add(groups.lookUp(new GroupRef(selector, value))));
+    }
+    fields
+        .nonEmpty("alias_name")
+        .ifPresent(
+            name -> lookups.add(aliases.lookUp(name, fields.required("alias_mount_accessor"))));
+    checkArgument(lookups.size() == 1, "Set exactly one of name, id, alias_id and alias_name.");
+    return lookups.get(0);
+  }
+
   private Operation<Response> putGroup(Fields fields) {
     GroupRef ref =
         fields
             .nonEmpty("id")
             .map(id -> new GroupRef(Selector.ID, id))
             .orElseGet(() -> new GroupRef(Selector.NAME, fields.required("name")));
-    return groups.put(GroupRef.GROUPS, ref, edit(ref, fields)).map(GroupRoutes::groupStored);
+    // An update has no warnings here: Terraform takes any body to mean that it created the group.
+    return groups
+        .put(GroupRef.GROUPS, ref, edit(ref, fields))
+        .map(stored -> stored.value().isPresent() ? groupStored(stored) : Response.of(204));
   }
 
   private Operation<Response> putGroup(GroupRef ref, Call call) {
@@ -121,10 +149,14 @@ public record GroupRoutes(GroupService groups, AliasService aliases) {
     return aliases.update(ref(Selector.ALIAS_ID, call), edit).map(GroupRoutes::aliasStored);
   }
 
-  private static Response groupStored(Optional<Group> created) {
+  private static Response groupStored(Warned<Optional<Group>> created) {
     return created
-        .map(group -> VaultResponse.data(Map.of("id", group.id(), "name", group.name())))
-        .orElseGet(() -> Response.of(204));
+        .value()
+        .map(
+            group ->
+                VaultResponse.data(
+                    Map.of("id", group.id(), "name", group.name()), created.warnings()))
+        .orElseGet(() -> VaultResponse.warnings(created.warnings()));
   }
 
   private static Response aliasStored(Group owner) {

@@ -11,6 +11,7 @@ import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountTable;
+import io.pawl.app.server.state.mount.MountType;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.log.Result;
@@ -81,15 +82,37 @@ public record AliasService(GroupService groups) {
   }
 
   private static CompletableFuture<Mount> loginMethod(String accessor, Context context) {
-    return context.blocking(
-        () ->
-            MountTable.all(context.unguardedState()).stream()
-                .filter(mount -> mount.type().isLoginMethod() && mount.accessor().equals(accessor))
-                .findFirst()
-                .orElseThrow(
+    return findLoginMethod(accessor, context)
+        .thenApply(
+            found ->
+                found.orElseThrow(
                     () ->
                         new IllegalArgumentException(
                             "invalid mount accessor. Use that of a login method, as sys/auth lists it.")));
+  }
+
+  private static CompletableFuture<Optional<Mount>> findLoginMethod(
+      String accessor, Context context) {
+    return context.blocking(
+        () ->
+            MountTable.all(context.unguardedState()).stream()
+                .filter(
+                    mount -> mount.type().isLoginMethod() && !mount.type().equals(MountType.TOKEN))
+                .filter(mount -> mount.accessor().equals(accessor))
+                .findFirst());
+  }
+
+  /** Looks up the group that has an alias of a login method. */
+  public Operation<Optional<GroupService.Found>> lookUp(String name, String mountAccessor) {
+    return GroupService.lookUp(
+            context ->
+                findLoginMethod(mountAccessor, context)
+                    .thenApply(
+                        found ->
+                            found.flatMap(
+                                method ->
+                                    GroupTable.claimedAs(context.state(), method.id(), name))))
+        .withResources(mountAccessor, name);
   }
 
   /** Deletes an alias, if it exists. Its group loses all members. */

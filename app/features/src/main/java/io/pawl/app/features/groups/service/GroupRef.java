@@ -10,6 +10,7 @@ import java.util.Optional;
 /** A group as a request identifies it. */
 public record GroupRef(GroupTable.Selector selector, String value) {
   public static final String GROUPS = "identity/group";
+  public static final String LOOKUP = "identity/lookup/group";
   public static final String ALIASES = "identity/group-alias";
 
   public static String directoryOf(GroupTable.Selector selector) {

@@ -9,13 +9,17 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.pawl.app.features.groups.state.Group;
 import io.pawl.app.features.groups.state.GroupChange;
 import io.pawl.app.features.groups.state.GroupTable;
+import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.Listings;
+import io.pawl.app.server.service.access.Warnings;
+import io.pawl.app.server.service.access.Warnings.Warned;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.machine.State;
 import io.pawl.ports.Entropy;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -31,7 +35,11 @@ import java.util.UUID;
 public record GroupService(Entropy entropy) {
 
   /** A group, and the login method of its alias. */
-  public record Found(Group group, Optional<Mount> method) {}
+  public record Found(Group group, Optional<Mount> method) {
+    private static Found of(Group group, Context context) {
+      return new Found(group, group.alias().flatMap(alias -> alias.mount(context.state())));
+    }
+  }
 
   /**
    * The fields that a request sets. The others keep their values.
@@ -43,6 +51,10 @@ public record GroupService(Entropy entropy) {
       Optional<String> name,
       Optional<Set<PolicyName>> policies,
       Optional<SortedMap<String, String>> metadata) {
+    private List<String> warnings(State state) {
+      return new Warnings().ifUnknown(policies.orElse(Set.of()), state).toList();
+    }
+
     private Group applyTo(Group current) {
       return new Group(
           current.id(),
@@ -57,12 +69,18 @@ public record GroupService(Entropy entropy) {
     return Operation.read(
             "group.get",
             Permission.on(ref.path(), Capability.READ),
-            context -> {
-              Group group = ref.existing(context.state());
-              return completedFuture(
-                  new Found(group, group.alias().flatMap(alias -> alias.mount(context.state()))));
-            })
+            context -> completedFuture(Found.of(ref.existing(context.state()), context)))
         .withResources(ref.path());
+  }
+
+  /** Like {@link #get}, with one permission for all groups. */
+  public Operation<Optional<Found>> lookUp(GroupRef ref) {
+    return lookUp(context -> completedFuture(ref.find(context.state()))).withResources(ref.path());
+  }
+
+  static Operation<Optional<Found>> lookUp(Operation.Body<Context.Read, Optional<Group>> search) {
+    return Operation.read("group.get", Permission.on(GroupRef.LOOKUP, Capability.UPDATE), search)
+        .mapInContext((found, context) -> found.map(group -> Found.of(group, context)));
   }
 
   public Operation<List<String>> list(GroupTable.Selector selector) {
@@ -78,7 +96,7 @@ public record GroupService(Entropy entropy) {
    *
    * @param path of the request, which needs {@code update} in either case, as in Vault
    */
-  public Operation<Optional<Group>> put(String path, GroupRef ref, Edit edit) {
+  public Operation<Warned<Optional<Group>>> put(String path, GroupRef ref, Edit edit) {
     String newId = generateId();
     return Operation.readModifyWrite(
             "group.put",
@@ -99,6 +117,8 @@ public record GroupService(Entropy entropy) {
                   .or(() -> GroupTable.get(context.state(), GroupTable.Selector.ID, newId))
                   .filter(group -> group.id().equals(newId));
             })
+        .mapInContext(
+            (created, context) -> new Warned<>(created, edit.warnings(context.unguardedState())))
         .withResources(ref.path());
   }
 

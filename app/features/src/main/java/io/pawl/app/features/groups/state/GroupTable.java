@@ -66,7 +66,7 @@ public final class GroupTable {
         : indexedAt(state, selector.of(value));
   }
 
-  static Optional<Group> claimedAs(State state, long mountId, String alias) {
+  public static Optional<Group> claimedAs(State state, long mountId, String alias) {
     return indexedAt(state, claimKey(mountId, alias));
   }
 

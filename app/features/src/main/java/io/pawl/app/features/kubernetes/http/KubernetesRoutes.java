@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.kubernetes.http;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.pawl.app.features.kubernetes.service.KubernetesLogin;
 import io.pawl.app.features.kubernetes.state.KubernetesBinding;
 import io.pawl.app.features.kubernetes.state.KubernetesConfig;
@@ -16,6 +18,7 @@ import io.pawl.app.server.http.vault.Fields;
 import io.pawl.app.server.http.vault.TokenRoutes;
 import io.pawl.app.server.http.vault.VaultResponse;
 import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.mount.Mount;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +29,7 @@ public record KubernetesRoutes(KubernetesLogin kubernetes)
     implements RoleRoutes.Format<KubernetesBinding> {
   private static final String NAMES = "bound_service_account_names";
   private static final String NAMESPACES = "bound_service_account_namespaces";
+  private static final AnnotationField ISSUER = new AnnotationField("issuer", "");
 
   public void addTo(Routes routes) {
     routes.post("{kubernetes}/login", this::login);
@@ -50,25 +54,35 @@ public record KubernetesRoutes(KubernetesLogin kubernetes)
   }
 
   private Operation<Response> configure(Mount mount, Fields fields) {
-    // The API server validates the issuer.
-    fields.ignore("disable_iss_validation");
+    boolean skipsIssuer = fields.flag("disable_iss_validation").orElse(true);
+    checkArgument(
+        skipsIssuer || fields.nonEmpty(ISSUER.name()).isEmpty(),
+        "Pawl leaves the validation of the issuer to the API server. Set disable_iss_validation, or remove issuer.");
     return VaultResponse.noContent(
         kubernetes.configure(
             mount,
             new Endpoint(
                 fields.required("kubernetes_host"), fields.string("kubernetes_ca_cert").orElse("")),
             fields.string("token_reviewer_jwt").orElse("").strip(),
-            fields.flag("disable_local_ca_jwt").orElse(false)));
+            fields.flag("disable_local_ca_jwt").orElse(false),
+            ISSUER.read(fields).apply(Annotations.NONE)));
   }
 
   private static Response describe(KubernetesConfig config) {
     return VaultResponse.data(
         Map.of(
-            "kubernetes_host", config.server().url(),
-            "kubernetes_ca_cert", config.server().caPem(),
-            "token_reviewer_jwt_set", config.hasReviewer(),
-            "disable_local_ca_jwt", config.ignoresLocalPod(),
-            "disable_iss_validation", true));
+            "kubernetes_host",
+            config.server().url(),
+            "kubernetes_ca_cert",
+            config.server().caPem(),
+            "token_reviewer_jwt_set",
+            config.hasReviewer(),
+            "disable_local_ca_jwt",
+            config.ignoresLocalPod(),
+            ISSUER.name(),
+            ISSUER.valueIn(config.annotations()),
+            "disable_iss_validation",
+            true));
   }
 
   @Override

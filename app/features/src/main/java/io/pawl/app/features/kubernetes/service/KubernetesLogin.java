@@ -18,6 +18,7 @@ import io.pawl.app.features.login.state.Role;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.TokenService;
+import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
@@ -34,11 +35,16 @@ public record KubernetesLogin(LoginService logins, ConfigSecrets secrets, TokenR
    * @param reviewerJwt may be empty
    */
   public Operation<Void> configure(
-      Mount mount, Endpoint server, String reviewerJwt, boolean ignoresLocalPod) {
+      Mount mount,
+      Endpoint server,
+      String reviewerJwt,
+      boolean ignoresLocalPod,
+      Annotations annotations) {
     checkArgument(
         BEARER_TOKEN.matcher(reviewerJwt).matches(),
         "token_reviewer_jwt must be a bearer token of at most 16 KiB.");
-    KubernetesConfig config = new KubernetesConfig(server, !reviewerJwt.isEmpty(), ignoresLocalPod);
+    KubernetesConfig config =
+        new KubernetesConfig(server, !reviewerJwt.isEmpty(), ignoresLocalPod, annotations);
     return RoleService.configure(
         mount,
         context ->

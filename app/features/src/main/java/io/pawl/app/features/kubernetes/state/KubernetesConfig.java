@@ -5,6 +5,7 @@ import com.google.common.hash.Hashing;
 import io.pawl.app.features.kv.state.ValueName;
 import io.pawl.app.features.login.state.Endpoint;
 import io.pawl.app.features.login.state.LoginConfig;
+import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.mount.MountType;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
@@ -20,8 +21,18 @@ import java.util.Optional;
  * @param hasReviewer whether the configuration has a reviewer token, which is its secret
  * @param ignoresLocalPod whether a node that runs in a pod must not use that pod's CA and token
  */
-public record KubernetesConfig(Endpoint server, boolean hasReviewer, boolean ignoresLocalPod)
+public record KubernetesConfig(
+    Endpoint server, boolean hasReviewer, boolean ignoresLocalPod, Annotations annotations)
     implements LoginConfig {
+  public KubernetesConfig(Endpoint server, boolean hasReviewer, boolean ignoresLocalPod) {
+    this(server, hasReviewer, ignoresLocalPod, Annotations.NONE);
+  }
+
+  @Override
+  public KubernetesConfig with(Annotations changed) {
+    return new KubernetesConfig(server, hasReviewer, ignoresLocalPod, changed);
+  }
+
   /**
    * The name depends on the URL and the CA, and an envelope is bound to its name. A login that
    * races with a new configuration therefore cannot pair one server with the token of another.

@@ -48,7 +48,10 @@ public record KvRoutes(ValueReads reads, ValueWrites writes) {
   /**
    * The body of a write. The data is kept as text while the request waits, which is far smaller.
    */
-  private record Input(Bytes data, Optional<Long> cas) {
+  private record Input(Bytes data, Optional<Long> cas, List<String> warnings) {
+    private static final String MISPLACED_CAS =
+        "The top-level cas was ignored, as in Vault. For a check-and-set, send it in options.";
+
     static Input of(Call call) {
       return Fields.read(
           call,
@@ -57,7 +60,8 @@ public record KvRoutes(ValueReads reads, ValueWrites writes) {
             fields.ignore("metadata", "version");
             return new Input(
                 VaultSecret.plaintext(fields.raw("data").orElse(null)),
-                fields.object("options", options -> options.number("cas")));
+                fields.object("options", options -> options.number("cas")),
+                fields.raw("cas").isPresent() ? List.of(MISPLACED_CAS) : List.of());
           });
     }
   }
@@ -84,8 +88,13 @@ public record KvRoutes(ValueReads reads, ValueWrites writes) {
 
   private Operation<Response> getUnversioned(Call call) {
     return reads
-        .get(path(call), ValueReads.LATEST)
-        .map(value -> VaultResponse.secret(200, fields(value.plaintext().orElseThrow(), call)));
+        .getLeased(path(call))
+        .map(
+            value -> {
+              Map<?, ?> fields = fields(value.plaintext(), call);
+              long ttl = VaultSecret.ttl(fields).orElse(value.defaultTtl());
+              return VaultResponse.secret(200, fields, ttl / 1000);
+            });
   }
 
   private Operation<Response> putUnversioned(Call call) {
@@ -112,7 +121,7 @@ public record KvRoutes(ValueReads reads, ValueWrites writes) {
                           deletionTime(version),
                           version.destroyed(),
                           version.number()));
-              return VaultResponse.secret(value.plaintext().isPresent() ? 200 : 404, secret);
+              return VaultResponse.secret(value.plaintext().isPresent() ? 200 : 404, secret, 0);
             });
   }
 
@@ -135,7 +144,9 @@ public record KvRoutes(ValueReads reads, ValueWrites writes) {
   private Operation<Response> put(Call call) {
     ValuePath path = path(call);
     Input input = Input.of(call);
-    return writes.putIfVersion(path, input.cas(), JSON, input.data()).map(KvRoutes::stored);
+    return writes
+        .putIfVersion(path, input.cas(), JSON, input.data())
+        .map(stored -> stored(stored, input));
   }
 
   private Operation<Response> patch(Call call) {
@@ -150,7 +161,7 @@ public record KvRoutes(ValueReads reads, ValueWrites writes) {
               call.reserveForJson(plaintext);
               return VaultSecret.merge(plaintext, input.data());
             })
-        .map(KvRoutes::stored);
+        .map(stored -> stored(stored, input));
   }
 
   private Operation<Response> delete(Call call, boolean withHistory) {
@@ -166,7 +177,7 @@ public record KvRoutes(ValueReads reads, ValueWrites writes) {
     return VaultResponse.noContent(writes.mark(path(call), kind, versions));
   }
 
-  private static Response stored(ValueWrites.Stored stored) {
+  private static Response stored(ValueWrites.Stored stored, Input input) {
     long at = stored.written().at();
     long expiry = stored.metadata().settings().combinedWith(stored.defaults()).expiry(at);
     return VaultResponse.data(
@@ -175,7 +186,8 @@ public record KvRoutes(ValueReads reads, ValueWrites writes) {
             custom(stored.metadata()),
             time(expiry),
             false,
-            stored.written().version()));
+            stored.written().version()),
+        input.warnings());
   }
 
   static @Nullable Map<String, String> custom(ValueMetadata metadata) {

@@ -2,6 +2,7 @@
 package io.pawl.app.features.kv.http;
 
 import io.pawl.app.api.json.Json;
+import io.pawl.app.server.http.vault.Fields;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
@@ -34,6 +35,16 @@ final class VaultSecret {
           ? Optional.of(object)
           : Optional.empty();
     } catch (Fault notJson) {
+      return Optional.empty();
+    }
+  }
+
+  /** How long a secret asks to be cached, in milliseconds. A malformed duration is only data. */
+  static Optional<Long> ttl(Map<?, ?> fields) {
+    Object ttl = fields.containsKey("ttl") ? fields.get("ttl") : fields.get("lease");
+    try {
+      return Optional.ofNullable(ttl).map(value -> Fields.parseMillis("ttl", value.toString()));
+    } catch (IllegalArgumentException notADuration) {
       return Optional.empty();
     }
   }

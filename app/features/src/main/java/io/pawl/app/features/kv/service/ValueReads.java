@@ -21,6 +21,7 @@ import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.ValueSettings;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
+import io.pawl.app.server.state.token.Lifetime;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.State;
@@ -57,6 +58,9 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
    */
   public record Value(ValueMetadata metadata, ValueVersion version, Optional<Bytes> plaintext) {}
 
+  /** A plaintext, and for how many milliseconds a client may cache it by default. */
+  public record Leased(Bytes plaintext, long defaultTtl) {}
+
   /** The current version of a value. */
   public record Entry(ValueName name, ValueVersion version) {}
 
@@ -86,6 +90,16 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
               }
               return value;
             });
+  }
+
+  /** Reads the current version, with the default TTL of its mount. */
+  public Operation<Leased> getLeased(ValuePath path) {
+    return get(path, LATEST)
+        .mapInContext(
+            (value, context) ->
+                new Leased(
+                    value.plaintext().orElseThrow(),
+                    Lifetime.defaultTtlOf(context.lookUpMount(path.mount()).settings())));
   }
 
   /** Reads a version, or only its metadata if it is deleted. */

@@ -14,9 +14,11 @@ import io.pawl.app.server.http.vault.AnnotationField;
 import io.pawl.app.server.http.vault.Fields;
 import io.pawl.app.server.http.vault.VaultResponse;
 import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.service.access.Warnings.Warned;
 import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.mount.MountType;
 import io.pawl.app.server.state.policy.PolicyName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,11 +71,16 @@ public record RoleRoutes<B extends Binding>(
     RoleName name = name(call);
     return RoleService.put(
             call.mount(), name, current -> Fields.read(call, fields -> read(name, fields, current)))
-        .map(
-            role ->
-                role.flatMap(it -> format.warning(bindingType.cast(it.binding())))
-                    .map(VaultResponse::warning)
-                    .orElseGet(() -> Response.of(204)));
+        .map(this::stored);
+  }
+
+  private Response stored(Warned<Optional<Role>> stored) {
+    List<String> warnings = new ArrayList<>(stored.warnings());
+    stored
+        .value()
+        .flatMap(role -> format.warning(bindingType.cast(role.binding())))
+        .ifPresent(warnings::add);
+    return VaultResponse.warnings(warnings);
   }
 
   private Role read(RoleName name, Fields fields, Optional<Role> current) {

@@ -9,10 +9,12 @@ import io.pawl.app.features.login.state.LoginConfig;
 import io.pawl.app.features.login.state.LoginTable;
 import io.pawl.app.features.login.state.Role;
 import io.pawl.app.features.login.state.RoleName;
+import io.pawl.app.features.login.state.TokenSettings;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.service.access.TokenService.Issued;
+import io.pawl.app.server.service.access.Warnings;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.policy.Memberships;
 import io.pawl.app.server.state.token.Token;
@@ -119,9 +121,20 @@ public final class LoginService {
                       : verify(attempt, verifier, context)
                           .thenCompose(
                               verified -> issue(digest, attempt.mount(), verified, context));
-              return token.thenApply(stored -> Issued.of(secret, stored, context));
+              return token.thenApply(
+                  stored -> Issued.of(secret, stored, context).with(warnings(stored, context)));
             })
         .withResources(attempt.mount().path(), Token.accessorOf(digest));
+  }
+
+  /** Warns if a token lives shorter than its role says. */
+  private static Warnings warnings(Token token, Context context) {
+    TokenSpec.Login login = token.spec().login().orElseThrow();
+    TokenSettings requested =
+        LoginTable.role(context.unguardedState(), login.mountId(), new RoleName(login.role()))
+            .map(Role::tokens)
+            .orElse(TokenSettings.DEFAULT);
+    return new Warnings().ifCapped(requested.ttl(), requested.period(), token.spec().lifetime());
   }
 
   private CompletableFuture<Verified> verify(

@@ -9,13 +9,17 @@ import io.pawl.app.features.login.state.LoginConfig;
 import io.pawl.app.features.login.state.LoginTable;
 import io.pawl.app.features.login.state.Role;
 import io.pawl.app.features.login.state.RoleName;
+import io.pawl.app.features.login.state.TokenSettings;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.Listings;
+import io.pawl.app.server.service.access.Warnings;
+import io.pawl.app.server.service.access.Warnings.Warned;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.app.server.state.token.Lifetime;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.State;
@@ -58,7 +62,7 @@ public final class RoleService {
    * @param edit derives the role from the current one, if any. It may run more than once
    * @return the role as written; for a retry, the current one, unless it has been deleted
    */
-  public static Operation<Optional<Role>> put(
+  public static Operation<Warned<Optional<Role>>> put(
       Mount mount, RoleName name, Function<Optional<Role>, Role> edit) {
     String path = path(mount, name);
     return Operation.readModifyWrite(
@@ -82,7 +86,20 @@ public final class RoleService {
                   .map(LoginChange.PutRole::role)
                   .or(() -> LoginTable.role(context.state(), mount.id(), name));
             })
+        .mapInContext(
+            (role, context) ->
+                new Warned<>(
+                    role, role.map(it -> warnings(it.tokens(), mount, context)).orElse(List.of())))
         .withResources(path);
+  }
+
+  private static List<String> warnings(TokenSettings tokens, Mount mount, Context context) {
+    Mount.Settings limits = context.lookUpMount(mount).settings();
+    return new Warnings()
+        .ifCapped(tokens.ttl(), tokens.period(), tokens.lifetime(limits))
+        .ifCapped("token_max_ttl", tokens.maxTtl(), Lifetime.maxTtlOf(limits))
+        .ifUnknown(tokens.policies(), context.unguardedState())
+        .toList();
   }
 
   /** Deletes a role, if it exists. */

@@ -20,7 +20,8 @@ import io.pawl.domain.wire.ByteWriter;
  *           | explicit_max_ttl_ms u64 | period_ms u64 | max_uses u64
  *           | if there are any, from cluster version 2: 00 | annotations
  *           | method u8 | binding
- * config    method u8 | fields
+ * config    if there are any, from cluster version 3: 00 | annotations
+ *           | method u8 | fields
  * strings   length u16 | UTF-8
  * </pre>
  */
@@ -70,11 +71,19 @@ public final class LoginCodec {
   }
 
   public static ByteWriter write(ByteWriter out, LoginConfig config) {
+    if (!config.annotations().isEmpty()) {
+      config.annotations().writeTo(out.u8(ANNOTATED));
+    }
     return config.writeTo(out.u8(config.method().code()));
   }
 
   static LoginConfig readConfig(ByteReader in, Slices slices) {
-    return method(in.u8("method"), slices).configReader.apply(in);
+    int code = in.u8("method");
+    if (code != ANNOTATED) {
+      return method(code, slices).configReader.apply(in);
+    }
+    Annotations annotations = Annotations.read(in);
+    return method(in.u8("method"), slices).configReader.apply(in).with(annotations);
   }
 
   private static LoginMethod method(int code, Slices slices) {

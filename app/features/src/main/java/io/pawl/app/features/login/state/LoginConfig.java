@@ -2,6 +2,7 @@
 package io.pawl.app.features.login.state;
 
 import io.pawl.app.features.kv.state.ValueName;
+import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.mount.MountType;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.ByteWriter;
@@ -13,7 +14,16 @@ public interface LoginConfig {
 
   /** The first cluster version that can store it. */
   default ClusterVersion since() {
-    return method().since();
+    return annotations().isEmpty() ? method().since() : ClusterVersion.V3;
+  }
+
+  default Annotations annotations() {
+    return Annotations.NONE;
+  }
+
+  /** Returns a copy with these annotations, if the method stores any. */
+  default LoginConfig with(Annotations annotations) {
+    throw new IllegalArgumentException("This configuration has no annotations.");
   }
 
   /**
@@ -24,6 +34,6 @@ public interface LoginConfig {
     return Optional.empty();
   }
 
-  /** Writes the fields. The caller records the method. */
+  /** Writes the fields. The caller records the method and the annotations. */
   ByteWriter writeTo(ByteWriter out);
 }

@@ -48,11 +48,10 @@ public record TokenSettings(
   }
 
   /** The mount supplies the default TTL, and a limit that no role can exceed. */
-  Lifetime lifetime(Mount.Settings mount) {
-    long ceiling = mount.maxTtl() == 0 ? Lifetime.DEFAULT_TTL : mount.maxTtl();
-    long fallback = mount.defaultTtl() == 0 ? Lifetime.DEFAULT_TTL : mount.defaultTtl();
+  public Lifetime lifetime(Mount.Settings mount) {
+    long ceiling = Lifetime.maxTtlOf(mount);
     return Lifetime.of(
-        ttl == 0 ? fallback : ttl,
+        ttl == 0 ? Lifetime.defaultTtlOf(mount) : ttl,
         maxTtl == 0 ? ceiling : Math.min(maxTtl, ceiling),
         explicitMaxTtl,
         period,

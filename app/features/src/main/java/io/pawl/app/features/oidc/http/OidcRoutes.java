@@ -16,6 +16,7 @@ import io.pawl.app.server.http.vault.Fields;
 import io.pawl.app.server.http.vault.TokenRoutes;
 import io.pawl.app.server.http.vault.VaultResponse;
 import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.state.Annotations;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
 
 /** The routes below every mount of the OIDC login method. */
 public record OidcRoutes(OidcLogin oidc) implements RoleRoutes.Format<OidcBinding> {
+  private static final String RESPONSE_TYPES = "oidc_response_types";
 
   public void addTo(Routes routes) {
     routes.post("{oidc}/oidc/auth_url", call -> Fields.read(call, fields -> start(call, fields)));
@@ -60,14 +62,25 @@ public record OidcRoutes(OidcLogin oidc) implements RoleRoutes.Format<OidcBindin
         Stream.of("oidc_discovery_url", "oidc_client_id", "oidc_client_secret")
             .noneMatch(name -> fields.nonEmpty(name).isEmpty()),
         "Set oidc_discovery_url, oidc_client_id and oidc_client_secret. A write replaces the whole configuration.");
-    OidcConfig config = new OidcConfig(JwtFields.config(fields), fields.required("oidc_client_id"));
+    OidcConfig config =
+        new OidcConfig(
+            JwtFields.config(fields), fields.required("oidc_client_id"), responseTypes(fields));
     return VaultResponse.noContent(
         oidc.configure(call.mount(), config, fields.required("oidc_client_secret")));
+  }
+
+  /** Only the code flow exists, but a client that names it expects to read it back. */
+  private static Annotations responseTypes(Fields fields) {
+    List<String> types = fields.strings(RESPONSE_TYPES).orElse(List.of());
+    checkArgument(
+        types.stream().allMatch("code"::equals), "Pawl supports only code for %s.", RESPONSE_TYPES);
+    return types.isEmpty() ? Annotations.NONE : Annotations.NONE.with(RESPONSE_TYPES, "code");
   }
 
   private static Response describeConfig(OidcConfig config) {
     Map<String, Object> data = JwtFields.describe(config.jwt());
     data.put("oidc_client_id", config.clientId());
+    data.put(RESPONSE_TYPES, config.annotations().get(RESPONSE_TYPES).stream().toList());
     return VaultResponse.data(data);
   }
 

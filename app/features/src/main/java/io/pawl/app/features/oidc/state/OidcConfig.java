@@ -10,6 +10,7 @@ import io.pawl.app.features.jwt.state.SigningKeys;
 import io.pawl.app.features.kv.state.ValueName;
 import io.pawl.app.features.login.state.Endpoint;
 import io.pawl.app.features.login.state.LoginConfig;
+import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.mount.MountType;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
@@ -26,11 +27,21 @@ import java.util.Optional;
  *
  * @param jwt which ID tokens to trust
  */
-public record OidcConfig(JwtConfig jwt, String clientId) implements LoginConfig {
+public record OidcConfig(JwtConfig jwt, String clientId, Annotations annotations)
+    implements LoginConfig {
   public OidcConfig {
     checkArgument(
         jwt.keys() instanceof SigningKeys.Discovery && !clientId.isBlank(),
         "OIDC needs oidc_discovery_url and oidc_client_id.");
+  }
+
+  public OidcConfig(JwtConfig jwt, String clientId) {
+    this(jwt, clientId, Annotations.NONE);
+  }
+
+  @Override
+  public OidcConfig with(Annotations changed) {
+    return new OidcConfig(jwt, clientId, changed);
   }
 
   public Endpoint issuer() {

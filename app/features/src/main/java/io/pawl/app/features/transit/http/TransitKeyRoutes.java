@@ -83,8 +83,9 @@ public record TransitKeyRoutes(TransitKeyService keys) {
             key.map(TransitKeyRoutes::describe)
                 .orElseGet(
                     () ->
-                        VaultResponse.warning(
-                            "The change was applied, but the key has since been deleted.")));
+                        VaultResponse.warnings(
+                            List.of(
+                                "The change was applied, but the key has since been deleted."))));
   }
 
   private static Response describe(TransitKeyService.Description description) {

@@ -151,7 +151,7 @@ public record TransitRoutes(TransitService transit) {
     if (failures > 0 && endpoint.reportsFailures()) {
       status = failures < inputs.size() ? partialFailure.orElse(400) : 400;
     }
-    return VaultResponse.of(status, Map.of("batch_results", results), null);
+    return VaultResponse.of(status, Map.of("batch_results", results));
   }
 
   private static String reference(@Nullable Object input) {

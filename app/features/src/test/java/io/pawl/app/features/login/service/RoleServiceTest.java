@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.login.service;
 
+import io.pawl.app.server.service.access.Warnings.Warned;
 import static io.pawl.app.features.TestFeatures.APPROLE;
 import static io.pawl.app.features.TestFeatures.KV;
 import static io.pawl.app.features.TestFeatures.LOGIN;
@@ -63,7 +64,7 @@ final class RoleServiceTest {
         InMemoryMember.certificate("bob"),
         Optional.of(seenRevision + "-abcdefgh"),
         0,
-        () -> RoleService.put(mount, WEB, edit));
+        () -> RoleService.put(mount, WEB, edit).map(Warned::value));
   }
 
   @Test

@@ -17,6 +17,7 @@ import io.pawl.app.features.transit.state.TransitChange;
 import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.access.AccessGuard;
 import io.pawl.app.server.state.mount.MountChange;
+import io.pawl.app.server.state.mount.MountType;
 import io.pawl.app.server.state.policy.PolicyChange;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.domain.fault.CoreError;
@@ -94,7 +95,8 @@ final class Model {
       Coverage.record(Scenario.GUARD_NEWER_THAN_CLUSTER);
       return new Refused(CoreError.UPGRADE_REQUIRED, "");
     }
-    if (needsVersion2(proposal.command()) && clusterVersion < 2) {
+    if ((needsVersion2(proposal.command()) && clusterVersion < 2)
+        || (tunesTokenMethod(proposal.command()) && clusterVersion < 3)) {
       Coverage.record(Scenario.COMMAND_NEWER_THAN_CLUSTER);
       return new Refused(CoreError.UPGRADE_REQUIRED, "");
     }
@@ -133,6 +135,10 @@ final class Model {
   /**
    * Whether release 1.0 cannot decode the command. This is independent of {@link Command#since}.
    */
+  private static boolean tunesTokenMethod(Command command) {
+    return command instanceof MountChange.Tune tune && tune.mount().type().equals(MountType.TOKEN);
+  }
+
   private static boolean needsVersion2(Command command) {
     if (command instanceof TokenChange.Create create) {
       return create.token().identity().memberships().isPresent();

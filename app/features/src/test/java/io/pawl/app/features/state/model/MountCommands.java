@@ -7,6 +7,8 @@ import static net.jqwik.api.Combinators.combine;
 import io.pawl.app.features.kv.state.KvMounts;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
+import io.pawl.app.server.state.mount.MountType;
+import io.pawl.app.server.state.mount.TokenMount;
 import io.pawl.app.server.state.mount.ValueSettings;
 import io.pawl.domain.machine.Command;
 import java.util.List;
@@ -33,6 +35,7 @@ final class MountCommands {
     return frequencyOf(
         Tuple.of(3, mounts.map(mount -> Template.<Command>constant(new MountChange.Add(mount)))),
         Tuple.of(3, mounts.map(MountCommands::tune)),
+        Tuple.of(1, mounts.map(MountCommands::tuneTokenMethod)),
         Tuple.of(2, paths.map(path -> Template.<Command>constant(new MountChange.Remove(path)))),
         Tuple.of(3, Arbitraries.of(0, 1, 9).map(MountCommands::sweep)));
   }
@@ -47,6 +50,11 @@ final class MountCommands {
       long id = model.mounts.get(tuned.path()).map(Mount::id).orElse(0L);
       return new MountChange.Tune(new Mount(tuned.path(), id, tuned.type(), tuned.settings()));
     };
+  }
+
+  private static Template<Command> tuneTokenMethod(Mount example) {
+    return Template.constant(
+        new MountChange.Tune(new Mount(TokenMount.PATH, 0, MountType.TOKEN, example.settings())));
   }
 
   /** If no mount has been removed, this sweeps the default one, which must have no effect. */

@@ -11,6 +11,7 @@ import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.mount.MountTable;
 import io.pawl.app.server.state.mount.MountType;
+import io.pawl.app.server.state.mount.TokenMount;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.row.OrderedBytes;
 import java.util.Map;
@@ -54,6 +55,10 @@ final class MountsModel {
   }
 
   void tune(Mount tuned) throws Rejection {
+    if (tuned.type().equals(MountType.TOKEN)) {
+      mounts.put(TokenMount.PATH, tuned);
+      return;
+    }
     Optional<Mount> old = get(tuned.path()).filter(mount -> mount.id() == tuned.id());
     require(old.isPresent(), AccessRefusal.MOUNT_UNKNOWN, tuned.path());
     MountType type = old.orElseThrow().type();

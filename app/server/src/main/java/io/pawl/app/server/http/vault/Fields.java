@@ -160,7 +160,7 @@ public final class Fields {
     return string(name).map(text -> parseMillis(name, text));
   }
 
-  private static long parseMillis(String name, String text) {
+  public static long parseMillis(String name, String text) {
     String withUnit =
         CharMatcher.inRange('0', '9').matchesAllOf(text) && !text.isEmpty() ? text + "s" : text;
     Matcher part = DURATION_PART.matcher(withUnit);

@@ -38,6 +38,9 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
   /** Vault's {@code local} flag. It has no effect, because clusters do not replicate to others. */
   private static final AnnotationField LOCAL = new AnnotationField("local", "false");
 
+  /** Terraform configurations repeat the mount's type among its options, where it has no effect. */
+  private static final String TYPE_OPTION = "options.type";
+
   /** What anyone may know about an advertised login method. */
   private record Summary(String type, String description) {}
 
@@ -52,12 +55,17 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
       boolean externalEntropyAccess) {
     static Description of(Mount mount) {
       MountType type = mount.type();
+      Map<String, String> options = new TreeMap<>();
+      if (type.version() != 0) {
+        options.put("version", Integer.toString(type.version()));
+      }
+      mount.settings().annotations().get(TYPE_OPTION).ifPresent(name -> options.put("type", name));
       return of(
           type.name(),
           mount.accessor(),
           mount.settings(),
           type.isLoginMethod(),
-          type.version() == 0 ? null : Map.of("version", Integer.toString(type.version())));
+          options.isEmpty() ? null : options);
     }
 
     static Description of(
@@ -81,6 +89,12 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
           Boolean.parseBoolean(LOCAL.valueIn(annotations)),
           false,
           false);
+    }
+  }
+
+  private record Options(Optional<Long> version, Optional<String> type) {
+    Settings annotate(Settings old) {
+      return type.map(name -> old.with(old.annotations().with(TYPE_OPTION, name))).orElse(old);
     }
   }
 
@@ -121,10 +135,11 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
   private Operation<Response> add(Target target, Fields fields) {
     Annotations local =
         LOCAL.set(Annotations.NONE, fields.flag(LOCAL.name()).orElse(false).toString());
-    Settings described = description(fields).apply(Settings.UNSET.with(local));
+    Options options = fields.object("options", this::options);
+    Settings described = description(fields).apply(options.annotate(Settings.UNSET.with(local)));
     Settings settings = fields.object("config", MountRoutes::config).apply(described);
     String name = fields.required("type");
-    MountType type = type(FORMER_TYPE_NAMES.getOrDefault(name, name), version(fields).orElse(1L));
+    MountType type = type(FORMER_TYPE_NAMES.getOrDefault(name, name), options.version().orElse(1L));
     return VaultResponse.noContent(mounts.add(target, type, settings));
   }
 
@@ -133,30 +148,30 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
         Fields.read(
             call,
             fields -> {
-              Optional<Long> version = version(fields);
-              var settings = description(fields).andThen(config(fields));
+              Options options = fields.object("options", this::options);
+              var settings = description(fields).andThen(config(fields)).andThen(options::annotate);
               return mount ->
                   new Mount(
                       mount.path(),
                       mount.id(),
-                      version.map(number -> withVersion(mount.type(), number)).orElse(mount.type()),
+                      options
+                          .version()
+                          .map(number -> withVersion(mount.type(), number))
+                          .orElse(mount.type()),
                       settings.apply(mount.settings()));
             });
     return VaultResponse.noContent(mounts.tune(target, change));
   }
 
-  private Optional<Long> version(Fields fields) {
-    Optional<Long> version =
-        fields
-            .object("options", options -> options.number("version"))
-            .filter(number -> number != 0);
+  private Options options(Fields fields) {
+    Optional<Long> version = fields.number("version").filter(number -> number != 0);
     version.ifPresent(
         number ->
             checkArgument(
                 types.stream().anyMatch(type -> type.version() == number),
                 "No type has version %s.",
                 number));
-    return version;
+    return new Options(version, fields.nonEmpty("type"));
   }
 
   /** Looks up a mount type. A version in the name, as in {@code kv-v2}, overrides the option. */
@@ -218,10 +233,7 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
   private static Response listing(Endpoint endpoint, List<Mount> all) {
     Map<String, Description> byPath = new TreeMap<>();
     if (endpoint == Endpoint.AUTH) {
-      for (String type : List.of("token", "cert")) {
-        String accessor = "auth_" + type + "_00000000";
-        byPath.put(type + "/", Description.of(type, accessor, Settings.UNSET, true, null));
-      }
+      byPath.put("cert/", Description.of("cert", "auth_cert_00000000", Settings.UNSET, true, null));
     }
     all.forEach(mount -> byPath.put(listedPath(mount), Description.of(mount)));
     return VaultResponse.dataAlsoAtTopLevel(byPath);
@@ -253,7 +265,7 @@ public record MountRoutes(MountService mounts, List<MountType> types) {
 
   private static Response describeWithPath(Mount mount) {
     Map<String, @Nullable Object> data = new LinkedHashMap<>(Json.fields(Description.of(mount)));
-    data.put("path", mount.path());
+    data.put("path", listedPath(mount));
     return VaultResponse.data(data);
   }
 

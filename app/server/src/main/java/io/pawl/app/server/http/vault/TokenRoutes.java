@@ -226,7 +226,7 @@ public record TokenRoutes(TokenService tokens) {
             usesLeft(token),
             "",
             "service");
-    return VaultResponse.of(200, null, auth);
+    return VaultResponse.auth(auth, lease.warnings());
   }
 
   private static Response lookup(String secret, TokenService.Lease lease) {

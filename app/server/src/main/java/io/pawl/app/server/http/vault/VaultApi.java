@@ -13,6 +13,9 @@ import io.pawl.app.server.service.access.ReservedPaths;
 import io.pawl.app.server.service.cluster.StandbyService;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Assembles the routes that Vault's clients use. */
@@ -40,6 +43,7 @@ public final class VaultApi {
 
   private static Routes newRoutes() {
     Routes routes = new Routes(VaultApi::claims, VaultErrors::render);
+    routes.screenWith(VaultApi::refuseWrapping);
     routes.prepareWith(VaultApi::normalize);
     return routes;
   }
@@ -51,15 +55,21 @@ public final class VaultApi {
             && !ReservedPaths.isNative(call.path().substring(ROOT.length())));
   }
 
+  /** Refuses response wrapping, because ignoring the header would return a secret unwrapped. */
+  private static Optional<Fault> refuseWrapping(Call call) {
+    return call.header("X-Vault-Wrap-TTL")
+        .filter(ttl -> !ttl.isEmpty())
+        .map(
+            ttl ->
+                CoreError.INPUT_MALFORMED.fault(
+                    "Pawl does not support response wrapping. Remove X-Vault-Wrap-TTL."));
+  }
+
   /**
    * Replaces synonymous methods. {@code X-Vault-Namespace} is ignored, as by Vault's community
    * edition.
    */
   private static Call normalize(Call call) {
-    // Refuse response wrapping, because ignoring the header would return a secret unwrapped.
-    checkArgument(
-        call.header("X-Vault-Wrap-TTL").filter(ttl -> !ttl.isEmpty()).isEmpty(),
-        "Pawl does not support response wrapping (X-Vault-Wrap-TTL).");
     checkArgument(!call.path().contains("//"), "A path must not contain //.");
     if (call.method().equals("PUT")) {
       return call.withMethod("POST");

@@ -13,6 +13,7 @@ import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.mount.MountTable;
 import io.pawl.app.server.state.mount.MountType;
+import io.pawl.app.server.state.mount.TokenMount;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.log.Result;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Lists, adds, tunes and removes secrets engines and login methods. */
 public final class MountService {
@@ -95,6 +97,9 @@ public final class MountService {
     }
 
     private Mount find(Context context) {
+      if (path().equals(TokenMount.PATH)) {
+        return TokenMount.get(context.state());
+      }
       return MountTable.get(context.state(), path())
           .orElseThrow(
               () -> AccessError.MOUNT_UNKNOWN.fault(endpoint.notFound.formatted(name + "/")));
@@ -111,8 +116,12 @@ public final class MountService {
   }
 
   private static CompletableFuture<List<Mount>> matching(Predicate<Mount> filter, Context context) {
-    return context.blocking(
-        () -> charged(MountTable.all(context.state()).stream().filter(filter).toList(), context));
+    return context.blocking(() -> charged(all(context.state()).filter(filter).toList(), context));
+  }
+
+  private static Stream<Mount> all(State state) {
+    return Stream.concat(Stream.of(TokenMount.get(state)), MountTable.all(state).stream())
+        .distinct();
   }
 
   private static List<Mount> charged(List<Mount> mounts, Context context) {
@@ -189,7 +198,8 @@ public final class MountService {
             Permission.CLIENT,
             context ->
                 completedFuture(
-                    MountTable.covering(context.state(), path)
+                    TokenMount.covering(context.state(), path)
+                        .or(() -> MountTable.covering(context.state(), path))
                         .filter(mount -> context.permits(new Permission.Within(mount.path())))
                         .orElseThrow(
                             () ->
@@ -232,6 +242,7 @@ public final class MountService {
   /** Removes a mount with all its data, if it exists. The tokens that it issued become invalid. */
   public Operation<Optional<Done>> remove(Target target) {
     target.checkEndpoint();
+    checkArgument(!target.path().equals(TokenMount.PATH), "The token method cannot be disabled.");
     Operation<Optional<Done>> removal =
         Operation.removal(
             "mount.remove",

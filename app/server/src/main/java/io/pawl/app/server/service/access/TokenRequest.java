@@ -4,10 +4,12 @@ package io.pawl.app.server.service.access;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.ImmutableSortedSet;
+import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.Memberships;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.token.Lifetime;
+import io.pawl.domain.machine.State;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -71,9 +73,14 @@ public record TokenRequest(
   }
 
   /** A root token without a TTL or a period lives until its explicit maximum, or forever. */
-  Lifetime lifetime(boolean isRoot, boolean creatorExpires) {
+  Lifetime lifetime(boolean isRoot, boolean creatorExpires, Mount.Settings method) {
     if (!isRoot || ttl > 0 || period > 0) {
-      return Lifetime.of(ttl, 0, explicitMaxTtl, period, renewable);
+      return Lifetime.of(
+          ttl == 0 ? Lifetime.defaultTtlOf(method) : ttl,
+          method.maxTtl(),
+          explicitMaxTtl,
+          period,
+          renewable);
     }
     if (explicitMaxTtl > 0) {
       return new Lifetime(explicitMaxTtl, explicitMaxTtl, explicitMaxTtl, 0, renewable);
@@ -81,5 +88,10 @@ public record TokenRequest(
     checkArgument(
         !creatorExpires, "expiring root tokens cannot create non-expiring root tokens. Set a ttl.");
     return Lifetime.UNLIMITED;
+  }
+
+  /** How a token that was issued for this request falls short of it. */
+  Warnings warnings(Lifetime granted, State state) {
+    return new Warnings().ifCapped(ttl, period, granted).ifUnknown(policies, state);
   }
 }

@@ -9,6 +9,7 @@ import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.error.RequestError;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.state.mount.TokenMount;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.Permission;
@@ -50,10 +51,17 @@ public record TokenService(Entropy entropy) {
    *
    * @param groupPolicies what its groups grant at that moment
    * @param now in Unix milliseconds
+   * @param warnings of the request that has just issued or renewed it
    */
-  public record Lease(Token token, SortedSet<PolicyName> groupPolicies, long now) {
+  public record Lease(
+      Token token, SortedSet<PolicyName> groupPolicies, long now, List<String> warnings) {
     private static Lease of(Token token, long now, Context context) {
-      return new Lease(token, token.identity().groupPolicies(context.unguardedState()), now);
+      return new Lease(
+          token, token.identity().groupPolicies(context.unguardedState()), now, List.of());
+    }
+
+    private Lease with(Warnings added) {
+      return new Lease(token, groupPolicies, now, added.toList());
     }
 
     /** The seconds until it expires, or 0 if it never does. */
@@ -66,6 +74,10 @@ public record TokenService(Entropy entropy) {
   public record Issued(String secret, Lease lease) {
     public static Issued of(String secret, Token token, Context context) {
       return new Issued(secret, Lease.of(token, token.createdAt(), context));
+    }
+
+    public Issued with(Warnings warnings) {
+      return new Issued(secret, lease.with(warnings));
     }
 
     public Token token() {
@@ -134,7 +146,10 @@ public record TokenService(Entropy entropy) {
                       .token()
                       .filter(token -> mayBeChild && !request.isOrphan())
                       .map(Token::digest);
-              return issue(secret, specify(request, accessor, hasSudo, context), parent, context);
+              TokenSpec spec = specify(request, accessor, hasSudo, context);
+              Warnings warnings = request.warnings(spec.lifetime(), context.unguardedState());
+              return issue(secret, spec, parent, context)
+                  .thenApply(issued -> issued.with(warnings));
             })
         .withResources(accessor);
   }
@@ -155,7 +170,10 @@ public record TokenService(Entropy entropy) {
             isDelegated ? PATH + accessor : creator.name(),
             policies,
             request.membershipsFor(creator, hasSudo)),
-        request.lifetime(isRoot, context.token().flatMap(Token::expiry).isPresent()),
+        request.lifetime(
+            isRoot,
+            context.token().flatMap(Token::expiry).isPresent(),
+            TokenMount.get(context.state()).settings()),
         request.maxUses(),
         request.displayName(),
         request.metadata(),
@@ -281,10 +299,15 @@ public record TokenService(Entropy entropy) {
         token.spec().login().map(login -> hasRole(login, context.state())).orElse(true),
         "The role that issued this token has been deleted, so the token cannot be renewed.");
     long now = context.now();
+    Token renewed = token.renewed(now, increment);
+    long requested = token.spec().lifetime().extension(increment);
+    Warnings warnings =
+        new Warnings()
+            .ifCapped("TTL", requested, renewed.expiry().map(at -> at - now).orElse(requested));
     return context
         .propose(new TokenChange.Renew(token.digest(), now, increment))
         .thenApply(Result::orThrow)
-        .thenApply(done -> Lease.of(token.renewed(now, increment), now, context));
+        .thenApply(done -> Lease.of(renewed, now, context).with(warnings));
   }
 
   private static boolean hasRole(TokenSpec.Login login, State state) {

@@ -68,8 +68,8 @@ public final class AccessSlice implements Slice, Rules.Owner, Sweepable, Restora
         all.implementing(Mountable.class).stream().flatMap(it -> it.initialMount().stream()).count()
             <= 1,
         "Only one slice can have an initial mount.");
-    Set<Integer> codes = new LinkedHashSet<>();
-    Set<String> names = new LinkedHashSet<>();
+    Set<Integer> codes = new LinkedHashSet<>(List.of(MountType.TOKEN.code()));
+    Set<String> names = new LinkedHashSet<>(List.of(MountType.TOKEN.toString()));
     for (MountType type : Mountable.allTypes(all)) {
       checkArgument(
           codes.add(type.code()) && names.add(type.toString()),

@@ -68,7 +68,11 @@ public sealed interface MountChange extends Command {
 
     @Override
     public StoredResult decide(Transaction tx) {
-      Optional<Mount> current = MountTable.get(tx, mount.path(), mount.id());
+      Optional<Mount> current =
+          mount.type().equals(MountType.TOKEN)
+              ? Optional.of(TokenMount.get(tx))
+                  .filter(builtIn -> builtIn.with(mount.settings()).equals(mount))
+              : MountTable.get(tx, mount.path(), mount.id());
       if (current.isEmpty()) {
         return Refusal.named(AccessRefusal.MOUNT_UNKNOWN, mount.path());
       }

@@ -41,6 +41,9 @@ public final class MountCodec {
 
   public static MountType readType(ByteReader in, Slices slices) {
     int code = in.u8("type");
+    if (code == MountType.TOKEN.code()) {
+      return MountType.TOKEN;
+    }
     for (Mountable slice : slices.implementing(Mountable.class)) {
       for (MountType type : slice.mountTypes()) {
         if (type.code() == code) {

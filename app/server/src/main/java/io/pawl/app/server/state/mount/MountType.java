@@ -13,6 +13,9 @@ import io.pawl.domain.log.ClusterVersion;
  */
 public record MountType(
     int code, String name, int version, boolean isLoginMethod, ClusterVersion since) {
+  /** The type of the built-in {@code auth/token/}. Every other type belongs to a slice. */
+  public static final MountType TOKEN = loginMethod(20, "token", ClusterVersion.V3);
+
   public static MountType engine(int code, String name, ClusterVersion since) {
     return new MountType(code, name, 0, false, since);
   }

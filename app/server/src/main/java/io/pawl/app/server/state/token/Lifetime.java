@@ -3,6 +3,7 @@ package io.pawl.app.server.state.token;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.pawl.app.server.state.mount.Mount;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -14,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * @param period replaces the increment of every renewal
  */
 public record Lifetime(long ttl, long maxTtl, long explicitMaxTtl, long period, boolean renewable) {
-  /** The default and the maximum for tokens from Vault's API, as in Vault: 32 days. */
+  /** The default and the maximum TTL of a mount that sets none, as in Vault: 32 days. */
   public static final long DEFAULT_TTL = TimeUnit.DAYS.toMillis(32);
 
   /** A century. It keeps sums of timestamps and durations far from overflowing. */
@@ -36,6 +37,16 @@ public record Lifetime(long ttl, long maxTtl, long explicitMaxTtl, long period, 
           duration >= 0 && duration <= LONGEST,
           "A duration must not be negative or exceed 100 years.");
     }
+  }
+
+  /** The TTL that a mount gives if nothing else specifies one. */
+  public static long defaultTtlOf(Mount.Settings mount) {
+    return mount.defaultTtl() == 0 ? DEFAULT_TTL : mount.defaultTtl();
+  }
+
+  /** The limit for the TTLs and periods of a mount's tokens. */
+  public static long maxTtlOf(Mount.Settings mount) {
+    return mount.maxTtl() == 0 ? DEFAULT_TTL : mount.maxTtl();
   }
 
   /** A lifetime that cannot be extended. */
@@ -60,12 +71,17 @@ public record Lifetime(long ttl, long maxTtl, long explicitMaxTtl, long period, 
     return a == 0 || b == 0 ? Math.max(a, b) : Math.min(a, b);
   }
 
+  /** How long a renewal asks the token to live from now on. */
+  public long extension(long increment) {
+    return period > 0 ? period : increment > 0 ? increment : ttl;
+  }
+
   /** When a token expires after it has been created or renewed, or {@link #NEVER}. */
   long expiry(long createdAt, long now, long increment) {
     if (ttl == 0) {
       return NEVER;
     }
-    long requested = now + (period > 0 ? period : increment > 0 ? increment : ttl);
+    long requested = now + extension(increment);
     return maxTtl == 0 ? requested : Math.min(requested, createdAt + maxTtl);
   }
 }

@@ -39,6 +39,15 @@ final class MountApiTest {
   }
 
   @Test
+  void the_type_among_the_options_is_only_read_back() {
+    Map<String, String> options = Map.of("version", "2", "type", "notes-v1");
+    operator.post("sys/mounts/team", "type", "notes", "options", options).expect(204);
+    operator.post("sys/mounts/team/tune", "description", "Team").expect(204);
+
+    assertThat(operator.get("sys/mounts/team").field("options")).isEqualTo(options);
+  }
+
+  @Test
   void a_mount_is_also_described_at_the_top_level() {
     assertThat(operator.get("sys/mounts/secret").field("options.version")).isEqualTo("2");
   }

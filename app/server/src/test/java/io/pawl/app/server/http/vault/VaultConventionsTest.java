@@ -25,6 +25,10 @@ final class VaultConventionsTest {
   @Test
   void a_request_for_response_wrapping_is_refused() {
     operator.withHeader("X-Vault-Wrap-TTL", "60").post("auth/token/create").expect(400, "wrapping");
+    api.anonymous("10.0.0.1")
+        .withHeader("X-Vault-Wrap-TTL", "60")
+        .post("auth/approle/login")
+        .expect(400, "wrapping");
   }
 
   @ParameterizedTest
