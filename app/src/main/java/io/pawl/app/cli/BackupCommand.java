@@ -11,6 +11,7 @@ import io.pawl.app.cli.command.Progress;
 import io.pawl.app.cli.command.ValueOutput;
 import io.pawl.app.cli.offline.BackupCheck;
 import io.pawl.app.cli.offline.BackupValues;
+import io.pawl.app.cli.values.ValueReference;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.server.state.mount.ValueOwner.StoredVersion;
 import io.pawl.domain.wire.Bytes;

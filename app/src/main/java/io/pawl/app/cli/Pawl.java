@@ -27,6 +27,8 @@ import io.pawl.app.cli.login.LogoutCommand;
 import io.pawl.app.cli.login.StatusCommand;
 import io.pawl.app.cli.offline.CheckNoncesCommand;
 import io.pawl.app.cli.offline.InspectCommand;
+import io.pawl.app.cli.values.ExecCommand;
+import io.pawl.app.cli.values.ValueCommands;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.cli;
+package io.pawl.app.cli.values;
 
 import com.google.common.collect.Streams;
 import io.pawl.app.api.Condition;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Commands that store and read values. */
-final class ValueCommands {
+public final class ValueCommands {
   private ValueCommands() {}
 
   /** A command that operates on a single value. */
@@ -98,7 +98,7 @@ final class ValueCommands {
   @Command(
       description = "Store a value of up to 1 MiB. The cluster encrypts it.",
       footer = "pawl put secret/app/db/password --in password")
-  static final class Put extends WriteCommand {
+  public static final class Put extends WriteCommand {
     @Mixin private final ValueInput input = new ValueInput();
 
     @Option(
@@ -117,7 +117,7 @@ final class ValueCommands {
   @Command(
       description = "Delete a value. `pawl undo` can restore it.",
       footer = "pawl delete secret/app/db/password --if-version 3")
-  static final class Delete extends WriteCommand {
+  public static final class Delete extends WriteCommand {
     @Option(names = "--history", description = "Permanently delete all of its versions.")
     private boolean history;
 
@@ -130,7 +130,7 @@ final class ValueCommands {
   @Command(
       description = "Restore a value's previous version, or undelete it. Creates a new version.",
       footer = "pawl undo secret/app/db/password")
-  static final class Undo extends WriteCommand {
+  public static final class Undo extends WriteCommand {
     @Override
     WriteResult change(PawlClient pawl, Condition condition, Console console) {
       return pawl.undo(path, condition);
@@ -143,7 +143,7 @@ final class ValueCommands {
         "PATH//FIELD prints one field of a JSON object."
       },
       footer = "pawl get secret/app/db/password --out password")
-  static final class Get extends SingleValueCommand {
+  public static final class Get extends SingleValueCommand {
     @Mixin private final ValueOutput output = new ValueOutput();
 
     @Option(
@@ -210,7 +210,7 @@ final class ValueCommands {
   @Command(
       description = "List values, showing version, size in bytes, modification time and path.",
       footer = "pawl list secret/app/")
-  static final class ListValues extends PrefixCommand {
+  public static final class ListValues extends PrefixCommand {
     @Override
     protected Stream<Version> run(PawlClient pawl, Console console) {
       return pawl.list(prefix).map(Version::of);
@@ -220,7 +220,7 @@ final class ValueCommands {
   @Command(
       description = "List a value's versions, oldest first. By default, ten are retained.",
       footer = "pawl history secret/app/db/password")
-  static final class History extends SingleValueCommand {
+  public static final class History extends SingleValueCommand {
     @Override
     protected Stream<Version> run(PawlClient pawl, Console console) {
       List<ValueApi.Version> versions = pawl.history(path);
@@ -239,7 +239,7 @@ final class ValueCommands {
             + " \"secret/app/db/old\"}]}"
       },
       footer = "pawl apply changes.json")
-  static final class Apply extends ClusterCommand {
+  public static final class Apply extends ClusterCommand {
     @Parameters(
         arity = "0..1",
         paramLabel = "FILE",
@@ -268,7 +268,7 @@ final class ValueCommands {
             + " path."
       },
       footer = "pawl watch secret/app/ --from 17")
-  static final class Watch extends PrefixCommand {
+  public static final class Watch extends PrefixCommand {
     @Option(
         names = "--from",
         paramLabel = "REVISION",

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.cli;
+package io.pawl.app.cli.values;
 
 import static io.pawl.domain.fault.CoreError.INPUT_MALFORMED;
 
@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
           + " write a value run code."
     },
     footer = "pawl exec --env PGPASSWORD=secret/billing/db//password -- psql")
-final class ExecCommand extends ClusterCommand {
+public final class ExecCommand extends ClusterCommand {
   /** The exit code that shells use for "command not found". */
   private static final int COMMAND_NOT_FOUND = 127;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.cli;
+package io.pawl.app.cli.values;
 
 import io.pawl.app.api.error.KvError;
 import io.pawl.app.cli.command.CliError;
@@ -13,10 +13,10 @@ import io.pawl.domain.wire.Bytes;
  *
  * @param field empty for the whole value
  */
-record ValueReference(String path, String field) {
+public record ValueReference(String path, String field) {
   private static final String SEPARATOR = "//";
 
-  static ValueReference parse(String argument) {
+  public static ValueReference parse(String argument) {
     int separator = argument.indexOf(SEPARATOR);
     // An empty field is left in the path, which makes that invalid.
     return separator < 0 || argument.length() == separator + SEPARATOR.length()
@@ -26,7 +26,7 @@ record ValueReference(String path, String field) {
   }
 
   /** Returns the part of the value that this refers to. */
-  Bytes select(PawlClient.Value value) {
+  public Bytes select(PawlClient.Value value) {
     return field.isEmpty()
         ? value.bytes()
         : Bytes.utf8(value.field(field).orElseThrow(this::noSuchField));
