@@ -105,7 +105,7 @@ public abstract class ClusterCommand extends PawlCommand {
   }
 
   private ClientSettings connection(String members) {
-    SSLContext context = tls.context();
+    SSLContext context = tls.context(members);
     if (context != null) {
       return ClientSettings.of(members, context);
     }

@@ -3,16 +3,26 @@ package io.pawl.app.cli.command;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.base.Strings;
 import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.api.tls.TlsFiles;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** TLS options for client commands and nodes. If none is given, TLS is disabled. */
+/** TLS options for client commands and nodes. */
 public final class TlsOptions {
+  /** Where Debian and Alpine, Red Hat, SUSE, and macOS and the BSDs keep the trusted CAs. */
+  private static final List<String> SYSTEM_BUNDLES =
+      List.of(
+          "/etc/ssl/certs/ca-certificates.crt",
+          "/etc/pki/tls/certs/ca-bundle.crt",
+          "/etc/ssl/ca-bundle.pem",
+          "/etc/ssl/cert.pem");
+
   @Option(
       names = "--tls-cert",
       paramLabel = "FILE",
@@ -30,19 +40,40 @@ public final class TlsOptions {
       paramLabel = "FILE",
       description =
           "CA certificates to trust (PEM): the members' CA for client commands, the clients' CA"
-              + " for `pawl serve`. Default: $PAWL_TLS_CA.")
+              + " for `pawl serve`. Default: $PAWL_TLS_CA, and for client commands then the system's trust store.")
   private @Nullable Path ca;
 
   /**
-   * Returns a client's TLS context, or null if TLS is disabled. The CA alone is enough, because a
-   * client can authenticate with a token instead of a certificate.
+   * Returns a client's TLS context, or null if neither the options nor the addresses call for TLS.
+   * A certificate is optional, because a client can authenticate with a token.
    */
-  public @Nullable SSLContext context() {
-    if (ca != null && cert == null && key == null) {
-      return Credentials.trusting(ca);
+  @Nullable SSLContext context(String addresses) {
+    if (ca == null && cert == null && key == null && !addresses.contains("https://")) {
+      return null;
     }
-    TlsFiles files = files();
-    return files == null ? null : Credentials.of(files).context();
+    Path trusted = ca == null ? systemBundle() : ca;
+    if (cert != null && key != null) {
+      return Credentials.of(new TlsFiles(cert, key, List.of(trusted))).context();
+    }
+    checkArgument(
+        cert == null && key == null, "--tls-cert and --tls-key must be specified together.");
+    return Credentials.trusting(trusted);
+  }
+
+  /**
+   * Finds the CAs as OpenSSL does. The JDK's own list may lack those that an administrator added.
+   */
+  private static Path systemBundle() {
+    String override = System.getenv("SSL_CERT_FILE");
+    if (!Strings.isNullOrEmpty(override)) {
+      return Path.of(override);
+    }
+    return SYSTEM_BUNDLES.stream()
+        .map(Path::of)
+        .filter(Files::exists)
+        .findFirst()
+        .orElseThrow(
+            () -> new IllegalArgumentException("This system has no trust store. Pass --tls-ca."));
   }
 
   boolean hasCertificate() {
