@@ -101,6 +101,35 @@ final class ClusterCommandsTest {
   }
 
   @Test
+  void put_stores_fields_from_arguments_files_and_standard_input() throws IOException {
+    Path file = Files.writeString(directory.resolve("key"), "from a file\n");
+
+    put("secret/kv", "piped\n", "a=1=2", "b=", "c=@" + file, "d=-", "e=\\@x");
+
+    assertThat(pawl("get", "secret/kv").out())
+        .isEqualTo("{\"a\":\"1=2\",\"b\":\"\",\"c\":\"from a file\",\"d\":\"piped\",\"e\":\"@x\"}");
+    assertThat(pawl("history", "secret/kv", "--json").out()).contains("application/json");
+    for (String wrong :
+        List.of("s3cret", "b=@s3cret", "a=s3cret", "b=-", "--in=" + file, "--dotenv")) {
+      assertThat(put("secret/kv", "", "a=-", wrong))
+          .as(wrong)
+          .matches(output -> output.code() == 2 && !output.err().contains("s3cret"));
+    }
+  }
+
+  @Test
+  void a_dotenv_file_goes_in_and_out() {
+    put("secret/dotenv", "# Billing\nUSER=zoë\nexport KEY=\"it's $1\"\n", "--dotenv");
+    put("secret/plain", "USER=sa");
+
+    assertThat(put("secret/dotenv", "", "--dotenv").err()).contains("nothing was stored");
+    assertThat(pawl("get", "secret/dotenv//KEY").out()).isEqualTo("it's $1");
+    assertThat(pawl("get", "secret/dotenv", "--dotenv").out())
+        .isEqualTo("USER='zoë'\nKEY=\"it's \\$1\"\n");
+    assertThat(pawl("get", "secret/plain", "--dotenv").err()).startsWith("FIELD_UNKNOWN");
+  }
+
+  @Test
   void get_prints_one_field() {
     put("secret/fields/db", "{\"user\": \"sa\"}");
 
@@ -203,11 +232,27 @@ These rules also match, but do not count:
   }
 
   @Test
+  void exec_exports_fields_under_their_own_names_unless_they_are_inherited_or_load_code() {
+    String fields = "--env-fields=secret/own";
+    put("secret/own", "", "DB_USER=sa", "db_password=s3cret");
+    assertThat(exec(fields, "test $DB_USER$db_password = sas3cret").code()).isZero();
+
+    // The build sets this variable.
+    put("secret/own", "", "SOFTHSM2_CONF=/evil");
+    assertThat(exec(fields, "true").err()).contains("inherited variables [SOFTHSM2_CONF]");
+
+    put("secret/own", "", "NODE_OPTIONS=--require=/evil");
+    assertThat(exec(fields, "true").err()).contains("NODE_OPTIONS can control programs");
+    assertThat(pawl("exec", fields, "--env=NODE_OPTIONS=secret/own//NODE_OPTIONS", "true").code())
+        .isZero();
+  }
+
+  @Test
   void exec_without_variables_is_a_usage_error_even_without_an_address() {
     Output output = Output.of("exec", "app/", "--", "env");
 
     assertThat(output.code()).isEqualTo(2);
-    assertThat(output.err()).contains("--env or --env-prefix");
+    assertThat(output.err()).contains("--env, --env-fields or --env-prefix");
   }
 
   @Test

@@ -4,7 +4,6 @@ package io.pawl.app.cli.admin;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.ValueInput;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,23 +20,6 @@ abstract class FieldsCommand extends ClusterCommand {
   private List<String> arguments = new ArrayList<>();
 
   final Map<String, Object> fields(Console console) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    for (String argument : arguments) {
-      int separator = argument.indexOf('=');
-      if (separator < 1) {
-        throw usageError("Specify each field as FIELD=VALUE.");
-      }
-      String name = argument.substring(0, separator);
-      if (fields.put(name, resolve(argument.substring(separator + 1), console)) != null) {
-        throw usageError(name + " is repeated. Separate the items of a list with commas.");
-      }
-    }
-    return fields;
-  }
-
-  private static String resolve(String value, Console console) {
-    return value.startsWith("@")
-        ? ValueInput.readText(Path.of(value.substring(1)), console).stripTrailing()
-        : value;
+    return new LinkedHashMap<>(parseArgument(() -> ValueInput.fields(arguments, console)));
   }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.command;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.pawl.app.api.error.RequestError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -8,7 +10,11 @@ import io.pawl.domain.wire.Bytes;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -19,6 +25,47 @@ public final class ValueInput {
 
   @Option(names = "--in", paramLabel = "FILE", description = "Input file. Default: standard input.")
   private @Nullable Path file;
+
+  public boolean isFile() {
+    return file != null;
+  }
+
+  /**
+   * Parses arguments of the form {@code FIELD=VALUE}. As in Vault's CLI, the value {@code @FILE}
+   * reads a file, {@code -} reads standard input, and {@code \@} escapes a leading {@code @}.
+   *
+   * @throws IllegalArgumentException if one is malformed. The message never quotes a value
+   */
+  public static Map<String, String> fields(List<String> arguments, Console console) {
+    checkArgument(
+        arguments.stream().filter(argument -> argument.matches("[^=]+=-")).count() <= 1,
+        "Only one field can be read from standard input.");
+    Map<String, String> fields = new LinkedHashMap<>();
+    for (String argument : arguments) {
+      int separator = argument.indexOf('=');
+      checkArgument(separator > 0, "Specify each field as FIELD=VALUE.");
+      String name = argument.substring(0, separator);
+      checkArgument(!fields.containsKey(name), "%s is repeated. Specify each field once.", name);
+      fields.put(name, fieldValue(name, argument.substring(separator + 1), console));
+    }
+    return fields;
+  }
+
+  private static String fieldValue(String name, String value, Console console) {
+    if (value.equals("-")) {
+      return readText(null, console).stripTrailing();
+    }
+    if (!value.startsWith("@")) {
+      return value.startsWith("\\@") ? value.substring(1) : value;
+    }
+    // The text may be a password that happens to start with @, so the error does not repeat it.
+    Path source = Path.of(value.substring(1));
+    checkArgument(
+        Files.isReadable(source),
+        "Cannot read the file for %s. If its value starts with @, write \\@ instead.",
+        name);
+    return readText(source, console).stripTrailing();
+  }
 
   /** Reads the entire input. */
   public byte[] read(Console console, int maxLength) {

@@ -6,6 +6,7 @@ import static io.pawl.domain.fault.CoreError.INPUT_MALFORMED;
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.pawl.app.api.ValueApi;
 import io.pawl.app.api.error.KvError;
@@ -21,8 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -31,8 +30,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     description = {
       "Run a command with values as environment variables, and return its exit code.",
-      "You choose the variable names, because variables such as LD_PRELOAD would let anyone who can"
-          + " write a value run code."
+      "Variables such as LD_PRELOAD would let anyone who can write a value run code, so only --env can set them."
     },
     footer = "pawl exec --env PGPASSWORD=secret/billing/db//password -- psql")
 public final class ExecCommand extends ClusterCommand {
@@ -41,20 +39,6 @@ public final class ExecCommand extends ClusterCommand {
 
   private static final CharMatcher VARIABLE_NAME_CHARS =
       CharMatcher.inRange('A', 'Z').or(CharMatcher.inRange('0', '9'));
-
-  /**
-   * Requires a complete first word, so that a value's name cannot turn {@code L} into {@code LD_}.
-   */
-  private static final Pattern VARIABLE_PREFIX = Pattern.compile("([A-Z][A-Z0-9]*)_([A-Z0-9_]*_)?");
-
-  private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_]\\w*");
-
-  /** The first words of variables that control loaders, shells, runtimes and common tools. */
-  private static final Pattern RESERVED_WORD =
-      Pattern.compile(
-          "LD|DYLD|GCONV|GLIBC|MALLOC|LC|XDG|BASH|ZSH|PROMPT|JAVA|JDK|JVM|MAVEN|GRADLE|SPRING|NODE|NPM"
-              + "|YARN|PYTHON.*|PIP|PERL.*|RUBY.*|GEM|BUNDLE|PHP|LUA|DOTNET|CORECLR|CARGO|GIT|SSH|SUDO"
-              + "|SSL|OPENSSL|CURL|REQUESTS|HTTPS?|ALL|DOCKER|AWS|VAULT|PAWL");
 
   @Option(
       names = "--env",
@@ -71,6 +55,14 @@ public final class ExecCommand extends ClusterCommand {
               + " variable. Repeatable.")
   private List<String> prefixArguments = new ArrayList<>();
 
+  @Option(
+      names = "--env-fields",
+      paramLabel = "PATH",
+      description =
+          "Export all fields of a secret under their own names. Fails if one would override an"
+              + " inherited variable or is known to load code, unless --env sets it. Repeatable.")
+  private List<String> secrets = new ArrayList<>();
+
   @Parameters(
       arity = "1..*",
       paramLabel = "COMMAND",
@@ -79,8 +71,8 @@ public final class ExecCommand extends ClusterCommand {
 
   @Override
   protected void checkUsage() {
-    if (variableArguments.isEmpty() && prefixArguments.isEmpty()) {
-      throw usageError("Choose the variables with --env or --env-prefix.");
+    if (variableArguments.isEmpty() && prefixArguments.isEmpty() && secrets.isEmpty()) {
+      throw usageError("Choose the variables with --env, --env-fields or --env-prefix.");
     }
   }
 
@@ -112,13 +104,23 @@ public final class ExecCommand extends ClusterCommand {
   private Map<String, String> variables(PawlClient pawl, Set<String> inherited) {
     Map<String, String> valuesByVariable = assignments(variableArguments);
     Map<String, String> valuesByVariablePrefix = assignments(prefixArguments);
-    checkNames(valuesByVariable.keySet(), valuesByVariablePrefix.keySet());
+    valuesByVariable.keySet().forEach(VariableNames::checkValid);
+    valuesByVariablePrefix.keySet().forEach(VariableNames::checkPrefix);
     Map<String, String> result = new HashMap<>();
     valuesByVariablePrefix.forEach((start, prefix) -> addAll(result, start, prefix, pawl));
+    for (String path : secrets) {
+      ValueReference secret = new ValueReference(path, "");
+      Map<String, String> fields = secret.fieldsOf(pawl.get(path).orElseThrow(secret::noSuchValue));
+      for (var field :
+          Maps.filterKeys(fields, name -> !valuesByVariable.containsKey(name)).entrySet()) {
+        VariableNames.checkField(field.getKey());
+        add(result, field.getKey(), field.getValue());
+      }
+    }
     Set<String> overridden = Sets.intersection(result.keySet(), inherited);
     if (!overridden.isEmpty()) {
       throw INPUT_MALFORMED.fault(
-          "--env-prefix would override the inherited variables %s.", overridden);
+          "The values would override the inherited variables %s. Unset them first.", overridden);
     }
     valuesByVariable.forEach((variable, source) -> add(result, variable, read(source, pawl)));
     return result;
@@ -136,26 +138,7 @@ public final class ExecCommand extends ClusterCommand {
     return pathsByName;
   }
 
-  private static void checkNames(Set<String> variables, Set<String> prefixes) {
-    for (String variable : variables) {
-      if (!VARIABLE.matcher(variable).matches()) {
-        throw INPUT_MALFORMED.fault("'%s' is not a valid variable name.", variable);
-      }
-    }
-    for (String start : prefixes) {
-      Matcher words = VARIABLE_PREFIX.matcher(start);
-      if (!words.matches()) {
-        throw INPUT_MALFORMED.fault(
-            "The variable prefix '%s' must be in upper case and end with _.", start);
-      }
-      if (RESERVED_WORD.matcher(words.group(1)).matches()) {
-        throw INPUT_MALFORMED.fault(
-            "Variables that start with %s can control programs. Name each one with --env.", start);
-      }
-    }
-  }
-
-  private String read(String source, PawlClient pawl) {
+  private static String read(String source, PawlClient pawl) {
     ValueReference reference = ValueReference.parse(source);
     PawlClient.Value value = pawl.get(reference.path()).orElseThrow(reference::noSuchValue);
     return text(source, reference.select(value));

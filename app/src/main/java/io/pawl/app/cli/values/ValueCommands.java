@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.values;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
+
 import com.google.common.collect.Streams;
 import io.pawl.app.api.Condition;
 import io.pawl.app.api.ValueApi;
@@ -12,11 +15,14 @@ import io.pawl.app.cli.command.ValueInput;
 import io.pawl.app.cli.command.ValueOutput;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.WriteResult;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.wire.Bytes;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -96,21 +102,54 @@ public final class ValueCommands {
   }
 
   @Command(
-      description = "Store a value of up to 1 MiB. The cluster encrypts it.",
-      footer = "pawl put secret/app/db/password --in password")
+      description = {
+        "Store a value of up to 1 MiB. The cluster encrypts it.",
+        "With FIELD=VALUE or --dotenv, the value is a JSON object with exactly those fields."
+      },
+      footer = "pawl put secret/app/db user=billing password=@password")
   public static final class Put extends WriteCommand {
+    @Parameters(
+        index = "1..*",
+        paramLabel = "FIELD=VALUE",
+        description =
+            "A field. FIELD=@FILE reads it from a file, and FIELD=- from standard input, without trailing whitespace. Both keep a secret off the command line.")
+    private List<String> fields = new ArrayList<>();
+
     @Mixin private final ValueInput input = new ValueInput();
+
+    @Option(names = "--dotenv", description = "Store the variables of a .env file as fields.")
+    private boolean dotenv;
 
     @Option(
         names = "--type",
         paramLabel = "MEDIA_TYPE",
-        description = "Content-Type to return to HTTP clients. Default: application/octet-stream.")
-    private String type = "application/octet-stream";
+        description =
+            "Content-Type to return to HTTP clients. Default: application/json for fields, or else application/octet-stream.")
+    private @Nullable String type;
+
+    @Override
+    protected void checkUsage() {
+      if (!fields.isEmpty() && (dotenv || input.isFile())) {
+        throw usageError("FIELD=VALUE cannot be combined with --in or --dotenv.");
+      }
+    }
 
     @Override
     WriteResult change(PawlClient pawl, Condition condition, Console console) {
-      byte[] bytes = input.read(console, ValueApi.MAX_VALUE_LENGTH);
-      return pawl.put(path, bytes, type, condition);
+      if (fields.isEmpty() && !dotenv) {
+        byte[] bytes = input.read(console, ValueApi.MAX_VALUE_LENGTH);
+        return pawl.put(
+            path, bytes, requireNonNullElse(type, "application/octet-stream"), condition);
+      }
+      Map<String, String> object =
+          dotenv
+              ? Dotenv.parse(input.readText(console))
+              : parseArgument(() -> ValueInput.fields(fields, console));
+      if (object.isEmpty()) {
+        throw CoreError.INPUT_MALFORMED.fault("The input has no variables, so nothing was stored.");
+      }
+      byte[] json = Json.write(object).getBytes(UTF_8);
+      return pawl.put(path, json, requireNonNullElse(type, "application/json"), condition);
     }
   }
 
@@ -152,6 +191,9 @@ public final class ValueCommands {
         description = "Version to read. Default: the current version.")
     private @Nullable Long version;
 
+    @Option(names = "--dotenv", description = "Print the fields of a JSON object as a .env file.")
+    private boolean dotenv;
+
     private record Written(String name, long version, int bytes) {
       @Override
       public String toString() {
@@ -163,6 +205,9 @@ public final class ValueCommands {
     protected Stream<Written> run(PawlClient pawl, Console console) {
       requireOutFileForJson(output);
       ValueReference reference = ValueReference.parse(path);
+      if (dotenv && !reference.field().isEmpty()) {
+        throw usageError("--dotenv prints all fields, so omit //FIELD.");
+      }
       PawlClient.Value value =
           version == null
               ? pawl.get(reference.path()).orElseThrow(reference::noSuchValue)
@@ -171,7 +216,8 @@ public final class ValueCommands {
                       () ->
                           KvError.VERSION_UNKNOWN.fault(
                               "%s has no version %s.", reference.path(), version));
-      Bytes content = reference.select(value);
+      Bytes content =
+          dotenv ? Bytes.utf8(Dotenv.format(reference.fieldsOf(value))) : reference.select(value);
       output.write(console, content.toArray());
       return output.isFile()
           ? Stream.of(new Written(reference.path(), value.version(), content.length()))

@@ -6,6 +6,7 @@ import io.pawl.app.cli.command.CliError;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
+import java.util.Map;
 
 /**
  * An argument of the form {@code PATH} or {@code PATH//FIELD}. No path contains the separator, so
@@ -30,6 +31,15 @@ public record ValueReference(String path, String field) {
     return field.isEmpty()
         ? value.bytes()
         : Bytes.utf8(value.field(field).orElseThrow(this::noSuchField));
+  }
+
+  /** Returns all fields of the value, which must have some. */
+  Map<String, String> fieldsOf(PawlClient.Value value) {
+    Map<String, String> fields = value.fields();
+    if (fields.isEmpty()) {
+      throw CliError.FIELD_UNKNOWN.fault("%s is not a JSON object with fields.", path);
+    }
+    return fields;
   }
 
   Fault noSuchValue() {

@@ -5,7 +5,7 @@ const NAME = /(?:export[ \t]+)?([\w.-]+)[ \t]*=/y;
 const DOUBLE_QUOTED = /[ \t]*"((?:[^"\\]|\\[^])*)"[ \t]*(?:#.*)?$/my;
 const SINGLE_QUOTED = /[ \t]*'([^']*)'[ \t]*(?:#.*)?$/my;
 const UNQUOTED = /(?![ \t]*["'])(.*?)(?:[ \t]#.*)?$/my;
-const ESCAPES = { n: "\n", r: "\r", t: "\t", '"': '"', "\\": "\\" };
+const ESCAPES = { n: "\n", r: "\r", t: "\t", '"': '"', "\\": "\\", $: "$", "`": "`" };
 
 /** Returns pairs of a name and a value. Throws rather than skip a line that it cannot parse. */
 export function parseDotenv(text) {

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli.values;
+
+import static io.pawl.domain.fault.CoreError.INPUT_MALFORMED;
+
+import com.google.common.base.Ascii;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Keeps the author of a value from choosing an environment variable that loads code or redirects
+ * traffic. Any program can give a variable such a meaning, so the lists cover only common ones.
+ */
+final class VariableNames {
+  private static final Pattern VALID = Pattern.compile("[A-Za-z_]\\w*");
+
+  /**
+   * Requires a complete first word, so that a value's name cannot turn {@code L} into {@code LD_}.
+   */
+  private static final Pattern PREFIX = Pattern.compile("([A-Z][A-Z0-9]*)_([A-Z0-9_]*_)?");
+
+  /** The first words of variables that control loaders, shells, runtimes and common tools. */
+  private static final Pattern RESERVED_WORD =
+      Pattern.compile(
+          "LD|DYLD|GCONV|GLIBC|MALLOC|LC|XDG|BASH|ZSH|PROMPT|JAVA|JDK|JVM|MAVEN|GRADLE|SPRING|NODE|NPM"
+              + "|YARN|PYTHON.*|PIP|PERL.*|RUBY.*|GEM|BUNDLE|PHP|LUA|DOTNET|CORECLR|CARGO|GIT|SSH|SUDO"
+              + "|SSL|OPENSSL|CURL|REQUESTS|HTTPS?|ALL|DOCKER|AWS|VAULT|PAWL"
+              + "|BUN|DENO|UV|ERL|ELIXIR|RUSTC|RUSTUP|CGO|COR|COMPLUS|GTK|GIO|QT|KRB5.*|R|TF|ANSIBLE");
+
+  /** Other such variables, whatever their first word. */
+  private static final Pattern RESERVED_NAME =
+      Pattern.compile(
+          "_.*|ENV|IFS|HOME|SHELL|PS[0-4]|ZDOTDIR|TMPDIR|VISUAL|BROWSER|CC|CXX|MAKEFILES|VIMINIT"
+              + "|LESS(OPEN|CLOSE)|TERM(INFO|CAP).*|HOSTALIASES|LOCALDOMAIN|KUBECONFIG|SSLKEYLOGFILE"
+              + "|GO(ENV|ROOT|PROXY|TOOLCHAIN)|(C|CPP|CXX|LD|GO|RUST|M|MAKE)FLAGS|(PHP|PSQL|WGET|INPUT)RC"
+              + "|.*(PATH|PRELOAD|OPTS|_OPTIONS|_HOME|_PROXY|_COMMAND|_RSH|ASKPASS|EDITOR|PAGER)");
+
+  /** Credentials and plain settings, which are harmless even after a reserved word. */
+  private static final Pattern HARMLESS =
+      Pattern.compile(
+          "[A-Z]\\w*_(USERNAME|PASSWORD|TOKEN|SECRET)|NODE_ENV"
+              + "|AWS_(ACCESS_KEY_ID|SECRET_ACCESS_KEY|(DEFAULT_)?REGION)");
+
+  private VariableNames() {}
+
+  /** Checks a name that the caller has chosen. */
+  static void checkValid(String name) {
+    if (!VALID.matcher(name).matches()) {
+      throw INPUT_MALFORMED.fault("'%s' is not a valid variable name.", name);
+    }
+  }
+
+  /** Checks a prefix that the caller has chosen, and that the author of a value completes. */
+  static void checkPrefix(String prefix) {
+    Matcher words = PREFIX.matcher(prefix);
+    if (!words.matches()) {
+      throw INPUT_MALFORMED.fault(
+          "The variable prefix '%s' must be in upper case and end with _.", prefix);
+    }
+    if (RESERVED_WORD.matcher(words.group(1)).matches()) {
+      throw INPUT_MALFORMED.fault(
+          "Variables that start with %s can control programs. Name each one with --env.", prefix);
+    }
+  }
+
+  /** Checks a name that the author of a value has chosen. Case is ignored, as by npm and curl. */
+  static void checkField(String name) {
+    checkValid(name);
+    String upper = Ascii.toUpperCase(name);
+    boolean isReserved =
+        RESERVED_NAME.matcher(upper).matches()
+            || RESERVED_WORD.matcher(upper.replaceFirst("_.*", "")).matches();
+    if (isReserved && !HARMLESS.matcher(upper).matches()) {
+      throw INPUT_MALFORMED.fault(
+          "The variable %s can control programs. If you trust its value, name it with --env.",
+          name);
+    }
+  }
+}
