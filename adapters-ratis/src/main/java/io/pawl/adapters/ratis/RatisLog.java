@@ -6,6 +6,7 @@ import io.pawl.adapters.ratis.internals.RatisRelease;
 import io.pawl.adapters.ratis.patched.PatchedRpc;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
 import io.pawl.adapters.ratis.patched.reflect.LogHook;
+import io.pawl.adapters.ratis.patched.reflect.MonotonicTimer;
 import io.pawl.adapters.ratis.patched.reflect.ReplyExecutor;
 import io.pawl.adapters.ratis.patched.reflect.Signal;
 import io.pawl.adapters.ratis.patched.reflect.SnapshotReload;
@@ -183,6 +184,7 @@ public final class RatisLog implements ReplicatedLog {
    */
   public static void checkRatis() {
     RatisRelease.check();
+    MonotonicTimer.install();
   }
 
   /**

@@ -20,6 +20,7 @@ public enum RatisField {
   LOG_WORKER("server.raftlog.segmented.SegmentedRaftLog", "SegmentedRaftLogWorker fileLogWorker"),
   WORKER_RUNNING("server.raftlog.segmented.SegmentedRaftLogWorker", "boolean running"),
   APPEND_STREAM("grpc.server.GrpcLogAppender", "StreamObservers appendLogRequestObserver"),
+  TIMERS("util.TimeoutTimer", "List timers"),
   ASYNC_STUB("grpc.server.GrpcServerProtocolClient", "RaftServerProtocolServiceStub asyncStub");
 
   private final Supplier<Field> field;

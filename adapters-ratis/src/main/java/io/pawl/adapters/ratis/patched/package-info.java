@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * Workarounds for defects and missing features in Ratis 3.3.0. {@link PatchedRpc} installs them,
- * except for {@link LogHook}, {@link SyncMarkWriter}, {@link ReplyExecutor}, {@link NoMetrics} and
- * the updater's {@link Signal}.
+ * except for {@link LogHook}, {@link SyncMarkWriter}, {@link ReplyExecutor}, {@link NoMetrics},
+ * {@code MonotonicTimer} and the updater's {@link Signal}.
  *
  * <p>The defects are described in docs/design/ratis-defects.md. The tests that are annotated with
  * {@code Justifies} reproduce them, and the missing features, in unpatched Ratis. After upgrading
