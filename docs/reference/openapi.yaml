@@ -405,7 +405,7 @@ paths:
       - name: principal
         in: path
         required: true
-        description: The principal's name.
+        description: A principal, or a person's display name. An ambiguous name gets a 409. `principal:NAME` is never a display name.
         schema: {type: string}
     get:
       tags: [access]
@@ -427,6 +427,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Explanation'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Error'}
     post:
       tags: [access]
@@ -445,7 +446,7 @@ paths:
           application/json:
             schema: {$ref: '#/components/schemas/Grant'}
       responses:
-        '200': {$ref: '#/components/responses/Written'}
+        '200': {$ref: '#/components/responses/AccessChanged'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Error'}
@@ -467,7 +468,7 @@ paths:
         - $ref: '#/components/parameters/Mount'
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:
-        '200': {$ref: '#/components/responses/Written'}
+        '200': {$ref: '#/components/responses/AccessChanged'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Error'}
@@ -991,6 +992,11 @@ components:
       schema: {type: integer, format: int64}
 
   responses:
+    AccessChanged:
+      description: The change has been committed.
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Changed'}
     Written:
       description: The change has been committed.
       content:
@@ -1216,7 +1222,9 @@ components:
         id: {type: string}
         name: {type: string, description: The principal that the token authenticates.}
         display_name: {type: string, description: A label for people that grants nothing. Release 1.0 omits it.}
+        person: {type: string, description: 'The display name of the principal, if it is a person.'}
         policies: {type: array, items: {type: string}}
+        group_policies: {type: array, items: {type: string}, description: 'Those that its groups grant.'}
         created: {type: string, format: date-time}
         expires: {type: string, format: date-time}
     CreateTokenRequest:
@@ -1226,12 +1234,23 @@ components:
         name: {type: string, description: The principal that the token authenticates.}
         operator: {type: boolean, description: Whether the token has all permissions.}
         ttl_seconds: {type: integer, format: int64, description: 'Without a TTL, the token never expires.'}
+        policies: {type: array, items: {type: string}, description: 'In addition to `default` and the rules of the principal. Release 1.1 rejects this field.'}
     CreateTokenResponse:
       type: object
       required: [token, id]
       properties:
         token: {type: string, description: The secret.}
         id: {type: string}
+        warnings: {type: array, items: {type: string}}
+    Changed:
+      type: object
+      required: [revision]
+      properties:
+        revision: {type: integer, format: int64}
+        principal: {type: string, description: What the name in the request meant. Release 1.1 omits it.}
+        person: {type: string, description: 'The display name of the principal, if it is a person.'}
+        uncovered: {type: array, items: {type: string}, description: 'After a denial, the credentials that the principal created or that have its name, and that still work.'}
+        warnings: {type: array, items: {type: string}}
     Grant:
       type: object
       required: [level, prefix]
@@ -1249,6 +1268,7 @@ components:
       required: [name, denied, rules]
       properties:
         name: {type: string}
+        person: {type: string, description: 'The display name of the principal, if it is a person.'}
         denied: {type: boolean, description: Whether the principal is suspended.}
         rules: {type: array, items: {$ref: '#/components/schemas/PathRule'}}
     PathRule:
@@ -1265,6 +1285,7 @@ components:
       required: [principal, policies, denied, matches]
       properties:
         principal: {type: string}
+        person: {type: string, description: 'The display name of the principal, if it is a person.'}
         policies: {type: array, items: {type: string}}
         groups:
           type: array

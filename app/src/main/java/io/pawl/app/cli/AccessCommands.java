@@ -7,34 +7,30 @@ import io.pawl.app.api.Level;
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.ExitCode;
 import io.pawl.app.cli.command.PawlCommand;
-import io.pawl.app.cli.command.TextTable;
-import io.pawl.app.cli.command.TimeArguments;
 import io.pawl.app.client.AccessControl;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Person;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.domain.fault.Fault;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IExitCodeGenerator;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Commands that manage permissions and tokens. */
+/** Commands that manage permissions. */
 final class AccessCommands {
   private AccessCommands() {}
 
@@ -42,8 +38,19 @@ final class AccessCommands {
   abstract static class PrincipalCommand extends ClusterCommand {
     @Parameters(
         paramLabel = "PRINCIPAL",
-        description = "Name of the principal, as it appears in a client certificate or token.")
+        description =
+            "Name in a client certificate or token, role, or person. principal:NAME is never a person.")
     String principal = "";
+
+    /** Prints the warnings about a change, and returns whom it concerns. */
+    final String report(AccessApi.Changed change, Console console) {
+      change.warnings().orElse(List.of()).forEach(console::warn);
+      if (change.principal().isEmpty()) {
+        console.warn(
+            "This member runs an older release, which knows no people, and does not list the tokens that a denial leaves working.");
+      }
+      return change.principal().orElse(principal);
+    }
   }
 
   @Command(
@@ -69,26 +76,29 @@ final class AccessCommands {
             "Prefix of the paths, starting with their mount. Without a trailing slash, secret/app also matches secret/apple.")
     private @Nullable String prefix;
 
-    private record Allowed(String principal, @Nullable Level level, @Nullable String prefix) {
+    private record Allowed(
+        String principal, Optional<String> person, @Nullable Level level, @Nullable String prefix) {
       @Override
       public String toString() {
+        String who = AccessApi.describe(principal, person);
         return level == null
-            ? principal + " is no longer denied"
-            : "%s may %s %s".formatted(principal, level, prefix);
+            ? who + " is no longer denied"
+            : "%s may %s %s".formatted(who, level, prefix);
       }
     }
 
     @Override
     protected Stream<Allowed> run(PawlClient pawl, Console console) {
+      AccessApi.Changed change;
       if (level == null) {
-        pawl.access().restore(principal);
+        change = pawl.access().restore(principal);
       } else if (prefix == null) {
         throw usageError(
             "Missing PREFIX. Specify which values %s may %s.".formatted(principal, level));
       } else {
-        pawl.access().allow(principal, level, prefix);
+        change = pawl.access().allow(principal, level, prefix);
       }
-      return Stream.of(new Allowed(principal, level, prefix));
+      return Stream.of(new Allowed(report(change, console), change.person(), level, prefix));
     }
   }
 
@@ -97,6 +107,7 @@ final class AccessCommands {
         "Revoke all of a principal's permissions, or only its rules for one prefix.",
         "The change takes effect immediately, even on open connections. Without a prefix, it"
             + " overrides all other policies of the principal's tokens and certificates, even root."
+            + " If credentials that it created still work, it lists them, and exits with code 11."
       },
       footer = "pawl deny billing secret/app/shared/")
   static final class Deny extends PrincipalCommand {
@@ -104,7 +115,7 @@ final class AccessCommands {
         index = "1",
         arity = "0..1",
         paramLabel = "PREFIX",
-        description = "Remove only the rules for this prefix, as shown by `pawl access`.")
+        description = "Remove only the rules for this prefix, as shown by `pawl access list`.")
     private @Nullable String prefix;
 
     @Option(
@@ -113,32 +124,42 @@ final class AccessCommands {
             "Accept a name that has no rule, token or role, such as that of a client certificate.")
     private boolean force;
 
-    private record Denied(String principal, @Nullable String prefix) {
+    private record Denied(
+        String principal, Optional<String> person, @Nullable String prefix, List<String> uncovered)
+        implements IExitCodeGenerator {
       @Override
       public String toString() {
-        return prefix == null
-            ? principal + " no longer has any permissions"
-            : "%s no longer has a rule for %s".formatted(principal, prefix);
+        String who = AccessApi.describe(principal, person);
+        if (prefix != null) {
+          return "%s no longer has a rule for %s".formatted(who, prefix);
+        }
+        return uncovered.isEmpty()
+            ? who + " no longer has any permissions"
+            : "%s is denied, but these credentials, which it created or which have its name, still work:\n  %s\nRevoke those that it may hold, or deny their principals."
+                .formatted(who, String.join("\n  ", uncovered));
+      }
+
+      @Override
+      public int getExitCode() {
+        return (uncovered.isEmpty() ? ExitCode.OK : ExitCode.REFUSED).code();
       }
     }
 
     @Override
     protected Stream<Denied> run(PawlClient pawl, Console console) {
-      if (prefix == null) {
-        suspend(pawl.access());
-      } else {
-        pawl.access().removeRules(principal, prefix);
-      }
-      return Stream.of(new Denied(principal, prefix));
+      AccessApi.Changed change =
+          prefix == null ? suspend(pawl.access()) : pawl.access().removeRules(principal, prefix);
+      return Stream.of(
+          new Denied(
+              report(change, console),
+              change.person(),
+              prefix,
+              change.uncovered().orElse(List.of())));
     }
 
-    private void suspend(AccessControl access) {
-      if (force) {
-        access.forceDenial(principal);
-        return;
-      }
+    private AccessApi.Changed suspend(AccessControl access) {
       try {
-        access.deny(principal);
+        return force ? access.forceDenial(principal) : access.deny(principal);
       } catch (Fault e) {
         throw e.sentinel() == AccessError.RULE_UNKNOWN
             ? new Fault(
@@ -149,32 +170,45 @@ final class AccessCommands {
   }
 
   @Command(
+      description = "List and explain the permissions of principals.",
+      footer = "pawl access list",
+      subcommands = {ListAccess.class, Explain.class})
+  static final class Access extends PawlCommand {}
+
+  @Command(
+      name = "list",
       description = "List the rules that `pawl allow` and `pawl deny` have given to principals.",
-      footer = "pawl access billing",
-      subcommands = Explain.class)
+      footer = "pawl access list billing")
   static final class ListAccess extends ClusterCommand {
-    @Parameters(arity = "0..1", paramLabel = "PRINCIPAL", description = "Show only this principal.")
+    @Parameters(
+        arity = "0..1",
+        paramLabel = "PRINCIPAL",
+        description = "Show only this principal, or the people of this name.")
     private @Nullable String principal;
 
-    private record Access(String name, boolean denied, List<AccessApi.PathRule> rules) {
+    private record Rules(
+        String name, Optional<String> person, boolean denied, List<AccessApi.PathRule> rules) {
       @Override
       public String toString() {
+        String who = AccessApi.describe(name, person);
         if (denied || rules.isEmpty()) {
-          return name + (denied ? "  denied" : "  no rules");
+          return who + (denied ? "  denied" : "  no rules");
         }
-        return rules.stream().map(rule -> name + "  " + rule).collect(Collectors.joining("\n"));
+        return rules.stream().map(rule -> who + "  " + rule).collect(Collectors.joining("\n"));
       }
     }
 
     @Override
-    protected Stream<Access> run(PawlClient pawl, Console console) {
-      Stream<Access> all =
-          pawl.access().rules().stream().map(it -> new Access(it.name(), it.denied(), it.rules()));
-      if (principal == null) {
-        return all;
-      }
-      Optional<Access> own = all.filter(entry -> entry.name().equals(principal)).findFirst();
-      return Stream.of(own.orElse(new Access(principal, false, List.of())));
+    protected Stream<Rules> run(PawlClient pawl, Console console) {
+      List<Rules> found =
+          pawl.access().rules().stream()
+              .filter(
+                  it -> principal == null || Person.answersTo(principal, it.name(), it.person()))
+              .map(it -> new Rules(it.name(), it.person(), it.denied(), it.rules()))
+              .toList();
+      return principal != null && found.isEmpty()
+          ? Stream.of(new Rules(principal, Optional.empty(), false, List.of()))
+          : found.stream();
     }
   }
 
@@ -189,7 +223,7 @@ final class AccessCommands {
     @Parameters(
         index = "0",
         paramLabel = "PRINCIPAL",
-        description = "Name of the principal, ID of a token, or role such as auth/approle/billing.")
+        description = "Principal, person, ID of a token, or role such as auth/approle/billing.")
     private String principal = "";
 
     @Parameters(
@@ -208,10 +242,18 @@ final class AccessCommands {
     private record Explained(String path, AccessApi.Explanation access) {
       @Override
       public String toString() {
+
+        return "%s has the policies %s.\n%s"
+            .formatted(
+                AccessApi.describe(access.principal(), access.person()),
+                describe(policies()),
+                verdict());
+      }
+
+      private Set<String> policies() {
         Set<String> policies = new LinkedHashSet<>(access.policies());
         groups().forEach(group -> policies.addAll(group.policies()));
-        return "%s has the policies %s.\n%s"
-            .formatted(access.principal(), describe(policies), verdict());
+        return policies;
       }
 
       private List<AccessApi.GroupPolicies> groups() {
@@ -236,7 +278,7 @@ final class AccessCommands {
         if (access.denied()) {
           return "Denied: `pawl deny` overrides all of them.";
         }
-        if (access.policies().contains(PolicyName.ROOT.value())) {
+        if (policies().contains(PolicyName.ROOT.value())) {
           return "Allowed: root grants everything.";
         }
         if (access.matches().isEmpty()) {
@@ -271,143 +313,12 @@ final class AccessCommands {
                 .formatted(path));
       }
       boolean isToken = Token.isAccessor(principal.replaceFirst("^auth/token/", ""));
-      if (!isToken && !access.denied()) {
+      if (!isToken && !access.denied() && access.person().isEmpty()) {
         console.warn(
             "This explains the principal %s, not a token, which may have other policies and groups. To explain a token, pass its ID from `pawl token list %s`."
                 .formatted(principal, principal));
       }
       return Stream.of(new Explained(path, access));
-    }
-  }
-
-  @Command(
-      description = {
-        "Create, list and revoke bearer tokens, an alternative to client certificates.",
-        "pawl reads its token from $PAWL_TOKEN. HTTP clients send it in the Authorization header."
-      },
-      footer = "pawl token create billing --ttl 30d",
-      subcommands = {Create.class, ListTokens.class, Revoke.class})
-  static final class Tokens extends PawlCommand {}
-
-  /** A newly created token, including its secret. */
-  record CreatedToken(String token, String id, String name) {
-    @Override
-    public String toString() {
-      return token;
-    }
-  }
-
-  @Command(
-      name = "create",
-      description = "Create a token and print it. The token cannot be retrieved later.",
-      footer = "pawl token create billing --ttl 30d")
-  static final class Create extends ClusterCommand {
-    @Parameters(paramLabel = "PRINCIPAL", description = "Name of the token's principal.")
-    private String principal = "";
-
-    @Option(
-        names = "--ttl",
-        paramLabel = "DURATION",
-        description = "Time to live, such as 15m, 12h or 30d. Default: the token never expires.")
-    private @Nullable String ttl;
-
-    @Option(names = "--operator", description = "Give the token full administrative access.")
-    private boolean operator;
-
-    @Option(
-        names = "--policy",
-        split = ",",
-        paramLabel = "POLICY",
-        description =
-            "Give the token these policies instead of a principal's rules. PRINCIPAL then only sets its display name, and it expires within 32 days. Repeatable.")
-    private List<String> policies = new ArrayList<>();
-
-    @Override
-    protected void checkUsage() {
-      if (operator && !policies.isEmpty()) {
-        throw usageError("Specify either --operator or --policy.");
-      }
-    }
-
-    @Override
-    protected Stream<CreatedToken> run(PawlClient pawl, Console console) {
-      Optional<Duration> lifetime =
-          parseArgument(() -> Optional.ofNullable(ttl).map(TimeArguments::parseDuration));
-      AccessApi.CreateTokenResponse created =
-          policies.isEmpty()
-              ? pawl.access().createToken(principal, operator, lifetime)
-              : pawl.access().createTokenWithPolicies(principal, policies, lifetime);
-      return Stream.of(new CreatedToken(created.token(), created.id(), principal));
-    }
-  }
-
-  @Command(
-      name = "list",
-      description = "List the valid tokens, without their secrets.",
-      footer = "pawl token list dana")
-  static final class ListTokens extends ClusterCommand {
-
-    @Parameters(
-        arity = "0..1",
-        paramLabel = "NAME",
-        description =
-            "Show only tokens whose principal or display name contains NAME, ignoring case.")
-    private String name = "";
-
-    private record TokenList(List<AccessApi.TokenInfo> tokens) {
-      @Override
-      public String toString() {
-        return TextTable.format(
-            "ID, PRINCIPAL, POLICIES, CREATED, EXPIRES, DISPLAY NAME",
-            tokens,
-            token ->
-                Arrays.asList(
-                    token.id(),
-                    token.name(),
-                    String.join(",", token.policies()),
-                    format(token.created()),
-                    token.expires().map(TokenList::format).orElse("never"),
-                    token.displayName().orElse("")));
-      }
-
-      private static String format(Instant time) {
-        return time.truncatedTo(ChronoUnit.SECONDS).toString();
-      }
-    }
-
-    @Override
-    protected Stream<TokenList> run(PawlClient pawl, Console console) {
-      return Stream.of(
-          new TokenList(pawl.access().tokens().stream().filter(this::matches).toList()));
-    }
-
-    private boolean matches(AccessApi.TokenInfo token) {
-      return Stream.of(token.name(), token.displayName().orElse(""))
-          .anyMatch(
-              label -> label.toLowerCase(Locale.ROOT).contains(name.toLowerCase(Locale.ROOT)));
-    }
-  }
-
-  @Command(
-      name = "revoke",
-      description =
-          "Revoke a token and its child tokens. Takes effect immediately, even on open connections.",
-      footer = "pawl token revoke 5f1c09ab3e7d2046c1b98a5f")
-  static final class Revoke extends ClusterCommand {
-    @Parameters(paramLabel = "ID", description = "Token ID, as shown by `pawl token list`.")
-    private String id = "";
-
-    private record Revoked(String id) {
-      @Override
-      public String toString() {
-        return "revoked: " + id;
-      }
-    }
-
-    @Override
-    protected Stream<Revoked> run(PawlClient pawl, Console console) {
-      pawl.access().revokeToken(id);
-      return Stream.of(new Revoked(id));
     }
   }
 }

@@ -2,13 +2,18 @@
 package io.pawl.app.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 
+import io.pawl.app.api.AccessApi;
+import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TimeArguments;
 import io.pawl.app.infra.AuditArchive;
 import io.pawl.app.server.ports.AuditRecord;
+import io.pawl.app.server.state.policy.Person;
+import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.domain.fault.Fault;
 import java.io.BufferedReader;
 import java.io.EOFException;
@@ -25,7 +30,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
@@ -60,7 +68,7 @@ final class AuditCommand extends PawlCommand {
       names = "--caller",
       paramLabel = "PRINCIPAL",
       description =
-          "Show only requests made by this principal, or with the token that has this ID.")
+          "Show only requests made by this principal or person, or with the token that has this ID.")
   private @Nullable String caller;
 
   @Option(
@@ -76,6 +84,7 @@ final class AuditCommand extends PawlCommand {
     Instant from = parseArgument(this::earliestTime);
     List<AuditRecord> entries = new ArrayList<>();
     AuditPathFilter paths = new AuditPathFilter(name);
+    SortedMap<String, Optional<String>> callers = new TreeMap<>();
     for (Path file : files.stream().map(AuditArchive::locate).distinct().toList()) {
       try (InputStream in = open(file);
           BufferedReader lines = decode(in)) {
@@ -83,15 +92,22 @@ final class AuditCommand extends PawlCommand {
         lines
             .lines()
             .flatMap(line -> parse(file, line, console).stream())
-            .filter(entry -> name.isEmpty() || paths.matches(entry))
-            .filter(entry -> !entry.time().isBefore(from))
-            .filter(entry -> caller == null || isFrom(caller, entry))
+            .filter(
+                entry -> {
+                  // Both filters learn from every record, so neither may skip the other.
+                  boolean hasPath = name.isEmpty() || paths.matches(entry);
+                  boolean hasCaller = caller == null || isFrom(caller, entry, callers);
+                  return hasPath && hasCaller && !entry.time().isBefore(from);
+                })
             .forEach(entries::add);
       } catch (UncheckedIOException e) {
         throw unreadable(file, e.getCause());
       } catch (EOFException | ZipException e) {
         throw unreadable(file, e);
       }
+    }
+    if (caller != null) {
+      requireOnePrincipal(caller, callers, console);
     }
     Optional<String> meant = paths.suggestion();
     if (meant.isPresent()) {
@@ -143,8 +159,37 @@ final class AuditCommand extends PawlCommand {
         "Cannot read all of %s: %s. Copy it again, or leave it out.".formatted(file, cause));
   }
 
-  private static boolean isFrom(String caller, AuditRecord entry) {
-    return caller.equals(entry.principal()) || entry.token().filter(caller::equals).isPresent();
+  /** Also adds the entry's principal to those that answer to the name. */
+  private static boolean isFrom(
+      String caller, AuditRecord entry, Map<String, Optional<String>> callers) {
+    if (Person.answersTo(caller, entry.principal(), entry.displayName())) {
+      callers.putIfAbsent(entry.principal(), entry.displayName());
+      return true;
+    }
+    return entry.token().filter(caller::equals).isPresent();
+  }
+
+  private static void requireOnePrincipal(
+      String caller, Map<String, Optional<String>> callers, Console console) {
+    if (callers.size() > 1) {
+      throw AccessError.PRINCIPAL_AMBIGUOUS.fault(
+          "%s may mean %s.",
+          caller,
+          callers.entrySet().stream()
+              .map(
+                  it ->
+                      it.getKey().equals(caller)
+                          ? PolicyName.OWN + caller
+                          : AccessApi.describe(it.getKey(), it.getValue()))
+              .collect(joining(" or ")));
+    }
+    callers.keySet().stream()
+        .filter(principal -> !principal.equals(Person.literal(caller)))
+        .forEach(
+            principal ->
+                console.warn(
+                    "%s is the principal %s. To include requests under other names, search for that."
+                        .formatted(caller, principal)));
   }
 
   /** Parses a line, or skips it with a warning: a full disk can leave a line truncated. */

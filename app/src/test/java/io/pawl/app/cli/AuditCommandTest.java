@@ -61,6 +61,30 @@ final class AuditCommandTest {
     assertThat(Output.of("audit", first.toString(), "--since", "2026-12-25").out()).isEmpty();
   }
 
+  private static String lineOf(String principal, String displayName) {
+    String rest = ",\"outcome\":\"ok\",\"display_name\":\"%s\"".formatted(displayName);
+    return line(Instant.EPOCH, principal, "a", rest);
+  }
+
+  @Test
+  void a_person_is_found_by_name_unless_it_is_ambiguous() throws IOException {
+    String log =
+        auditLog(
+                "one",
+                lineOf("auth/oidc/sub:1", "oidc-dana"),
+                lineOf("auth/oidc/sub:1", "oidc-eric"),
+                lineOf("auth/oidc/sub:2", "oidc-eric"))
+            .toString();
+
+    Output dana = Output.of("audit", log, "--caller", "dana");
+
+    assertThat(dana.out()).hasLineCount(1).contains("ok  oidc-dana (auth/oidc/sub:1)  10.0.0.7");
+    assertThat(dana.err()).contains("dana is the principal auth/oidc/sub:1");
+    assertThat(Output.of("audit", log, "--caller", "auth/oidc/sub:1").out()).hasLineCount(2);
+    assertThat(Output.of("audit", log, "--caller", "oidc-eric").err())
+        .contains("PRINCIPAL_AMBIGUOUS", "auth/oidc/sub:1", "auth/oidc/sub:2");
+  }
+
   @Test
   void a_record_with_a_field_from_a_newer_version_is_not_skipped() throws IOException {
     Path log =

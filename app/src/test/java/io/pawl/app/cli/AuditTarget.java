@@ -35,6 +35,7 @@ public final class AuditTarget implements FuzzTarget {
             new AuditRecord(
                 Instant.EPOCH,
                 "app",
+                Optional.empty(),
                 Optional.of("5f1c09ab3e7d2046c1b98a5f"),
                 "10.0.0.7",
                 "value.get",

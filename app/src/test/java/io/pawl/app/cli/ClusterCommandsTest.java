@@ -2,9 +2,12 @@
 package io.pawl.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.client.ClientSettings;
+import io.pawl.app.client.PawlClient;
 import io.pawl.app.demo.LocalCluster;
 import io.pawl.app.harness.Jvm;
 import io.pawl.ports.testkit.Deadline;
@@ -174,18 +177,55 @@ These rules also match, but do not count:
     assertThat(pawl("allow", "alice", "read", "secret/app/").out())
         .isEqualTo("alice may read secret/app/\n");
     pawl("allow", "alice", "write", "secret/app/mail/");
-    assertThat(pawl("access").out())
+    assertThat(pawl("access", "list").out())
         .startsWith("alice  secret/data/app/*  read\n")
         .contains("alice  secret/data/app/mail/*  create, read, update, patch, delete\n");
     assertThat(pawl("deny", "alice", "secret/app/").out())
         .contains("no longer has a rule for secret/app/");
     assertThat(pawl("deny", "alice", "secret/app/").err()).startsWith("RULE_UNKNOWN: ");
     pawl("deny", "alice");
-    assertThat(pawl("access", "alice").out()).isEqualTo("alice  denied\n");
+    assertThat(pawl("access", "list", "alice").out()).isEqualTo("alice  denied\n");
     assertThat(pawl("allow", "alice").out()).isEqualTo("alice is no longer denied\n");
-    assertThat(pawl("access").out()).isEmpty();
-    assertThat(pawl("access", "alice").out()).isEqualTo("alice  no rules\n");
+    assertThat(pawl("access", "list").out()).isEmpty();
+    assertThat(pawl("access", "list", "alice").out()).isEqualTo("alice  no rules\n");
     assertThat(pawl("allow", "alice", "read").err()).contains("Missing PREFIX.");
+  }
+
+  @Test
+  void a_denial_covers_a_token_that_was_created_with_policies() {
+    put("secret/billing/db", "s3cret");
+    Output.withInput(
+        "path \"secret/data/billing/*\" { capabilities = [\"read\"] }",
+        onCluster("policy", "put", "team"));
+    pawl("allow", "ci", "read", "secret/billing/");
+    Output created = pawl("token", "create", "ci", "--policy", "team,taem");
+    try (PawlClient ci =
+        PawlClient.connect(
+            ClientSettings.of(cluster.addresses()).withToken(created.out().strip()))) {
+      assertThat(ci.get("secret/billing/db")).isPresent();
+
+      assertThat(pawl("deny", "ci").out()).isEqualTo("ci no longer has any permissions\n");
+
+      assertThatThrownBy(() -> ci.get("secret/billing/db")).hasMessageContaining("pawl deny");
+    } finally {
+      pawl("allow", "ci");
+    }
+    assertThat(created.err()).contains("\"taem\" does not exist").doesNotContain("team");
+  }
+
+  @Test
+  void a_denial_that_leaves_a_token_of_that_name_working_lists_it_and_fails() {
+    try (PawlClient client = PawlClient.connect(cluster.addresses())) {
+      client
+          .vaultApi()
+          .write("auth/token/create", Map.of("policies", "default", "display_name", "nightly"));
+    }
+
+    Output denial = pawl("deny", "nightly", "--force");
+    pawl("allow", "nightly");
+
+    assertThat(denial.out()).contains("nightly is denied, but", "of token-nightly (auth/token/");
+    assertThat(denial.code()).isEqualTo(11);
   }
 
   private static Output exec(String option, String script) {

@@ -83,7 +83,7 @@ final class MountSamples {
         new Role(ROLE, TokenSettings.DEFAULT, new AppRoleBinding("id", 60, 2), Annotations.NONE);
     SecretId secretId =
         new SecretId(Token.digestOf("id"), 5, 60, 2, ImmutableSortedMap.of("a", "b"));
-    TokenSpec spec = role.tokenSpec(mount, Optional.empty(), "approle", secretId.metadata());
+    TokenSpec spec = role.tokenSpec(mount, role.identity(mount), "approle", secretId.metadata());
 
     log.add(put(mount, role.binding()));
     Stream.of(

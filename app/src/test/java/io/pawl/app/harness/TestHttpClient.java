@@ -179,7 +179,8 @@ public final class TestHttpClient {
     String grant = Json.write(new AccessApi.Grant(Level.WRITE, principal + "/"));
     assertThat(send("POST", "/v1/access/" + principal, grant).statusCode()).isEqualTo(200);
     String request =
-        Json.write(new AccessApi.CreateTokenRequest(principal, false, Optional.empty()));
+        Json.write(
+            new AccessApi.CreateTokenRequest(principal, false, Optional.empty(), Optional.empty()));
     return Json.read(
         send("POST", "/v1/tokens", request).body(), AccessApi.CreateTokenResponse.class);
   }

@@ -90,7 +90,8 @@ class FormatsPageTest {
     SignOnFixtures.commands(
             state.view().revision() + 1, UnencryptedEnvelope.of(KeyFixtures.STORAGE, Bytes.EMPTY))
         .forEach(command -> state.execute(command).orThrow());
-    state.putCounter("!transit-restored", 1);
+    Stream.of("!transit-restored", "!group-root|", "!group-operators|")
+        .forEach(key -> state.putCounter(key, 1));
     // Triggers a cleanup, which writes its cursor.
     state.skipTo(StateMachine.RESULT_RETENTION + 999);
     state.apply(

@@ -10,17 +10,24 @@ import java.util.Optional;
 public final class AccessApi {
   private AccessApi() {}
 
+  /** Shows a principal, after its display name if it has one. */
+  public static String describe(String principal, Optional<String> displayName) {
+    return displayName.map(name -> "%s (%s)".formatted(name, principal)).orElse(principal);
+  }
+
   /**
    * A request to create a token.
    *
    * @param name the principal that the token authenticates
    * @param operator whether the token grants all permissions
    * @param ttlSeconds the TTL; empty if the token never expires
+   * @param policies in addition to {@code default} and the principal's own
    */
-  public record CreateTokenRequest(String name, boolean operator, Optional<Long> ttlSeconds) {}
+  public record CreateTokenRequest(
+      String name, boolean operator, Optional<Long> ttlSeconds, Optional<List<String>> policies) {}
 
   /** A newly created token. This is the only response that contains its secret. */
-  public record CreateTokenResponse(String token, String id) {
+  public record CreateTokenResponse(String token, String id, Optional<List<String>> warnings) {
     @Override
     public String toString() {
       return "token " + id;
@@ -36,17 +43,36 @@ public final class AccessApi {
    * @param name the principal that the token authenticates
    * @param displayName a label for people, such as who logged in; empty if the member runs release
    *     1.0
+   * @param person the display name of the principal, if that is a person
+   * @param groupPolicies those that its groups grant, if any
    */
   public record TokenInfo(
       String id,
       String name,
       Optional<String> displayName,
+      Optional<String> person,
       List<String> policies,
+      Optional<List<String>> groupPolicies,
       Instant created,
       Optional<Instant> expires) {}
 
   /** Grants a level of access to all values under a prefix. */
   public record Grant(Level level, String prefix) {}
+
+  /**
+   * A change to a principal's own rules. Release 1.1 reports only the revision.
+   *
+   * @param principal what the name in the request turned out to mean
+   * @param person its display name, if it is a person
+   * @param uncovered after a denial, the credentials that the principal created or that have its
+   *     name, and that still work
+   */
+  public record Changed(
+      long revision,
+      Optional<String> principal,
+      Optional<String> person,
+      Optional<List<String>> uncovered,
+      Optional<List<String>> warnings) {}
 
   /** A rule of a policy. */
   public record PathRule(String path, List<String> capabilities) {
@@ -58,7 +84,8 @@ public final class AccessApi {
   }
 
   /** The rules of a principal's own policy. */
-  public record PrincipalRules(String name, boolean denied, List<PathRule> rules) {}
+  public record PrincipalRules(
+      String name, Optional<String> person, boolean denied, List<PathRule> rules) {}
 
   /** A page of the principals that have a policy of their own. */
   public record RuleList(List<PrincipalRules> principals, Optional<String> next) {}
@@ -72,6 +99,7 @@ public final class AccessApi {
    */
   public record Explanation(
       String principal,
+      Optional<String> person,
       List<String> policies,
       Optional<List<GroupPolicies>> groups,
       boolean denied,

@@ -1,21 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.api.AccessApi;
-import io.pawl.app.api.Api;
 import io.pawl.app.api.Level;
 import io.pawl.app.api.SecretPath;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Manages tokens and the principals' own policies. Most methods require an operator. */
+/**
+ * Manages tokens and the principals' own policies. Most methods require an operator. Those that
+ * change or explain rules also accept a person's display name in place of a principal.
+ */
 public final class AccessControl {
   private static final String TOKENS = "/v1/tokens";
   private static final String RULES = "/v1/access";
@@ -32,28 +32,17 @@ public final class AccessControl {
    * @param principal the principal that the token authenticates
    * @param operator whether the token grants all permissions
    * @param ttl the TTL; empty if the token never expires
+   * @param policies in addition to {@code default} and the principal's own rules
    */
   public AccessApi.CreateTokenResponse createToken(
-      String principal, boolean operator, Optional<Duration> ttl) {
+      String principal, boolean operator, Optional<Duration> ttl, String... policies) {
     AccessApi.CreateTokenRequest request =
-        new AccessApi.CreateTokenRequest(principal, operator, ttl.map(Duration::toSeconds));
+        new AccessApi.CreateTokenRequest(
+            principal,
+            operator,
+            ttl.map(Duration::toSeconds),
+            Optional.of(List.of(policies)).filter(names -> !names.isEmpty()));
     return transport.read(AccessApi.CreateTokenResponse.class, Call.of("POST", TOKENS, request));
-  }
-
-  /**
-   * Creates a renewable token with the given policies, which outlives this client's own token.
-   *
-   * @param ttl at most 32 days, which is also the default
-   */
-  public AccessApi.CreateTokenResponse createTokenWithPolicies(
-      String displayName, List<String> policies, Optional<Duration> ttl) {
-    checkArgument(!policies.isEmpty(), "Name a policy, or the token would inherit all of yours.");
-    Map<String, ?> request =
-        Map.of(
-            "display_name", displayName, "policies", policies, "ttl", ttl.map(Duration::toSeconds));
-    VaultApiClient.Data auth =
-        VaultApiClient.authOf(transport.send(Call.vaultPost("auth/token/create-orphan", request)));
-    return new AccessApi.CreateTokenResponse(auth.string("client_token"), auth.string("accessor"));
   }
 
   /** Lists the valid tokens, without their secrets. */
@@ -70,49 +59,58 @@ public final class AccessControl {
   }
 
   /** Grants a principal a permission on all values under a prefix, which starts with its mount. */
-  public void allow(String principal, Level level, String prefix) {
+  @CanIgnoreReturnValue
+  public AccessApi.Changed allow(String principal, Level level, String prefix) {
     String rules = Call.path(RULES, principal);
-    writeAt(
+    return changeAt(
         prefix,
         it -> Call.of("POST", Call.inMountOf(it, rules), new AccessApi.Grant(level, it.rest())));
   }
 
   /** Removes a principal's rules for exactly this prefix. */
-  public void removeRules(String principal, String prefix) {
-    writeAt(prefix, it -> Call.of("DELETE", Call.prefixTarget(Call.path(RULES, principal), it)));
+  @CanIgnoreReturnValue
+  public AccessApi.Changed removeRules(String principal, String prefix) {
+    return changeAt(
+        prefix, it -> Call.of("DELETE", Call.prefixTarget(Call.path(RULES, principal), it)));
   }
 
-  private void writeAt(String prefix, Function<SecretPath, Call> call) {
-    var unused =
-        KvMountTable.at(
-            transport, prefix, it -> transport.read(Api.WriteResponse.class, call.apply(it)));
+  private AccessApi.Changed changeAt(String prefix, Function<SecretPath, Call> call) {
+    return KvMountTable.at(transport, prefix, it -> change(call.apply(it)));
   }
 
   /** Lifts a {@link #deny denial}. */
-  public void restore(String principal) {
-    transport.write(Call.of("POST", Call.path(RULES, principal) + "?restore=true"));
+  @CanIgnoreReturnValue
+  public AccessApi.Changed restore(String principal) {
+    return change(Call.of("POST", Call.path(RULES, principal) + "?restore=true"));
   }
 
   /**
-   * Revokes all of a principal's permissions, effective immediately.
+   * Revokes all of a principal's permissions, effective immediately. The result lists the
+   * credentials that it created or that have its name, and that still work.
    *
    * @throws Fault {@code RULE_UNKNOWN} if the cluster has no record of the principal
    */
-  public void deny(String principal) {
-    transport.write(Call.of("DELETE", Call.path(RULES, principal)));
+  @CanIgnoreReturnValue
+  public AccessApi.Changed deny(String principal) {
+    return change(Call.of("DELETE", Call.path(RULES, principal)));
   }
 
   /** Like {@link #deny}, but accepts any name, such as one that only a client certificate has. */
-  public void forceDenial(String principal) {
+  @CanIgnoreReturnValue
+  public AccessApi.Changed forceDenial(String principal) {
     try {
-      transport.write(Call.of("DELETE", Call.path(RULES, principal) + "?force=true"));
+      return change(Call.of("DELETE", Call.path(RULES, principal) + "?force=true"));
     } catch (Fault e) {
       if (e.sentinel() != CoreError.INPUT_MALFORMED) {
         throw e;
       }
       // Release 1.0 rejects the parameter, and denies any name without it.
-      deny(principal);
+      return deny(principal);
     }
+  }
+
+  private AccessApi.Changed change(Call call) {
+    return transport.read(AccessApi.Changed.class, call);
   }
 
   /** Lists the rules of every principal that has any. */

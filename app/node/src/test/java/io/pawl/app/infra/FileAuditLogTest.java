@@ -34,6 +34,7 @@ final class FileAuditLogTest {
         Instant.EPOCH,
         principal,
         Optional.empty(),
+        Optional.empty(),
         address,
         "value.get",
         line,

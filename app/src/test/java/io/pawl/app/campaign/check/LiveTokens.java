@@ -26,7 +26,9 @@ public final class LiveTokens implements Workload {
   private static final int MAX_LIVE = 20;
 
   private static final String REQUEST =
-      Json.write(new AccessApi.CreateTokenRequest("app", false, Optional.of(TTL.toSeconds())));
+      Json.write(
+          new AccessApi.CreateTokenRequest(
+              "app", false, Optional.of(TTL.toSeconds()), Optional.empty()));
 
   // Package-private, so that a test can make them disagree with the cluster.
   final Queue<CreateTokenResponse> live = new ConcurrentLinkedQueue<>();

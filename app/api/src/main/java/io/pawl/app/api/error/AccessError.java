@@ -22,7 +22,11 @@ public enum AccessError implements Sentinel {
   TOKEN_NOT_FOUND(
       Kind.NOT_FOUND, "There is no such token.", "List token ids with `pawl token list`."),
   RULE_UNKNOWN(
-      Kind.NOT_FOUND, "There is no such access rule.", "List the rules with `pawl access`."),
+      Kind.NOT_FOUND, "There is no such access rule.", "List the rules with `pawl access list`."),
+  PRINCIPAL_AMBIGUOUS(
+      Kind.CONFLICT,
+      "The name may mean several principals.",
+      "Repeat the request with one of those that the error lists."),
   POLICY_UNKNOWN(
       Kind.NOT_FOUND, "There is no such policy.", "List the policies with `pawl policy list`."),
   POLICIES_FULL(

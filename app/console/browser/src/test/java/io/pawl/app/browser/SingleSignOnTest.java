@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.browser;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.Closer;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.cli.Shell;
 import io.pawl.app.docs.Guide;
@@ -19,8 +21,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -32,6 +36,8 @@ import org.openqa.selenium.Keys;
 /** Follows the guide with Terraform, then signs in through Keycloak to a cluster of three. */
 @Tag("browser")
 final class SingleSignOnTest {
+  private static final String PAWL_LOGIN = "pawl login --no-browser";
+  private static final String READ = "pawl get secret/billing/db";
   private static final Closer SERVERS = Closer.create();
 
   private static TestCluster cluster;
@@ -91,32 +97,86 @@ final class SingleSignOnTest {
     return Pattern.compile(regex).matcher(text).results().map(MatchResult::group).findFirst();
   }
 
-  private void enterPassword() {
+  private static void enterPassword(Browser browser, String user) {
     browser.awaitFocusOn("Username or email");
-    browser.press("dana", Keys.TAB, "danas-password", Keys.ENTER);
+    browser.press(user, Keys.TAB, user + "s-password", Keys.ENTER);
+  }
+
+  private Shell shellOf(String user) throws IOException {
+    Path own = Files.createDirectories(home.resolve(user));
+    return new Shell(own, environment(own));
   }
 
   /**
-   * Runs a command that prints the provider's URL, signs in there, and returns the user's shell.
+   * Runs a command that prints the provider's URL, visits that, and returns the command's output.
    */
-  private Shell logInWith(String command) {
-    Shell dana = new Shell(home, environment(home));
+  @CanIgnoreReturnValue
+  private static String logIn(
+      Shell shell, String command, Consumer<String> visit, boolean succeeds) {
     String url = Pattern.quote(keycloak.issuer()) + "\\S+(?=\\s)";
-    try (Shell.Job login = dana.start(command)) {
+    try (Shell.Job login = shell.start(command)) {
       Deadline.await(login::output, () -> find(url, login.output()).isPresent());
-      browser.open(find(url, login.output()).orElseThrow());
-      enterPassword();
+      visit.accept(find(url, login.output()).orElseThrow());
       Deadline.await(login::output, () -> !login.process().isAlive());
-      assertThat(login.process().exitValue()).as(login.output()).isZero();
+      assertThat(login.process().exitValue() == 0).as(login.output()).isEqualTo(succeeds);
+      return login.output();
     }
-    return dana;
+  }
+
+  private Shell logInWith(String command, Browser browser, String user) throws IOException {
+    Shell shell = shellOf(user);
+    logIn(
+        shell,
+        command,
+        url -> {
+          browser.open(url);
+          enterPassword(browser, user);
+        },
+        /* succeeds= */ true);
+    return shell;
+  }
+
+  /** Signs in with a browser of the user's own, because the provider remembers each. */
+  private Shell logInAs(String user) throws IOException {
+    try (Browser own = new Browser()) {
+      return logInWith(PAWL_LOGIN, own, user);
+    }
+  }
+
+  @Test
+  void an_operator_who_signed_in_finds_what_a_person_read_and_denies_them() throws IOException {
+    Guide.of("docs/how-to/single-sign-on.md", "Make people operators").runThen(operator, "true");
+    Shell olga = logInAs("olga");
+    Shell colleague = logInAs("dana");
+    Shell mallory = logInWith(PAWL_LOGIN, browser, "mallory");
+    mallory.run(READ);
+    browser.open(member(0).url() + "/ui/");
+    browser.click("Sign in with oidc");
+    browser.awaitText("oidc-mallory", "billing/");
+    String logs =
+        IntStream.range(0, cluster.size())
+            .mapToObj(i -> String.valueOf(cluster.node(i).auditLog))
+            .collect(joining(" "));
+
+    assertThat(olga.run("pawl audit %s --caller mallory".formatted(logs)))
+        .containsPattern("ok  oidc-mallory \\(auth/oidc/sub:.*value.get  secret/billing/db")
+        .doesNotContain("dana");
+    assertThat(olga.run("pawl token list olga")).contains("root(group)");
+    assertThat(olga.run("pawl deny mallory")).contains("oidc-mallory", "no longer has any");
+
+    assertThat(mallory.run("! " + READ)).contains("pawl deny");
+    browser.go("#/cluster");
+    browser.awaitText("pawl deny");
+    assertThat(logIn(mallory, PAWL_LOGIN, browser::open, /* succeeds= */ false))
+        .contains("pawl deny");
+    assertThat(colleague.run(READ)).contains("tickets");
   }
 
   @Test
   void in_the_console() {
     browser.open(member(0).url() + "/ui/");
     browser.click("Sign in with oidc");
-    enterPassword();
+    enterPassword(browser, "dana");
     browser.awaitText("oidc-dana", "Sign out");
 
     browser.open(member(0).url() + "/ui/");
@@ -124,8 +184,8 @@ final class SingleSignOnTest {
   }
 
   @Test
-  void with_pawl_login() {
-    Shell dana = logInWith("pawl login --no-browser");
+  void with_pawl_login() throws IOException {
+    Shell dana = logInWith(PAWL_LOGIN, browser, "dana");
 
     assertThat(
             dana.run("pawl get secret/billing/db//password; pawl status; ! pawl get secret/other"))
@@ -134,8 +194,8 @@ final class SingleSignOnTest {
   }
 
   @Test
-  void with_vault_login() {
-    Shell dana = logInWith("vault login -method=oidc skip_browser=true");
+  void with_vault_login() throws IOException {
+    Shell dana = logInWith("vault login -method=oidc skip_browser=true", browser, "dana");
 
     assertThat(dana.run("vault kv get -field=password secret/billing/db")).contains("tickets");
     String accessor = dana.run("vault read -field=accessor auth/token/lookup-self");
@@ -146,7 +206,7 @@ final class SingleSignOnTest {
   @Test
   void a_flow_ends_on_another_member_and_only_with_its_own_code() {
     browser.open(startFlow());
-    enterPassword();
+    enterPassword(browser, "dana");
     String foreignCode = find("&code=[^&]+", awaitCallback()).orElseThrow();
     browser.run("location = arguments[0]", startFlow());
     String callback = awaitCallback();

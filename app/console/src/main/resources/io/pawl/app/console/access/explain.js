@@ -35,7 +35,7 @@ export function explainTab({ api }, { principal = "", path = "" }) {
       field(
         "Principal",
         input({ name: "principal", value: principal, required: true }),
-        "A certificate's name, a token's accessor, or a role such as `auth/approle/billing`.",
+        "A person, a certificate's name, a token's accessor, or a role such as `auth/approle/billing`.",
       ),
       field(
         "Path",
@@ -53,7 +53,8 @@ export function explainTab({ api }, { principal = "", path = "" }) {
 }
 
 function result(explanation) {
-  const { denied, policies, groups = [], matches } = explanation;
+  const { denied, groups = [], matches } = explanation;
+  const policies = [...explanation.policies, ...groups.flatMap((group) => group.policies)];
   const decisive = denied || policies.includes("root") ? null : matches[0];
   const columns = {
     Pattern: ({ rule }) => h("span", { class: "mono" }, rule.path),
@@ -63,7 +64,7 @@ function result(explanation) {
   };
   const note = "In order of precedence. Only the first one counts";
   return [
-    verdict(explanation),
+    verdict({ ...explanation, policies, principal: explanation.person ?? explanation.principal }),
     matches.length > 0 && card("Matching rules", note, table(columns, matches)),
     groups.length > 0 && groupsCard(groups),
   ];

@@ -62,6 +62,11 @@ export function tokensTab(session, { search = "" }) {
   return card("Valid tokens", actions, load(render));
 }
 
+/** Starts with the person, who chooses the rest for a token that they create. */
+function nameOf({ person, display_name: name }) {
+  return person && person !== name ? `${person}: ${name}` : name;
+}
+
 function tokenTable(session, search) {
   const { api, permissions } = session;
   const revokeButton = ({ id, display_name: name }) =>
@@ -70,11 +75,12 @@ function tokenTable(session, search) {
     });
   const columns = {
     Name: (token) => [
-      h("strong", {}, token.display_name),
+      h("strong", {}, nameOf(token)),
       token.name !== token.display_name && h("small", { class: "principal" }, token.name),
     ],
     Accessor: ({ id }) => h("span", { class: "mono" }, id),
-    Policies: ({ policies }) => badges(policies),
+    Policies: ({ policies, group_policies: fromGroups = [] }) =>
+      badges([...policies, ...fromGroups.map((policy) => `${policy} (group)`)]),
     Expires: ({ expires }) => (expires ? time(expires) : "Never"),
     Actions: (token) => [
       explainLink(session, token.id),
@@ -82,7 +88,7 @@ function tokenTable(session, search) {
     ],
   };
   const matches = (token) =>
-    `${token.display_name} ${token.name}`.toLowerCase().includes(search.toLowerCase());
+    `${nameOf(token)} ${token.name}`.toLowerCase().includes(search.toLowerCase());
   async function fetchPage(cursor) {
     const { tokens, next } = await api.get(url`/v1/tokens?after=${cursor}`);
     return { items: tokens.filter(matches), next };

@@ -168,12 +168,8 @@ class GroupsTest {
     dana.post("auth/token/create-orphan").expect(400, "needs sudo");
   }
 
-  /** Vault and OpenBao let a differently spelled name through (CVE-2025-5999, CVE-2025-54996). */
   @Test
-  void no_group_grants_root_or_a_principals_own_policy() {
-    for (String spelling : List.of("root", "ROOT", " root\t")) {
-      operator.post(GROUP, "policies", List.of(spelling)).expect(400, "root policy");
-    }
+  void no_group_grants_a_principals_own_policy() {
     operator.post(GROUP, "policies", "principal:app").expect(400, "own policy");
   }
 

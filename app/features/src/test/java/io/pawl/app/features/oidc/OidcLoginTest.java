@@ -33,6 +33,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -113,11 +114,10 @@ class OidcLoginTest extends ProviderFixture {
     assertThat(token.field("data.meta"))
         .isEqualTo(Map.of("role", "people", "mail", "dana@example.com"));
     assertThat(api.auditLog())
-        .anyMatch(
-            record ->
-                record
-                    .resources()
-                    .equals(List.of("auth/sso/", token.text("data.accessor"), "sso-dana")));
+        .filteredOn(record -> record.resources().contains(token.text("data.accessor")))
+        .isNotEmpty()
+        .allMatch(record -> record.principal().startsWith("auth/sso/sub:"))
+        .allMatch(record -> record.displayName().equals(Optional.of("sso-dana")));
     assertThat(requestsTo("/userinfo")).isZero();
   }
 

@@ -99,6 +99,21 @@ final class RestoreRulesTest {
   }
 
   @Test
+  void a_backup_that_denies_the_restoring_operator_is_refused() {
+    Client other =
+        api.withToken(operator.post("tokens", "name", "b", "operator", true).text("token"));
+    other.send("DELETE", "access/ops", "").expect(200);
+    Bytes backup = InMemoryRestore.backUp(api);
+    other.post("access/ops?restore=true").expect(200);
+
+    new InMemoryRestore(api, backup, /* keepTokens= */ false)
+        .upload(backup.length())
+        .expect(403, "lock you out");
+
+    operator.get("values/db").expect(200);
+  }
+
+  @Test
   void a_backup_whose_key_has_been_retired_restores_without_reviving_it() {
     operator.post("sys/mounts/transit", "type", "transit").expect(204);
     String ciphertext =

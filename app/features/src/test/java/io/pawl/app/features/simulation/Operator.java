@@ -9,6 +9,7 @@ import io.pawl.app.features.kv.service.ValueGrants;
 import io.pawl.app.features.kv.state.KvMounts;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.service.access.AccessService.Changed;
 import io.pawl.app.server.service.access.TokenRef;
 import io.pawl.app.server.service.access.TokenRequest;
 import io.pawl.app.server.service.access.TokenService;
@@ -57,7 +58,10 @@ final class Operator {
   /** Grants {@link #PRINCIPAL} its access. */
   CompletableFuture<Done> setUp() {
     return client.callAsOperator(
-        member -> new ValueGrants().allow(PRINCIPAL, Level.WRITE, KvMounts.DEFAULT, PREFIX));
+        member ->
+            new ValueGrants()
+                .allow(PRINCIPAL, Level.WRITE, KvMounts.DEFAULT, PREFIX)
+                .map(Changed::write));
   }
 
   CompletableFuture<Void> runWhile(BooleanSupplier condition) {
@@ -125,7 +129,8 @@ final class Operator {
             allowed ->
                 issueThenRevoke(
                     new Credential(name, InMemoryMember.certificate(name)),
-                    member -> member.access.deny(name, /* evenIfUnknown= */ false),
+                    member ->
+                        member.access.deny(name, /* evenIfUnknown= */ false).map(Changed::write),
                     Event.PRINCIPAL_DENIED));
   }
 

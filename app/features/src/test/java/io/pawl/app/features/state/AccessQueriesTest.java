@@ -161,7 +161,7 @@ class AccessQueriesTest {
             new AppRoleBinding("id", 0, 0),
             Annotations.NONE);
 
-    assertThat(role.tokenSpec(mount, Optional.empty(), "", ImmutableSortedMap.of()).lifetime())
+    assertThat(role.tokenSpec(mount, role.identity(mount), "", ImmutableSortedMap.of()).lifetime())
         .isEqualTo(new Lifetime(grantedTtl, grantedMaxTtl, 0, 0, true));
   }
 

@@ -22,6 +22,7 @@ import io.pawl.app.server.state.mount.ValueSettings;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.PathPattern;
+import io.pawl.app.server.state.policy.Person;
 import io.pawl.app.server.state.policy.Policy;
 import io.pawl.app.server.state.policy.PolicyChange;
 import io.pawl.app.server.state.policy.PolicyName;
@@ -87,16 +88,20 @@ public class FeatureArbitraries extends DomainArbitraries {
             choice(0L, 2L),
             strings(),
             Arbitraries.maps(strings(), strings()).ofMaxSize(2),
-            choice(new TokenSpec.Login("auth/approle/", 3, "web")).optional(0.2))
+            choice(new TokenSpec.Login("auth/approle/", 3, "web")).optional(0.2),
+            choice(new Person("oidc-é", "auth/oidc/people", true, false)).optional(0.2),
+            strings().optional(0.2))
         .as(
-            (name, lifetime, maxUses, displayName, metadata, login) ->
+            (name, lifetime, maxUses, displayName, metadata, login, person, creator) ->
                 new TokenSpec(
-                    Identity.named(name, false),
+                    new Identity(
+                        name, Identity.named(name, false).policies(), Optional.empty(), person),
                     lifetime,
                     maxUses,
                     displayName,
                     new TreeMap<>(metadata),
-                    login))
+                    login,
+                    creator))
         .ignoreException(IllegalArgumentException.class);
   }
 

@@ -62,7 +62,8 @@ public final class LoginFixtures {
 
   public static Command redeem(String secret) {
     TokenSpec spec =
-        role(WEB.value()).tokenSpec(MOUNT, Optional.empty(), "", ImmutableSortedMap.of());
+        role(WEB.value())
+            .tokenSpec(MOUNT, role(WEB.value()).identity(MOUNT), "", ImmutableSortedMap.of());
     Token token = Token.issue(Token.digestOf("token"), spec, Optional.empty(), 0);
     return new SecretIdChange.Redeem(Token.digestOf(secret), token);
   }

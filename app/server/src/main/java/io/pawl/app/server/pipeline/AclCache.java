@@ -55,7 +55,8 @@ final class AclCache {
   private static Bytes keyOf(Identity identity) {
     ByteWriter key = new ByteWriter().string(identity.name());
     TokenCodec.write(key, identity.policies());
-    identity.memberships().ifPresent(groups -> groups.writeTo(key));
+    key.optional(identity.memberships(), groups -> groups.writeTo(key));
+    key.optional(identity.person(), person -> person.writeTo(key));
     return key.toBytes();
   }
 

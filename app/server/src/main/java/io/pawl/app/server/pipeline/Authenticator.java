@@ -26,13 +26,13 @@ public record Authenticator(boolean hasTls, Set<String> operators) {
           + " P-256 or P-384, and that no proxy terminates TLS.";
 
   /** Whom to charge for a request, judging by this state alone. It grants no permissions. */
-  Account accountOf(Caller caller, State state, ClockReading time) {
+  Account accountOf(Caller caller, State state, AclCache acls, ClockReading time) {
     try {
       return Account.of(
           caller
               .token()
-              .map(digest -> byToken(digest, state, time))
-              .map(token -> token.identity().principal())
+              .map(digest -> byToken(digest, state, time).identity())
+              .map(identity -> identity.principal(acls.get(identity, state).acl()))
               .orElseGet(() -> byConnection(caller, time)));
     } catch (Fault unverified) {
       return Account.anonymous(caller.address());

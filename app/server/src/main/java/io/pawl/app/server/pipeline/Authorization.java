@@ -138,9 +138,9 @@ final class Authorization {
 
   private void become(Identity client, State state) {
     identity = Optional.of(client);
-    principal = client.principal();
     AclCache.Entry policies = acls.get(client, state);
     acl = policies.acl();
+    principal = client.principal(acl);
     premises.addAll(policies.premises());
   }
 

@@ -7,11 +7,14 @@ import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.app.server.state.access.Premise;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountTable;
+import io.pawl.app.server.state.mount.MountType;
 import io.pawl.app.server.state.policy.Identity;
+import io.pawl.app.server.state.policy.Memberships;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.Principal;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
@@ -124,9 +127,20 @@ public abstract class Context implements Threads {
       return execution.authorization().identity();
     }
 
+    /** What a new credential records of who created it. Empty before cluster version 3. */
+    public Optional<String> creator() {
+      return Optional.of(principal().name())
+          .filter(name -> state().clusterVersion().isAtLeast(ClusterVersion.V3));
+    }
+
     /** The identity that this member gives to a client certificate. */
     public Identity identityOfCertificate(String name) {
       return execution.environment().authenticator().identityOf(name);
+    }
+
+    /** Whether this member takes a client certificate with this name for an operator's. */
+    public boolean isOperatorCertificate(String name) {
+      return execution.environment().authenticator().operators().contains(name);
     }
 
     /**
@@ -140,6 +154,25 @@ public abstract class Context implements Threads {
     /** Denies the request unless it is {@linkplain #permits permitted}. */
     public void require(Permission permission) {
       execution.authorization().requireAlso(permission);
+    }
+
+    /**
+     * Denies a change to a login method that makes people operators, unless an operator asks.
+     * Anyone else could use it to become one. The proposal's guard covers this check.
+     */
+    public void requireControlOf(Mount method) {
+      boolean hasRoles = method.type().isLoginMethod() && !method.type().equals(MountType.TOKEN);
+      if (hasRoles && !permits(Permission.OPERATOR)) {
+        execution.authorization().relyOn(Premise.Mounted.of(method));
+        if (Memberships.admitsOperators(state(), method.id())) {
+          require(Permission.OPERATOR);
+        }
+      }
+    }
+
+    /** Adds to the resources in the audit log what one of them turned out to mean. */
+    public void resolved(String resource) {
+      execution.audit().resolved(resource);
     }
 
     /** Whether to stop retrying, because the deadline has passed or the client has disconnected. */
@@ -192,11 +225,9 @@ public abstract class Context implements Threads {
       return execution.attempts().isConfirmed();
     }
 
-    /**
-     * Records in the audit log who is logging in, since all users of a role share its principal.
-     */
-    public void identified(String user) {
-      execution.audit().identified(user);
+    /** Records in the audit log whom a provider has vouched for, even if the login then fails. */
+    public void identified(String principal, String displayName) {
+      execution.audit().identified(principal, displayName);
     }
 
     /**

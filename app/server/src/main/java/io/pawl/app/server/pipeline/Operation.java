@@ -123,6 +123,12 @@ public final class Operation<T> {
         context -> new ReadModifyWrite<>(context.execution, conflicts, modify).run(0));
   }
 
+  /** Continues a {@link #readThenWrite} as a read-modify-write. */
+  public static <C extends Command> CompletableFuture<Decided<C>> modify(
+      Context.Write context, Body<Context.Read, C> modify) {
+    return new ReadModifyWrite<>(context.execution, Set.of(), modify).run(0);
+  }
+
   /**
    * A write that proposes only if the body finds something to remove. The result is empty if there
    * is nothing, unless an earlier attempt removed it.

@@ -69,7 +69,7 @@ public final class Pipeline {
     return environment
         .authenticator()
         .accountOf(
-            caller, environment.state(), ClockReading.trusting(environment.clock().millis()));
+            caller, environment.state(), acls, ClockReading.trusting(environment.clock().millis()));
   }
 
   /**

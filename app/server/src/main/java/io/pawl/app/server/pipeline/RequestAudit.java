@@ -6,6 +6,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.pawl.app.server.pipeline.OperationSpec.Trait;
 import io.pawl.app.server.ports.AuditMarkers;
 import io.pawl.app.server.ports.AuditRecord;
+import io.pawl.app.server.state.policy.Identity;
+import io.pawl.app.server.state.policy.Person;
 import io.pawl.app.server.state.token.Token;
 import java.time.Instant;
 import java.util.Optional;
@@ -24,8 +26,11 @@ final class RequestAudit {
   private final Authorization authorization;
 
   private Optional<Long> version = Optional.empty();
-  private Optional<String> user = Optional.empty();
+  private Optional<String> resolved = Optional.empty();
+  private Optional<Login> login = Optional.empty();
   private boolean hasStarted;
+
+  private record Login(String principal, String displayName) {}
 
   RequestAudit(Environment environment, Request request, Authorization authorization) {
     this.environment = environment;
@@ -47,8 +52,12 @@ final class RequestAudit {
     version = Optional.of(valueVersion);
   }
 
-  void identified(String name) {
-    user = Optional.of(name);
+  void resolved(String resource) {
+    resolved = Optional.of(resource);
+  }
+
+  void identified(String principal, String displayName) {
+    login = Optional.of(new Login(principal, displayName));
   }
 
   /** Notes that the request is authorized. Audits the intent of a write, once for all attempts. */
@@ -67,14 +76,22 @@ final class RequestAudit {
     AuditRecord record =
         new AuditRecord(
             now(environment),
-            authorization.principal().name(),
+            login.map(Login::principal).orElse(authorization.principal().name()),
+            login
+                .map(Login::displayName)
+                .or(
+                    () ->
+                        authorization
+                            .identity()
+                            .flatMap(Identity::person)
+                            .map(Person::displayName)),
             authorization.token().map(Token::accessor),
             request.caller().address(),
             operation.name(),
             request.line(),
-            user.isEmpty()
+            resolved.isEmpty()
                 ? operation.resources()
-                : Stream.concat(operation.resources().stream(), user.stream()).toList(),
+                : Stream.concat(operation.resources().stream(), resolved.stream()).toList(),
             outcome,
             version,
             Optional.empty());

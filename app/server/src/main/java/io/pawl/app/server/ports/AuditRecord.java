@@ -2,6 +2,7 @@
 package io.pawl.app.server.ports;
 
 import com.google.common.base.CharMatcher;
+import io.pawl.app.api.AccessApi;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.regex.Pattern;
  * One entry of the {@link AuditLog}. It never contains a secret value or a bearer token.
  *
  * @param principal empty if the request had no valid credential
+ * @param displayName of a person, or of whoever is logging in with a JWT
  * @param token the accessor of the valid token that the request presented
  * @param address the client's IP address
  * @param operation a stable name, such as {@code value.put}
@@ -25,6 +27,7 @@ import java.util.regex.Pattern;
 public record AuditRecord(
     Instant time,
     String principal,
+    Optional<String> displayName,
     Optional<String> token,
     String address,
     String operation,
@@ -70,6 +73,7 @@ public record AuditRecord(
         time,
         principal,
         Optional.empty(),
+        Optional.empty(),
         address,
         operation,
         "",
@@ -84,6 +88,7 @@ public record AuditRecord(
     return new AuditRecord(
         time,
         principal,
+        displayName,
         token,
         address,
         operation,
@@ -99,7 +104,8 @@ public record AuditRecord(
   public String toString() {
     List<String> fields = new ArrayList<>();
     fields.add(time.truncatedTo(ChronoUnit.SECONDS).toString());
-    fields.addAll(List.of(outcome, principal.isEmpty() ? "-" : principal, address, operation));
+    String caller = principal.isEmpty() ? "-" : AccessApi.describe(principal, displayName);
+    fields.addAll(List.of(outcome, caller, address, operation));
     fields.addAll(resources.isEmpty() ? List.of(request) : resources);
     token.ifPresent(accessor -> fields.add("token " + accessor));
     version.ifPresent(number -> fields.add("version " + number));

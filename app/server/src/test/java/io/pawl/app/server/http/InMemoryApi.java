@@ -13,6 +13,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.server.InMemoryMember;
+import io.pawl.app.server.pipeline.Account;
 import io.pawl.app.server.pipeline.Caller;
 import io.pawl.app.server.pipeline.clock.ClockComparison;
 import io.pawl.app.server.ports.AuditRecord;
@@ -66,6 +67,7 @@ public final class InMemoryApi {
   private int requests;
   private boolean allClaimToLead;
   private Optional<Runnable> rival = Optional.empty();
+  private Optional<Runnable> beforeNextProposal = Optional.empty();
 
   private record Node(
       InMemoryLog log,
@@ -111,6 +113,12 @@ public final class InMemoryApi {
 
     public Client withHeader(String name, String value) {
       return new Client(caller, headers.copy().add(name, value));
+    }
+
+    /** Whom a member that has caught up charges for this client's requests. */
+    public Account account() {
+      time.runUntil(() -> time.await(nodes.get(0).log().readBarrier()));
+      return nodes.get(0).member().pipeline.accountOf(caller);
     }
 
     public Reply get(String path) {
@@ -216,6 +224,11 @@ public final class InMemoryApi {
     return Reflection.newProxy(
         ReplicatedLog.class,
         (proxy, method, arguments) -> {
+          if (method.getName().equals("propose")) {
+            Optional<Runnable> once = beforeNextProposal;
+            beforeNextProposal = Optional.empty();
+            once.ifPresent(Runnable::run);
+          }
           if (method.getName().equals("propose") || method.getName().equals("readBarrier")) {
             Optional<Runnable> running = rival;
             rival = Optional.empty();
@@ -239,6 +252,11 @@ public final class InMemoryApi {
     } finally {
       rival = Optional.empty();
     }
+  }
+
+  /** Runs requests once, after the next write has been authorized and before it is proposed. */
+  public void beforeNextProposal(Runnable requests) {
+    beforeNextProposal = Optional.of(requests);
   }
 
   /** A client without a credential. */

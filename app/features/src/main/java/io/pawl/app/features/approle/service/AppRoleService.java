@@ -111,6 +111,7 @@ public record AppRoleService(LoginService logins, Entropy entropy) {
               metadata.put("role_name", role.name().value());
               return new Verified(
                   role,
+                  Optional.empty(),
                   "approle",
                   metadata,
                   List.of(),
@@ -158,7 +159,8 @@ public record AppRoleService(LoginService logins, Entropy entropy) {
                       context.now(),
                       within("ttl", request.ttl(), role.secretIdTtl()),
                       within("num_uses", request.uses(), role.secretIdUses()),
-                      request.metadata());
+                      request.metadata(),
+                      context.creator());
               return context
                   .propose(new SecretIdChange.Create(mount.id(), name, secretId))
                   .thenApply(Result::orThrow)

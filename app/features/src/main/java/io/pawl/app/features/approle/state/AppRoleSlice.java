@@ -3,18 +3,25 @@ package io.pawl.app.features.approle.state;
 
 import io.pawl.app.features.login.state.LoginConfig;
 import io.pawl.app.features.login.state.LoginMethod;
+import io.pawl.app.features.login.state.LoginTable;
 import io.pawl.app.features.login.state.RoleName;
 import io.pawl.app.server.state.Sweepable;
+import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.mount.MountTable;
+import io.pawl.app.server.state.token.CredentialOwner;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteReader;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The stored form of the AppRole login method, and its secret IDs. */
-public final class AppRoleSlice extends LoginMethod implements Sweepable {
+public final class AppRoleSlice extends LoginMethod implements Sweepable, CredentialOwner {
   public AppRoleSlice() {
     super(AppRoleBinding.METHOD, AppRoleBinding::read, AppRoleSlice::rejectConfig);
   }
@@ -38,5 +45,22 @@ public final class AppRoleSlice extends LoginMethod implements Sweepable {
   @Override
   public Optional<Command> nextSweep(State state, long now) {
     return SecretIdChange.Sweep.next(state, now).map(Command.class::cast);
+  }
+
+  @Override
+  public Stream<String> createdBy(State state, String principal, long now) {
+    return MountTable.all(state).stream()
+        .filter(mount -> mount.type().equals(AppRoleBinding.METHOD))
+        .flatMap(mount -> createdBy(state, principal, now, mount));
+  }
+
+  private static Stream<String> createdBy(State state, String principal, long now, Mount mount) {
+    return Page.<String>all(last -> LoginTable.roleNames(state, mount.id(), last.orElse("")))
+        .flatMap(List::stream)
+        .flatMap(
+            role ->
+                SecretIdTable.all(state, mount.id(), new RoleName(role))
+                    .filter(it -> it.isValidAt(now) && it.creator().equals(Optional.of(principal)))
+                    .map(it -> "%s of %s%s".formatted(it, mount.path(), role)));
   }
 }

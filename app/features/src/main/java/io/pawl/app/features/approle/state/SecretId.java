@@ -20,9 +20,15 @@ import java.util.SortedMap;
  * @param ttl in milliseconds, or 0 if it does not expire
  * @param usesLeft how many more logins it serves, or 0 for any number. The last use removes it
  * @param metadata labels that its tokens inherit
+ * @param creator the principal that created it, from cluster version 3
  */
 public record SecretId(
-    Bytes digest, long createdAt, long ttl, long usesLeft, SortedMap<String, String> metadata) {
+    Bytes digest,
+    long createdAt,
+    long ttl,
+    long usesLeft,
+    SortedMap<String, String> metadata,
+    Optional<String> creator) {
   /** Leaves room for the labels that a login adds. */
   private static final int MAX_METADATA_BYTES = TokenSpec.MAX_LABEL_BYTES / 2;
 
@@ -36,6 +42,11 @@ public record SecretId(
         new ByteWriter().strings(metadata).toBytes().length() <= MAX_METADATA_BYTES,
         "A secret ID's metadata must not exceed %s bytes.",
         MAX_METADATA_BYTES);
+  }
+
+  public SecretId(
+      Bytes digest, long createdAt, long ttl, long usesLeft, SortedMap<String, String> metadata) {
+    this(digest, createdAt, ttl, usesLeft, metadata, Optional.empty());
   }
 
   public String accessor() {
@@ -54,7 +65,8 @@ public record SecretId(
   public Optional<SecretId> used() {
     return usesLeft == 1
         ? Optional.empty()
-        : Optional.of(new SecretId(digest, createdAt, ttl, Math.max(0, usesLeft - 1), metadata));
+        : Optional.of(
+            new SecretId(digest, createdAt, ttl, Math.max(0, usesLeft - 1), metadata, creator));
   }
 
   /** Omits the metadata, as a token does. */

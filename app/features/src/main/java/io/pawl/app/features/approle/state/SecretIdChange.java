@@ -12,6 +12,7 @@ import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.app.server.state.token.TokenCodec;
 import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
@@ -63,6 +64,11 @@ public sealed interface SecretIdChange extends Command {
     public void writeTo(ByteWriter out) {
       CommandHeader.write(out, OPCODE).u8(1).u64(mountId).string(role.value());
       SecretIdCodec.write(out.bytes(secretId.digest()), secretId);
+    }
+
+    @Override
+    public ClusterVersion since() {
+      return secretId.creator().isPresent() ? ClusterVersion.V3 : ClusterVersion.INITIAL;
     }
   }
 

@@ -8,6 +8,7 @@ import io.pawl.app.server.state.token.TokenCodec;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import java.util.Optional;
 
 /**
  * Encodes secret IDs, for both rows and {@link SecretIdChange} commands.
@@ -20,6 +21,7 @@ import io.pawl.domain.wire.Bytes;
  *            sweep 4    at_ms u64 | keys
  * key        group u64 | digest 32
  * secret_id  created_at_ms u64 | ttl_ms u64 | uses_left u64 | count u16 | each: key | value
+ *            | [creator, from cluster version 3]
  * strings    length u16 | UTF-8
  * </pre>
  */
@@ -36,10 +38,9 @@ public final class SecretIdCodec {
 
   /** Omits the digest, which is part of the row's key. */
   public static ByteWriter write(ByteWriter out, SecretId secretId) {
-    return out.u64(secretId.createdAt())
-        .u64(secretId.ttl())
-        .u64(secretId.usesLeft())
-        .strings(secretId.metadata());
+    out.u64(secretId.createdAt()).u64(secretId.ttl()).u64(secretId.usesLeft());
+    out.strings(secretId.metadata());
+    return secretId.creator().map(out::string).orElse(out);
   }
 
   static SecretId readSecretId(Bytes digest, ByteReader in) {
@@ -48,6 +49,7 @@ public final class SecretIdCodec {
         in.u64("created_at_ms"),
         in.u64("ttl_ms"),
         in.u64("uses_left"),
-        in.strings("metadata"));
+        in.strings("metadata"),
+        in.remaining() == 0 ? Optional.empty() : Optional.of(in.string("creator")));
   }
 }

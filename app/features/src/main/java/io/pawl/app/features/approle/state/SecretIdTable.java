@@ -13,6 +13,7 @@ import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Secret IDs, encoded by {@link SecretIdCodec}. Those of one role form a {@linkplain StorageKey
@@ -84,6 +85,23 @@ public final class SecretIdTable {
             .orElse(new Page<>(List.of(), false));
     return new Page<>(
         page.items().stream().map(key -> Token.accessorOf(key.digest())).toList(), page.hasMore());
+  }
+
+  /** All secret IDs of a role, expired or not. Scans the store. */
+  static Stream<SecretId> all(State state, long mountId, RoleName role) {
+    return group(state, mountId, role).stream().flatMap(group -> all(state, group));
+  }
+
+  private static Stream<SecretId> all(State state, long group) {
+    return Page.<StorageKey>all(
+            last ->
+                keysFrom(
+                    state,
+                    group,
+                    last.map(key -> Rows.successor(key.digest())).orElse(Bytes.EMPTY),
+                    Page.MAX_ITEMS))
+        .flatMap(List::stream)
+        .flatMap(key -> stored(state, key).stream());
   }
 
   private static Page<StorageKey> keysFrom(State state, long group, Bytes from, int limit) {

@@ -106,7 +106,12 @@ public record GroupService(Entropy entropy) {
                   ref.selector() == GroupTable.Selector.NAME
                       ? ref.find(context.state()).orElseGet(() -> create(newId, ref.value(), edit))
                       : ref.existing(context.state());
-              return completedFuture(new GroupChange.Put(List.of(edit.applyTo(current))));
+              Group edited = controlled(edit.applyTo(controlled(current, context)), context);
+              // Someone else may have prepared the group, with an alias that admits them.
+              checkArgument(
+                  current.grantsRoot() || !edited.grantsRoot() || current.alias().isEmpty(),
+                  "Only a group without an alias can gain the root policy. Use a new group, and then give it an alias.");
+              return completedFuture(new GroupChange.Put(List.of(edited)));
             })
         .mapInContext(
             (decided, context) -> {
@@ -135,9 +140,17 @@ public record GroupService(Entropy entropy) {
             context ->
                 completedFuture(
                     ref.find(context.unguardedState())
-                        .map(group -> new GroupChange.Delete(group.id()))))
+                        .map(group -> new GroupChange.Delete(controlled(group, context).id()))))
         .withResources(ref.path())
         .evenIfAuditFails();
+  }
+
+  /** Returns a group that the caller may change. Only operators may change one of operators. */
+  static Group controlled(Group group, Context.Read context) {
+    if (group.grantsRoot() || GroupTable.grantsRoot(context.state(), group.id())) {
+      context.require(Permission.OPERATOR);
+    }
+    return group;
   }
 
   /** Generates an id. Call it once per request, so that every attempt stores the same one. */

@@ -65,7 +65,7 @@ public record Group(
     checkArgument(
         !name.contains("/") && !name.equals(".") && !name.equals(".."),
         "A group's name must be one segment of a path. Its alias may contain slashes.");
-    checkArgument(!policies.contains(PolicyName.ROOT), "A group cannot grant the root policy.");
+
     checkArgument(
         policies.stream().noneMatch(PolicyName::isOwnedByPrincipal),
         "A group cannot grant a principal's own policy. Write a named policy instead.");
@@ -84,6 +84,11 @@ public record Group(
             && CharMatcher.javaIsoControl().matchesNoneOf(name),
         "The name of a group or an alias must have 1 to %s bytes, and no control characters.",
         MAX_NAME_BYTES);
+  }
+
+  /** Whether its people are operators (ADR 0095). */
+  public boolean grantsRoot() {
+    return policies.contains(PolicyName.ROOT);
   }
 
   public Group with(Alias replacement) {

@@ -33,6 +33,11 @@ public final class GroupSlice
   }
 
   @Override
+  public boolean admitsOperators(State state, long mountId) {
+    return GroupTable.admitsOperators(state, mountId);
+  }
+
+  @Override
   public List<MountData> mountData() {
     return List.of(new MountData(GroupTable.CLAIMS, GroupTable::purgeAlias));
   }

@@ -9,6 +9,7 @@ import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,13 +21,17 @@ import java.util.Optional;
  * "!group-name|" name                        the id of the group
  * "!group-alias|" alias_id                   the id of the group
  * "!group-claim|" mount_id u64 | alias_name  the id of the group
+ * "!group-root|" id                          the id again, if the group has the root policy
  * "!group-bytes"                             u64, the size of all these rows
+ * "!group-operators|" mount_id u64           u64, the number of such groups with an alias there
  * </pre>
  */
 public final class GroupTable {
   static final long MAX_BYTES = 16L << 20;
   static final Bytes CLAIMS = Bytes.utf8("!group-claim|");
 
+  private static final Bytes ROOTS = Bytes.utf8("!group-root|");
+  private static final Bytes OPERATORS = Bytes.utf8("!group-operators|");
   private static final Bytes SIZE = Bytes.utf8("!group-bytes");
 
   /** What a request can identify a group by. */
@@ -47,7 +52,13 @@ public final class GroupTable {
   }
 
   static final List<Bytes> RULES =
-      List.of(Selector.ID.of(""), Selector.NAME.of(""), Selector.ALIAS_ID.of(""), CLAIMS);
+      List.of(
+          Selector.ID.of(""),
+          Selector.NAME.of(""),
+          Selector.ALIAS_ID.of(""),
+          CLAIMS,
+          ROOTS,
+          OPERATORS);
 
   private GroupTable() {}
 
@@ -57,6 +68,8 @@ public final class GroupTable {
         Table.index(Selector.NAME.of("")),
         Table.index(Selector.ALIAS_ID.of("")),
         Table.index(CLAIMS),
+        Table.index(ROOTS),
+        Table.ofNumbers(OPERATORS),
         Table.ofNumbers(SIZE));
   }
 
@@ -68,6 +81,21 @@ public final class GroupTable {
 
   public static Optional<Group> claimedAs(State state, long mountId, String alias) {
     return indexedAt(state, claimKey(mountId, alias));
+  }
+
+  /** Reads a rule that only operators can change, so that nobody else can invalidate a guard. */
+  public static boolean grantsRoot(State state, String id) {
+    return state.get(ROOTS.concat(Bytes.utf8(id))).isPresent();
+  }
+
+  static boolean admitsOperators(State state, long mountId) {
+    return state.counter(OPERATORS.concat(Rows.u64(mountId))) > 0;
+  }
+
+  private static void countOperators(Transaction tx, Group group, int delta) {
+    if (group.grantsRoot()) {
+      group.alias().ifPresent(alias -> tx.add(OPERATORS.concat(Rows.u64(alias.mountId())), delta));
+    }
   }
 
   /** Looks up a group by an index key, and rechecks the key in case the group changed meanwhile. */
@@ -95,11 +123,15 @@ public final class GroupTable {
   static void add(Transaction tx, Group group) {
     tx.putCounted(Selector.ID.of(group.id()), group.writeTo(new ByteWriter()).toBytes(), SIZE);
     indexKeys(group).forEach(key -> tx.putCounted(key, Bytes.utf8(group.id()), SIZE));
+    countOperators(tx, group, 1);
   }
 
   static void remove(Transaction tx, String id) {
-    get(tx, Selector.ID, id)
-        .ifPresent(group -> indexKeys(group).forEach(key -> tx.removeCounted(key, SIZE)));
+    Optional<Group> group = get(tx, Selector.ID, id);
+    if (group.isPresent()) {
+      indexKeys(group.get()).forEach(key -> tx.removeCounted(key, SIZE));
+      countOperators(tx, group.get(), -1);
+    }
     tx.removeCounted(Selector.ID.of(id), SIZE);
   }
 
@@ -118,12 +150,16 @@ public final class GroupTable {
   }
 
   private static List<Bytes> indexKeys(Group group) {
-    Bytes name = Selector.NAME.of(group.name());
-    if (group.alias().isEmpty()) {
-      return List.of(name);
+    List<Bytes> keys = new ArrayList<>(List.of(Selector.NAME.of(group.name())));
+    if (group.grantsRoot()) {
+      keys.add(ROOTS.concat(Bytes.utf8(group.id())));
     }
-    Group.Alias alias = group.alias().get();
-    return List.of(name, Selector.ALIAS_ID.of(alias.id()), claimKey(alias.mountId(), alias.name()));
+    if (group.alias().isPresent()) {
+      Group.Alias alias = group.alias().get();
+      keys.add(Selector.ALIAS_ID.of(alias.id()));
+      keys.add(claimKey(alias.mountId(), alias.name()));
+    }
+    return keys;
   }
 
   private static Bytes claimKey(long mountId, String alias) {

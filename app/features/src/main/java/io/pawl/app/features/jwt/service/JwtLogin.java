@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.jwt.service;
 
+import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.error.LoginError;
 import io.pawl.app.features.jwt.state.ClaimBinding;
 import io.pawl.app.features.jwt.state.Claims;
@@ -15,8 +16,11 @@ import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.policy.Person;
+import io.pawl.app.server.state.policy.PolicyTable;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -82,11 +86,25 @@ public record JwtLogin(LoginService logins, JwtVerifier verifier) {
       Function<Token, Command> issuance,
       Context.Login context) {
     ClaimBinding binding = (ClaimBinding) role.binding();
+    Optional<String> subject = claims.string("sub").filter(sub -> !sub.isEmpty());
+    Optional<String> principal = subject.map(sub -> Person.principal(attempt.mount().path(), sub));
+    Optional<String> person =
+        principal.filter(
+            it ->
+                binding.admitsPeople()
+                    && context.state().clusterVersion().isAtLeast(ClusterVersion.V3));
+    String user =
+        attempt.displayName(
+            claims.string(binding.rules().userClaim()).or(() -> subject).orElse(""));
+    context.identified(person.orElse(role.identity(attempt.mount()).name()), user);
     refuseIf(binding.violation(claims));
-    String user = attempt.displayName(claims.string(binding.rules().userClaim()).orElseThrow());
-    context.identified(user);
+    // A denied person must not come back through a role for workloads either.
+    if (principal.isPresent() && PolicyTable.isSuspended(context.state(), principal.get())) {
+      throw AccessError.NOT_PERMITTED.fault("%s lost all permissions to `pawl deny`.", user);
+    }
     return new Verified(
         role,
+        person,
         user,
         binding.mapping().metadata(role.name(), claims),
         binding.mapping().groups(claims),

@@ -11,6 +11,14 @@ public interface ClaimBinding extends Binding {
 
   ClaimMapping mapping();
 
+  /**
+   * Whether each subject is a principal. Workloads share that of their role instead, because they
+   * can often choose their subjects, and would get a share of each member for every one.
+   */
+  default boolean admitsPeople() {
+    return true;
+  }
+
   /** Where a provider may send a browser. A JWT role only stores them, as in Vault. */
   List<String> redirectUris();
 

@@ -33,6 +33,11 @@ public record JwtBinding(ClaimRules rules, ClaimMapping mapping, List<String> re
   }
 
   @Override
+  public boolean admitsPeople() {
+    return !mapping.groupsClaim().isEmpty();
+  }
+
+  @Override
   public Optional<String> violation(Claims claims) {
     return rules.audiences().isEmpty() && !claims.values("aud").isEmpty()
         ? Optional.of("The JWT has an audience (aud), but the role has no bound_audiences.")

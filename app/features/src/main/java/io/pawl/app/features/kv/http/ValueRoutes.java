@@ -22,6 +22,7 @@ import io.pawl.app.features.kv.state.ValueVersion;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
+import io.pawl.app.server.http.v1.AccessRoutes;
 import io.pawl.app.server.pipeline.MountLookup;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.domain.row.Page;
@@ -87,13 +88,13 @@ public record ValueRoutes(ValueReads reads, ValueWrites writes, ValueGrants gran
         scope ->
             grants
                 .allow(principal(call), grant.level(), scope.mount(), scope.inMount(grant.prefix()))
-                .map(Response::done));
+                .map(AccessRoutes::changed));
   }
 
   private Operation<Response> removeGrant(Call call, Scope scope) {
     return grants
         .remove(principal(call), scope.mount(), scope.inMount(prefix(call)))
-        .map(Response::done);
+        .map(AccessRoutes::changed);
   }
 
   private Operation<Response> get(Call call, Scope scope) {

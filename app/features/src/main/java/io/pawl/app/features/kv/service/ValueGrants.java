@@ -18,9 +18,7 @@ import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.PathPattern;
 import io.pawl.app.server.state.policy.Policy;
-import io.pawl.app.server.state.policy.Principal;
 import io.pawl.app.server.state.policy.Rule;
-import io.pawl.domain.log.Result.Done;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -29,14 +27,14 @@ import java.util.stream.Stream;
 public final class ValueGrants {
 
   /** Adds the rules for a level of access to the values under a prefix. */
-  public Operation<Done> allow(String principal, Level level, Mount mount, String prefix) {
-    checkArgument(
-        Principal.isAvailable(principal),
-        "This principal has no policy of its own. Change the policies of its role or token instead.");
+  public Operation<AccessService.Changed> allow(
+      String principal, Level level, Mount mount, String prefix) {
+
     List<Rule> added = rules(level, mount, prefix);
     return AccessService.editOwnPolicy(
             "access.allow",
             principal,
+            /* isGrant= */ true,
             rules -> {
               checkArgument(
                   !rules.contains(Policy.DENY_ALL),
@@ -49,12 +47,13 @@ public final class ValueGrants {
   }
 
   /** Removes the rules that {@link #allow} adds for exactly this prefix, which may be empty. */
-  public Operation<Done> remove(String principal, Mount mount, String prefix) {
+  public Operation<AccessService.Changed> remove(String principal, Mount mount, String prefix) {
     Set<PathPattern> removed =
         rules(Level.WRITE, mount, prefix).stream().map(Rule::pattern).collect(toSet());
     return AccessService.editOwnPolicy(
             "access.remove",
             principal,
+            /* isGrant= */ false,
             rules -> {
               List<Rule> kept =
                   rules.stream().filter(rule -> !removed.contains(rule.pattern())).toList();

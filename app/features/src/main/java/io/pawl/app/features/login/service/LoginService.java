@@ -3,7 +3,6 @@ package io.pawl.app.features.login.service;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import com.google.common.base.CharMatcher;
 import io.pawl.app.api.error.LoginError;
 import io.pawl.app.features.login.state.LoginConfig;
 import io.pawl.app.features.login.state.LoginTable;
@@ -16,7 +15,9 @@ import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.service.access.TokenService.Issued;
 import io.pawl.app.server.service.access.Warnings;
 import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.Memberships;
+import io.pawl.app.server.state.policy.Person;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.app.server.state.token.TokenSpec;
@@ -24,6 +25,7 @@ import io.pawl.app.server.state.token.TokenTable;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Optional;
@@ -31,12 +33,19 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Exchanges a credential for a token. Each login method supplies only the verification. */
 public final class LoginService {
   private static final Logger LOG = LoggerFactory.getLogger(LoginService.class);
+
+  /** Control and format characters, which could forge a line of output or reverse its direction. */
+  private static final Pattern UNPRINTABLE =
+      Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]");
+
+  private static final int MAX_USER_LENGTH = 256;
 
   private final TokenService tokens;
   private final LoginLimiter limiter;
@@ -63,8 +72,10 @@ public final class LoginService {
 
     /** Prefixes a user's name with the mount's, as Vault does. The result is safe to print. */
     public String displayName(String user) {
-      return mount.path().substring(Mount.AUTH.length()).replace('/', '-')
-          + CharMatcher.javaIsoControl().replaceFrom(user, '?');
+      String printable = UNPRINTABLE.matcher(user).replaceAll("?");
+      int length = Math.min(printable.codePointCount(0, printable.length()), MAX_USER_LENGTH);
+      return Person.displayPrefix(mount.path())
+          + printable.substring(0, printable.offsetByCodePoints(0, length));
     }
 
     /** Omits the credential. */
@@ -77,18 +88,26 @@ public final class LoginService {
   /**
    * What a valid credential has established.
    *
+   * @param person the principal, if it is a person rather than the role
    * @param groups as the identity provider names them
    * @param issuance the command that stores the token
    */
   public record Verified(
       Role role,
+      Optional<String> person,
       String displayName,
       SortedMap<String, String> metadata,
       List<String> groups,
       Function<Token, Command> issuance) {
     /** For a credential that names no groups, and that logging in does not use up. */
     public Verified(Role role, String displayName, SortedMap<String, String> metadata) {
-      this(role, displayName, metadata, List.of(), token -> new TokenChange.Create(token));
+      this(
+          role,
+          Optional.empty(),
+          displayName,
+          metadata,
+          List.of(),
+          token -> new TokenChange.Create(token));
     }
   }
 
@@ -168,19 +187,31 @@ public final class LoginService {
           verified.groups().size(),
           mount.path());
     }
+    Identity identity = identityOf(verified, mount, memberships, context.unguardedState());
     TokenSpec spec =
         verified
             .role()
             .tokenSpec(
-                context.lookUpMount(mount),
-                memberships,
-                verified.displayName(),
-                verified.metadata());
+                context.lookUpMount(mount), identity, verified.displayName(), verified.metadata());
     Token token = Token.issue(digest, spec, Optional.empty(), context.now());
     return context
         .loggedIn(spec.identity())
         .thenCompose(writer -> writer.propose(verified.issuance().apply(token)))
         .thenApply(Result::orThrow)
         .thenApply(done -> token);
+  }
+
+  /** A credential can select a person and groups, but never a policy. */
+  private static Identity identityOf(
+      Verified verified, Mount mount, Optional<Memberships> groups, State state) {
+    Identity role = verified.role().identity(mount);
+    boolean mayOperate = groups.filter(it -> it.grantRootIn(state)).isPresent();
+    Person person =
+        new Person(verified.displayName(), role.name(), /* hasOwnRules= */ true, mayOperate);
+    return new Identity(
+        verified.person().orElse(role.name()),
+        role.policies(),
+        groups,
+        verified.person().map(principal -> person));
   }
 }

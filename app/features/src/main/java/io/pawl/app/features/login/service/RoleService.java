@@ -69,6 +69,7 @@ public final class RoleService {
             "role.put",
             Permission.on(path, Capability.CREATE, Capability.UPDATE),
             context -> {
+              context.requireControlOf(mount);
               Optional<Role> current = LoginTable.role(context.state(), mount.id(), name);
               context.require(
                   Permission.on(path, current.isPresent() ? Capability.UPDATE : Capability.CREATE));
@@ -107,10 +108,12 @@ public final class RoleService {
     return Operation.removal(
             "role.delete",
             Permission.on(path(mount, name), Capability.DELETE),
-            context ->
-                completedFuture(
-                    LoginTable.role(context.unguardedState(), mount.id(), name)
-                        .map(role -> new LoginChange.DeleteRole(mount.id(), name))))
+            context -> {
+              context.requireControlOf(mount);
+              return completedFuture(
+                  LoginTable.role(context.unguardedState(), mount.id(), name)
+                      .map(role -> new LoginChange.DeleteRole(mount.id(), name)));
+            })
         .withResources(path(mount, name))
         .evenIfAuditFails();
   }
@@ -140,8 +143,10 @@ public final class RoleService {
     return Operation.readThenWrite(
             "login.config.put",
             Permission.on(mount.path() + CONFIG, Capability.UPDATE),
-            context ->
-                prepare.run(context).thenCompose(context::propose).thenAccept(Result::orThrow))
+            context -> {
+              context.requireControlOf(mount);
+              return prepare.run(context).thenCompose(context::propose).thenAccept(Result::orThrow);
+            })
         .withResources(mount.path());
   }
 

@@ -30,7 +30,7 @@ public final class LoginSlice implements Slice, Rules.Owner, RoleOwner, MountDat
   @Override
   public Optional<Identity> identityOf(State state, TokenSpec.Login login) {
     return LoginTable.role(state, login.mountId(), new RoleName(login.role()))
-        .map(role -> role.identity(login, Optional.empty()));
+        .map(role -> role.identity(login));
   }
 
   @Override

@@ -4,7 +4,6 @@ package io.pawl.app.features.login.state;
 import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.policy.Identity;
-import io.pawl.app.server.state.policy.Memberships;
 import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.domain.machine.State;
 import java.util.Optional;
@@ -16,22 +15,20 @@ public record Role(RoleName name, TokenSettings tokens, Binding binding, Annotat
     return new Role(name, tokens, binding, annotations.storableIn(state));
   }
 
-  /**
-   * Whom the role's tokens act for. A credential can only select groups, never a principal or a
-   * policy.
-   */
-  Identity identity(TokenSpec.Login login, Optional<Memberships> memberships) {
-    return new Identity(login.principal(), tokens.grantedPolicies(), memberships);
+  /** Whom the role's tokens act for, unless they are those of people. */
+  Identity identity(TokenSpec.Login login) {
+    return new Identity(login.principal(), tokens.grantedPolicies());
+  }
+
+  public Identity identity(Mount mount) {
+    return identity(login(mount));
   }
 
   /** The token for one login. The display name and the metadata are only labels. */
   public TokenSpec tokenSpec(
-      Mount mount,
-      Optional<Memberships> memberships,
-      String displayName,
-      SortedMap<String, String> metadata) {
+      Mount mount, Identity identity, String displayName, SortedMap<String, String> metadata) {
     return new TokenSpec(
-        identity(login(mount), memberships),
+        identity,
         tokens.lifetime(mount.settings()),
         tokens.maxUses(),
         displayName,

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.login.service;
 
-import io.pawl.app.server.service.access.Warnings.Warned;
 import static io.pawl.app.features.TestFeatures.APPROLE;
 import static io.pawl.app.features.TestFeatures.KV;
 import static io.pawl.app.features.TestFeatures.LOGIN;
@@ -16,6 +15,7 @@ import io.pawl.app.features.login.state.TokenSettings;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.ScriptedFollower;
 import io.pawl.app.server.pipeline.Outcome;
+import io.pawl.app.server.service.access.Warnings.Warned;
 import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;

@@ -150,7 +150,9 @@ final class LoginCommands {
   private static Action redeem(Bytes digest, int serial, long now) {
     return (mount, name, model) -> {
       TokenSpec spec =
-          role(name, "a").tokenSpec(mount, Optional.empty(), "approle", ImmutableSortedMap.of());
+          role(name, "a")
+              .tokenSpec(
+                  mount, role(name, "a").identity(mount), "approle", ImmutableSortedMap.of());
       Token token = Token.issue(Token.digestOf("token " + serial), spec, Optional.empty(), now);
       return new SecretIdChange.Redeem(digest, token);
     };

@@ -2,6 +2,7 @@
 package io.pawl.app.server.http.v1;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.stream.Collectors.toSet;
 
 import com.google.common.collect.Lists;
 import io.pawl.app.api.AccessApi;
@@ -15,6 +16,7 @@ import io.pawl.app.server.service.access.AccessService;
 import io.pawl.app.server.service.access.TokenRef;
 import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.state.policy.Identity;
+import io.pawl.app.server.state.policy.Person;
 import io.pawl.app.server.state.policy.Policy;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.policy.Rule;
@@ -46,7 +48,8 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
                 .explain(principal(call), call.parameter("path").orElseThrow())
                 .map(AccessRoutes::explanation));
     routes.post(
-        "/v1/access/*?restore=true", call -> access.restore(principal(call)).map(Response::done));
+        "/v1/access/*?restore=true",
+        call -> access.restore(principal(call)).map(AccessRoutes::changed));
     routes.delete("/v1/access/*", this::deny);
   }
 
@@ -61,12 +64,21 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
     checkArgument(
         spec.ttlSeconds().orElse(1L) > 0, "ttl_seconds must be positive. Omit it for no expiry.");
     long ttl = TimeUnit.SECONDS.toMillis(spec.ttlSeconds().orElse(0L));
+    Set<PolicyName> policies =
+        spec.policies().orElse(List.of()).stream().map(PolicyName::parse).collect(toSet());
+    checkArgument(
+        policies.isEmpty() || !(spec.operator() || policies.contains(PolicyName.ROOT)),
+        "An operator's token has only the root policy. Ask for an operator, and omit the policies.");
     return tokens
-        .create(TokenSpec.of(Identity.named(spec.name(), spec.operator()), ttl))
-        .map(
-            issued ->
+        .create(TokenSpec.of(Identity.named(spec.name(), spec.operator()).plus(policies), ttl))
+        .afterBarrier()
+        .mapInContext(
+            (issued, context) ->
                 Response.json(
-                    new AccessApi.CreateTokenResponse(issued.secret(), issued.token().accessor())));
+                    new AccessApi.CreateTokenResponse(
+                        issued.secret(),
+                        issued.token().accessor(),
+                        unlessEmpty(AccessService.warningsAbout(spec.name(), policies, context)))));
   }
 
   private Operation<Response> revokeToken(Call call) {
@@ -81,12 +93,26 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
     checkArgument(
         Set.of("force").containsAll(call.parameterNames()),
         "The only query parameters are ?prefix and ?force.");
-    return access.deny(principal(call), call.isTrue("force")).map(Response::done);
+    return access.deny(principal(call), call.isTrue("force")).map(AccessRoutes::changed);
   }
 
   public static String principal(Call call) {
     checkArgument(!call.wildcard().isEmpty(), "The path must end with the name of a principal.");
     return call.wildcard();
+  }
+
+  public static Response changed(AccessService.Changed change) {
+    return Response.json(
+        new AccessApi.Changed(
+            change.write().revision(),
+            Optional.of(change.principal().name()),
+            change.principal().person(),
+            unlessEmpty(change.uncovered()),
+            unlessEmpty(change.warnings())));
+  }
+
+  private static <T> Optional<List<T>> unlessEmpty(List<T> items) {
+    return items.isEmpty() ? Optional.empty() : Optional.of(items);
   }
 
   private static Response tokenList(TokenService.Listing page) {
@@ -95,12 +121,15 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
             Lists.transform(page.tokens(), AccessRoutes::token), page.next().map(Bytes::toHex)));
   }
 
-  private static AccessApi.TokenInfo token(Token token) {
+  private static AccessApi.TokenInfo token(TokenService.Lease lease) {
+    Token token = lease.token();
     return new AccessApi.TokenInfo(
         token.accessor(),
         token.identity().name(),
         Optional.of(token.spec().displayName()),
+        token.identity().person().map(Person::displayName),
         names(token.identity().policies()),
+        unlessEmpty(names(lease.groupPolicies())),
         Instant.ofEpochMilli(token.createdAt()),
         token.expiry().map(Instant::ofEpochMilli));
   }
@@ -115,6 +144,7 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
   private static AccessApi.PrincipalRules rules(Policy policy) {
     return new AccessApi.PrincipalRules(
         policy.name().owner(),
+        policy.ownerDisplayName(),
         policy.suspendsOwner(),
         Lists.transform(policy.rules(), AccessRoutes::rule));
   }
@@ -127,8 +157,9 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
     return Response.json(
         new AccessApi.Explanation(
             found.identity().name(),
-            names(found.identity().policies()),
-            groups.isEmpty() ? Optional.empty() : Optional.of(groups),
+            found.identity().person().map(Person::displayName),
+            names(found.identity().directPolicies()),
+            unlessEmpty(groups),
             found.isSuspended(),
             Lists.transform(
                 found.matches(),

@@ -10,6 +10,7 @@ import io.pawl.app.api.error.LoginError;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.pipeline.Operation.Decided;
+import io.pawl.app.server.service.access.NamedPrincipal.Unknown;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountTable;
 import io.pawl.app.server.state.policy.Acl;
@@ -17,6 +18,7 @@ import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.Memberships;
 import io.pawl.app.server.state.policy.Permission;
+import io.pawl.app.server.state.policy.Person;
 import io.pawl.app.server.state.policy.Policy;
 import io.pawl.app.server.state.policy.PolicyChange;
 import io.pawl.app.server.state.policy.PolicyName;
@@ -27,12 +29,18 @@ import io.pawl.app.server.state.token.RoleOwner;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.app.server.state.token.TokenTable;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.row.Page;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
@@ -48,6 +56,14 @@ public final class AccessService {
       List<Memberships.Grant> groups,
       boolean isSuspended,
       List<Acl.Match> matches) {}
+
+  /**
+   * A change to a principal's own policy.
+   *
+   * @param uncovered after a denial, the credentials that may be the principal's and still work
+   */
+  public record Changed(
+      Done write, NamedPrincipal principal, List<String> uncovered, List<String> warnings) {}
 
   /** Lists the own policies of the principals that follow {@code after}. */
   public Operation<Page<Policy>> list(String after) {
@@ -67,128 +83,226 @@ public final class AccessService {
    * @param evenIfUnknown whether to accept a name that the cluster has no record of. It may be a
    *     mistake, or the name in a certificate
    */
-  public Operation<Done> deny(String principal, boolean evenIfUnknown) {
-    Command suspension = suspension(principal);
-    return Operation.write(
+  public Operation<Changed> deny(String name, boolean evenIfUnknown) {
+    Unknown unknown = evenIfUnknown ? Unknown.IS_PRINCIPAL : Unknown.MAY_BE_PERSON;
+    return Operation.readThenWrite(
             "access.deny",
             Permission.OPERATOR,
-            context -> {
-              requireOther(principal, context);
-              return evenIfUnknown || isKnown(principal, context)
-                  ? context.propose(suspension).thenApply(Result::orThrow)
-                  : refuseUnknown(principal, context);
-            })
-        .withResources(principal)
+            context ->
+                NamedPrincipal.resolve(requireWellFormed(name), unknown, context)
+                    .thenCompose(principal -> deny(name, principal, evenIfUnknown, context)))
+        .withResources(name)
         .evenIfAuditFails();
   }
 
-  /** The command that suspends a principal. It is never refused. */
-  public static Command suspension(String principal) {
-    String role = principal.substring(principal.lastIndexOf('/') + 1);
+  private static CompletableFuture<Changed> deny(
+      String name, NamedPrincipal principal, boolean evenIfUnknown, Context.Write context) {
+    requireOther(principal.name(), context);
+    requireSupported(principal, context);
+    if (!evenIfUnknown && !principal.isKnown()) {
+      return context
+          .blocking(
+              () ->
+                  new UnknownPrincipal(principal.name())
+                      .refusal(context.unguardedState(), context.time().earliest()))
+          .thenCompose(CompletableFuture::failedFuture);
+    }
+    // The barrier lets the search see every token that was created before the denial.
+    return context
+        .propose(replace(principal, List.of(Policy.DENY_ALL)))
+        .thenApply(Result::orThrow)
+        .thenCompose(
+            done ->
+                context.barrier().thenCompose(current -> findGaps(done, name, principal, context)));
+  }
+
+  private static CompletableFuture<Changed> findGaps(
+      Done denial, String name, NamedPrincipal principal, Context.Read context) {
+    DenialGaps gaps =
+        new DenialGaps(name, principal, context.unguardedState(), context.time().earliest());
+    boolean isOperator = context.isOperatorCertificate(principal.name());
+    return context.blocking(
+        () -> new Changed(denial, principal, gaps.uncovered(), gaps.warnings(isOperator)));
+  }
+
+  /** The command that suspends a principal, which is not a display name. It is never refused. */
+  public static Command suspension(String name) {
+    String principal = Person.literal(requireWellFormed(name));
+    return new PolicyChange.Put(
+        Policy.ownedBy(principal, Optional.empty(), List.of(Policy.DENY_ALL)));
+  }
+
+  private static String requireWellFormed(String name) {
+    String role = name.substring(name.lastIndexOf('/') + 1);
     checkArgument(
-        !principal.startsWith(Principal.ASSIGNED) || role.equals(Ascii.toLowerCase(role)),
+        !name.startsWith(Principal.ASSIGNED)
+            || Person.methodOf(name).isPresent()
+            || role.equals(Ascii.toLowerCase(role)),
         "No principal has this name. Write the name of the role in lower case.");
-    return replace(PolicyName.ownedBy(principal), List.of(Policy.DENY_ALL));
+    return name;
   }
 
   /** Keeps a caller from suspending itself. */
-  public static void requireOther(String principal, Context.Read context) {
+  public static void requireOther(String name, Context.Read context) {
     checkArgument(
-        !principal.equals(context.principal().name()),
+        context.identity().stream()
+            .noneMatch(caller -> caller.principals().contains(Person.literal(name))),
         "%s would lock itself out. Ask another operator.",
-        principal);
+        context.principal().name());
   }
 
-  /**
-   * Whether the cluster has any record of a principal. The lookups are unguarded, so that a
-   * principal cannot stall its denial by editing its role.
-   */
-  private static boolean isKnown(String principal, Context.Read context) {
-    State state = context.unguardedState();
-    if (TokenTable.hasAny(state, principal)
-        || PolicyTable.get(state, PolicyName.ownedBy(principal)).isPresent()) {
-      return true;
+  /** Until cluster version 3, the people of a role share its principal. */
+  private static void requireSupported(NamedPrincipal principal, Context context) {
+    if (Person.methodOf(principal.name()).isPresent()
+        && ClusterVersion.V3.isAfter(context.state().clusterVersion())) {
+      throw CoreError.UPGRADE_REQUIRED.fault(
+          "People are principals from cluster version 3. Until then, revoke their tokens, and remove them at the provider.");
     }
-    return principal.startsWith(Principal.ASSIGNED)
-        ? isRole(principal, state)
-        : context.identityOfCertificate(principal).policies().contains(PolicyName.ROOT);
-  }
-
-  private static boolean isRole(String principal, State state) {
-    int nameStart = principal.lastIndexOf('/') + 1;
-    return MountTable.get(state, principal.substring(0, nameStart))
-        .map(mount -> new TokenSpec.Login(mount.path(), mount.id(), principal.substring(nameStart)))
-        .flatMap(role -> RoleOwner.find(state, role))
-        .isPresent();
-  }
-
-  private static CompletableFuture<Done> refuseUnknown(String principal, Context context) {
-    return context
-        .blocking(
-            () -> new UnknownPrincipal(principal).refusal(context.unguardedState(), context.now()))
-        .thenCompose(CompletableFuture::failedFuture);
   }
 
   /** Lifts a suspension. */
-  public Operation<Done> restore(String principal) {
+  public Operation<Changed> restore(String name) {
     return editOwnPolicy(
             "access.restore",
-            principal,
+            name,
+            /* isGrant= */ false,
             rules -> rules.stream().filter(rule -> !rule.equals(Policy.DENY_ALL)).toList())
-        .withResources(principal);
+        .withResources(name);
   }
 
-  /** Edits a principal's own policy. The proposal's guard prevents lost updates. */
-  public static Operation<Done> editOwnPolicy(
-      String operation, String principal, UnaryOperator<List<Rule>> edit) {
-    PolicyName name = PolicyName.ownedBy(principal);
-    return Operation.readModifyWrite(
-            operation,
-            Permission.OPERATOR,
-            context -> {
+  /**
+   * Edits a principal's own policy. The proposal's guard prevents lost updates.
+   *
+   * @param isGrant whether the edit adds rules
+   */
+  public static Operation<Changed> editOwnPolicy(
+      String operation, String name, boolean isGrant, UnaryOperator<List<Rule>> edit) {
+    Unknown unknown = isGrant ? Unknown.MAY_BE_GRANTEE : Unknown.MAY_BE_PERSON;
+    return Operation.readThenWrite(
+        operation,
+        Permission.OPERATOR,
+        context ->
+            NamedPrincipal.resolve(name, unknown, context)
+                .thenCompose(principal -> edit(principal, isGrant, edit, context)));
+  }
+
+  private static CompletableFuture<Changed> edit(
+      NamedPrincipal principal,
+      boolean isGrant,
+      UnaryOperator<List<Rule>> edit,
+      Context.Write context) {
+    if (isGrant) {
+      requireGrantee(principal, context);
+    }
+    PolicyName policy = PolicyName.ownedBy(principal.name());
+    return Operation.modify(
+            context,
+            current -> {
               List<Rule> rules =
-                  PolicyTable.get(context.state(), name).map(Policy::rules).orElse(List.of());
-              return completedFuture(replace(name, edit.apply(rules)));
+                  PolicyTable.get(current.state(), policy).map(Policy::rules).orElse(List.of());
+              return completedFuture(replace(principal, edit.apply(rules)));
             })
-        .map(Decided::orThrow);
+        .thenApply(Decided::orThrow)
+        .thenCompose(
+            done ->
+                context.blocking(
+                    () ->
+                        new Changed(
+                            done,
+                            principal,
+                            List.of(),
+                            warnings(principal, context.unguardedState()))));
   }
 
-  private static Command replace(PolicyName name, List<Rule> rules) {
+  private static void requireGrantee(NamedPrincipal principal, Context context) {
+    requireSupported(principal, context);
+    checkArgument(
+        Person.methodOf(principal.name())
+            .map(path -> MountTable.get(context.state(), path).isPresent())
+            .orElse(Principal.isAvailable(principal.name())),
+        "This principal has no policy of its own. Change the policies of its role or token instead.");
+  }
+
+  private static List<String> warnings(NamedPrincipal principal, State state) {
+    return !principal.isKnown() && principal.looksLikeDisplayName(state)
+        ? List.of(
+            "No person with a token or a rule is called %s, so this concerns only a certificate or a token of that name. Name a person by their principal, auth/METHOD/sub:SUBJECT."
+                .formatted(principal))
+        : List.of();
+  }
+
+  /** Why a new token with these policies may permit less than its creator expects. */
+  public static List<String> warningsAbout(
+      String principal, Set<PolicyName> policies, Context context) {
+    State state = context.unguardedState();
+    List<String> warnings = new ArrayList<>(new Warnings().ifUnknown(policies, state).toList());
+    if (PolicyTable.isSuspended(state, principal)) {
+      warnings.add(
+          "%1$s is denied, so the token permits nothing until `pawl allow %1$s`."
+              .formatted(principal));
+    }
+    return warnings;
+  }
+
+  private static Command replace(NamedPrincipal principal, List<Rule> rules) {
     return rules.isEmpty()
-        ? new PolicyChange.Delete(name)
-        : new PolicyChange.Put(Policy.of(name, rules));
+        ? new PolicyChange.Delete(PolicyName.ownedBy(principal.name()))
+        : new PolicyChange.Put(Policy.ownedBy(principal.name(), principal.person(), rules));
   }
 
   /**
    * Explains a principal's access to a path, or to its listing if the path ends with a slash.
    *
-   * @param principal the accessor of a token, a role such as {@code auth/approle/billing}, or else
-   *     the name in a certificate
+   * @param name the accessor of a token, a role such as {@code auth/approle/billing}, a person, or
+   *     else the name in a certificate
    */
-  public Operation<Explanation> explain(String principal, String path) {
+  public Operation<Explanation> explain(String name, String path) {
     return Operation.read(
             "access.explain",
             Permission.OPERATOR,
             context ->
-                identify(principal, context)
+                identify(name, context)
                     .thenApply(identity -> explain(identity, path, context.state())))
-        .withResources(principal, path);
+        .withResources(name, path);
   }
 
-  private static CompletableFuture<Identity> identify(String principal, Context.Read context) {
+  private static CompletableFuture<Identity> identify(String name, Context.Read context) {
     // A token that an operator delegated is a principal whose name ends with its accessor.
     String accessor =
-        principal.startsWith(TokenService.PATH)
-            ? principal.substring(TokenService.PATH.length())
-            : principal;
+        name.startsWith(TokenService.PATH) ? name.substring(TokenService.PATH.length()) : name;
     if (Token.isAccessor(accessor)) {
       return TokenService.findValid(new TokenRef.ByAccessor(accessor), context)
           .thenApply(Token::identity);
     }
+    return NamedPrincipal.resolve(name, Unknown.MAY_BE_PERSON, context)
+        .thenCompose(principal -> identityOf(principal, context));
+  }
+
+  private static CompletableFuture<Identity> identityOf(
+      NamedPrincipal principal, Context.Read context) {
+    String name = principal.name();
+    if (Person.methodOf(name).isPresent()) {
+      return context.blocking(() -> identityOfPerson(principal, context.state(), context.now()));
+    }
     return completedFuture(
-        principal.startsWith(Principal.ASSIGNED)
-            ? identityOfRole(principal, context)
-            : context.identityOfCertificate(principal));
+        name.startsWith(Principal.ASSIGNED)
+            ? identityOfRole(name, context)
+            : context.identityOfCertificate(name));
+  }
+
+  /** Only a login shows a person's role and groups, so this describes the latest valid one. */
+  private static Identity identityOfPerson(NamedPrincipal person, State state, long now) {
+    return TokenTable.all(state)
+        .filter(token -> token.identity().name().equals(person.name()))
+        .filter(
+            token -> token.spec().login().isPresent() && TokenService.isUsable(token, state, now))
+        .max(Comparator.comparingLong(Token::createdAt))
+        .orElseThrow(
+            () ->
+                AccessError.TOKEN_NOT_FOUND.fault(
+                    "%s is not signed in, so their groups are unknown. `pawl access list` shows their own rules.",
+                    person))
+        .identity();
   }
 
   private static Identity identityOfRole(String principal, Context context) {

@@ -16,6 +16,10 @@ import io.pawl.app.server.state.mount.MountType;
 import io.pawl.app.server.state.mount.TokenMount;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
+import io.pawl.app.server.state.policy.Person;
+import io.pawl.app.server.state.policy.Policy;
+import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.app.server.state.policy.PolicyTable;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.State;
@@ -220,9 +224,35 @@ public final class MountService {
             "mount.add",
             target.permission("", Capability.UPDATE),
             context ->
-                context
-                    .propose(new MountChange.Add(storable(mount, context)))
+                requireNoGrants(mount, context)
+                    .thenCompose(
+                        none -> context.propose(new MountChange.Add(storable(mount, context))))
                     .thenAccept(Result::orThrow)));
+  }
+
+  /**
+   * Another provider's subjects must not inherit what the people of an earlier method were given.
+   */
+  private static CompletableFuture<Void> requireNoGrants(Mount mount, Context context) {
+    State state = context.unguardedState();
+    if (!mount.type().isLoginMethod() || MountTable.get(state, mount.path()).isPresent()) {
+      return completedFuture(null);
+    }
+    return context
+        .blocking(
+            () ->
+                PolicyTable.owned(state, mount.path())
+                    .filter(policy -> !policy.suspendsOwner())
+                    .map(Policy::name)
+                    .filter(
+                        policy -> Person.methodOf(policy.owner()).equals(Optional.of(mount.path())))
+                    .findFirst())
+        .thenAccept(
+            policy ->
+                checkArgument(
+                    policy.isEmpty(),
+                    "%s still has rules from an earlier login method. Choose another path, or ask an operator to remove them.",
+                    policy.map(PolicyName::owner).orElse("")));
   }
 
   /** Changes a mount. The proposal's guard ensures that no concurrent change is lost. */
@@ -235,7 +265,8 @@ public final class MountService {
                 context ->
                     completedFuture(
                         new MountChange.Tune(
-                            storable(change.apply(target.find(context)), context))))
+                            storable(
+                                change.apply(controlled(target.find(context), context)), context))))
             .map(Decided::orThrow));
   }
 
@@ -250,9 +281,14 @@ public final class MountService {
             context ->
                 completedFuture(
                     MountTable.get(context.unguardedState(), target.path())
-                        .map(mount -> new MountChange.Remove(target.path()))));
+                        .map(mount -> new MountChange.Remove(controlled(mount, context).path()))));
     return target.withResourceAndSudo(
         "", target.endpoint == Endpoint.AUTH ? removal.evenIfAuditFails() : removal);
+  }
+
+  private static Mount controlled(Mount mount, Context.Read context) {
+    context.requireControlOf(mount);
+    return mount;
   }
 
   /**

@@ -14,7 +14,6 @@ import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.PolicyName;
-import io.pawl.app.server.state.policy.Principal;
 import io.pawl.app.server.state.token.RoleOwner;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
@@ -29,7 +28,6 @@ import io.pawl.domain.row.Page;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Entropy;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -95,18 +93,18 @@ public record TokenService(Entropy entropy) {
    *
    * @param next the digest after which the listing continues
    */
-  public record Listing(List<Token> tokens, Optional<Bytes> next) {}
+  public record Listing(List<Lease> tokens, Optional<Bytes> next) {}
 
   /** Issues a token to a named principal. It has no parent. */
   public Operation<Issued> create(TokenSpec spec) {
     String secret = generateSecret();
-    Principal owner = spec.identity().principal();
+    Identity owner = spec.identity();
     return issuing(
             "token.create",
             Permission.OPERATOR,
             context -> issue(secret, spec, Optional.empty(), context))
         .withResources(
-            owner.name() + (owner.kind() == Principal.Kind.OPERATOR ? " (operator)" : ""),
+            owner.name() + (owner.policies().contains(PolicyName.ROOT) ? " (operator)" : ""),
             accessorOf(secret));
   }
 
@@ -169,7 +167,8 @@ public record TokenService(Entropy entropy) {
         new Identity(
             isDelegated ? PATH + accessor : creator.name(),
             policies,
-            request.membershipsFor(creator, hasSudo)),
+            request.membershipsFor(creator, hasSudo),
+            creator.person().map(it -> request.policies().isEmpty() ? it : it.restricted())),
         request.lifetime(
             isRoot,
             context.token().flatMap(Token::expiry).isPresent(),
@@ -240,11 +239,21 @@ public record TokenService(Entropy entropy) {
 
   private static CompletableFuture<Issued> issue(
       String secret, TokenSpec spec, Optional<Bytes> parent, Context.Write context) {
-    Token token = Token.issue(Token.digestOf(secret), spec, parent, context.now());
+    TokenSpec attributed = spec.createdBy(creatorOf(spec, context));
+    Token token = Token.issue(Token.digestOf(secret), attributed, parent, context.now());
     return context
         .propose(new TokenChange.Create(token))
         .thenApply(Result::orThrow)
         .thenApply(done -> Issued.of(secret, token, context));
+  }
+
+  /** Inherited by a token for the caller itself, so that creating an orphan hides nothing. */
+  private static Optional<String> creatorOf(TokenSpec spec, Context.Read context) {
+    return context
+        .token()
+        .filter(own -> own.identity().name().equals(spec.identity().name()))
+        .map(own -> own.spec().creator())
+        .orElseGet(context::creator);
   }
 
   /**
@@ -324,7 +333,7 @@ public record TokenService(Entropy entropy) {
                         () -> AccessError.TOKEN_NOT_FOUND.fault("There is no such valid token.")));
   }
 
-  private static boolean isUsable(Token token, State state, long now) {
+  static boolean isUsable(Token token, State state, long now) {
     return !token.isUsedUp() && TokenTable.isValid(state, token, now);
   }
 
@@ -368,7 +377,7 @@ public record TokenService(Entropy entropy) {
 
   /** Lists the valid tokens whose digests follow {@code after}. */
   public Operation<Listing> list(Bytes after) {
-    return listing(context -> list(after, context.state(), context.now()));
+    return listing(context -> list(after, context.now(), context));
   }
 
   /** Lists the accessors of all valid tokens. */
@@ -387,28 +396,25 @@ public record TokenService(Entropy entropy) {
   }
 
   private static List<String> accessors(State state, long now) {
-    List<String> accessors = new ArrayList<>();
-    int scanned = 0;
-    Optional<Bytes> after = Optional.of(Bytes.EMPTY);
-    while (after.isPresent()) {
-      Page<Token> page = TokenTable.list(state, after.get(), Page.MAX_ITEMS);
-      scanned += page.items().size();
-      if (scanned > MAX_LISTED_ACCESSORS) {
-        throw RequestError.DIRECTORY_TOO_LARGE.fault(
-            "There are more than %s tokens.", MAX_LISTED_ACCESSORS);
-      }
-      page.items().stream()
-          .filter(token -> isUsable(token, state, now))
-          .forEach(token -> accessors.add(token.accessor()));
-      after = page.next(Token::digest);
+    List<Optional<String>> stored =
+        TokenTable.all(state)
+            .limit(MAX_LISTED_ACCESSORS + 1)
+            .map(token -> Optional.of(token.accessor()).filter(id -> isUsable(token, state, now)))
+            .toList();
+    if (stored.size() > MAX_LISTED_ACCESSORS) {
+      throw RequestError.DIRECTORY_TOO_LARGE.fault(
+          "There are more than %s tokens.", MAX_LISTED_ACCESSORS);
     }
-    return accessors;
+    return stored.stream().flatMap(Optional::stream).toList();
   }
 
-  static Listing list(Bytes after, State state, long now) {
-    Page<Token> page = TokenTable.list(state, after, Page.MAX_ITEMS);
+  private static Listing list(Bytes after, long now, Context context) {
+    Page<Token> page = TokenTable.list(context.state(), after, Page.MAX_ITEMS);
     return new Listing(
-        page.items().stream().filter(token -> isUsable(token, state, now)).toList(),
+        page.items().stream()
+            .filter(token -> isUsable(token, context.state(), now))
+            .map(token -> Lease.of(token, now, context))
+            .toList(),
         page.next(Token::digest));
   }
 }

@@ -7,24 +7,27 @@ import io.pawl.app.api.error.AccessError;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.policy.PolicyTable;
 import io.pawl.app.server.state.token.Token;
+import io.pawl.app.server.state.token.TokenTable;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Explains why a name cannot be denied, and what the operator may have meant. */
 record UnknownPrincipal(String name) {
-  /** Bounds the search to a few thousand tokens, however many there are. */
-  private static final int MAX_PAGES = 10;
+  /** Bounds the search, however many tokens there are. */
+  private static final int MAX_TOKENS = 10_000;
 
   private static final int MAX_SUGGESTIONS = 3;
 
   /** Reads pages of tokens and policies, so it may block. */
   Fault refusal(State state, long now) {
-    List<Token> tokens = someTokens(state, now);
+    List<Token> tokens =
+        TokenTable.all(state)
+            .limit(MAX_TOKENS)
+            .filter(token -> TokenService.isUsable(token, state, now))
+            .toList();
     List<String> sentences = new ArrayList<>();
     sentences.add(
         "Nothing was denied, because no rule, token or role has the principal %s.".formatted(name));
@@ -43,19 +46,10 @@ record UnknownPrincipal(String name) {
     if (!similarNames.isEmpty()) {
       sentences.add("Did you mean %s?".formatted(similarNames));
     }
-    sentences.add("Search all tokens with `pawl token list %s`.".formatted(name));
+    sentences.add(
+        "Search all tokens with `pawl token list %1$s`. For a person without one, `pawl audit --caller %1$s` shows the principal."
+            .formatted(name));
     return AccessError.RULE_UNKNOWN.fault(String.join(" ", sentences));
-  }
-
-  private static List<Token> someTokens(State state, long now) {
-    List<Token> tokens = new ArrayList<>();
-    Optional<Bytes> after = Optional.of(Bytes.EMPTY);
-    for (int i = 0; i < MAX_PAGES && after.isPresent(); i++) {
-      TokenService.Listing page = TokenService.list(after.get(), state, now);
-      tokens.addAll(page.tokens());
-      after = page.next();
-    }
-    return tokens;
   }
 
   private static Stream<String> someOwners(State state) {

@@ -60,7 +60,11 @@ public final class RestoreService implements AutoCloseable {
                     .thenAccept(reports -> requireDiskSpace(reports, length))
                     .thenCompose(enough -> context.propose(new RestoreChange.Begin()))
                     .thenApply(Result::orThrow)
-                    .thenCompose(done -> context.blocking(() -> expect(done, length, keepTokens))))
+                    .thenCompose(
+                        done ->
+                            context.blocking(
+                                () ->
+                                    expect(done, length, keepTokens, context.principal().name()))))
         .withResources(keepTokens ? "with tokens" : "without tokens")
         .ignoringIdempotencyKey()
         .certificateOnly();
@@ -78,8 +82,9 @@ public final class RestoreService implements AutoCloseable {
     }
   }
 
-  private Done expect(Done begun, long length, boolean keepTokens) {
-    Upload next = new Upload(begun.revision(), length, keepTokens, cipher.keys(), cipher.state());
+  private Done expect(Done begun, long length, boolean keepTokens, String operator) {
+    Upload next =
+        new Upload(begun.revision(), length, keepTokens, operator, cipher.keys(), cipher.state());
     Optional.ofNullable(upload.getAndSet(next)).ifPresent(Upload::close);
     return begun;
   }

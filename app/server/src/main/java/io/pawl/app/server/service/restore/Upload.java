@@ -3,10 +3,12 @@ package io.pawl.app.server.service.restore;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.replica.BackupReader;
 import io.pawl.app.replica.UnwrappedKeys;
 import io.pawl.app.server.state.Reencryptable;
+import io.pawl.app.server.state.policy.PolicyTable;
 import io.pawl.app.server.state.restore.RestoreChange.Stage;
 import io.pawl.app.server.state.restore.RestoreTable;
 import io.pawl.app.server.state.restore.Row;
@@ -30,6 +32,7 @@ final class Upload implements AutoCloseable {
   private final long id;
   private final long length;
   private final boolean keepCredentials;
+  private final String operator;
   private final UnwrappedKeys memberKeys;
   private final Slices slices;
   private final ClusterVersion clusterVersion;
@@ -44,7 +47,14 @@ final class Upload implements AutoCloseable {
 
   private long latestOffset;
 
-  Upload(long id, long length, boolean keepCredentials, UnwrappedKeys memberKeys, State state) {
+  Upload(
+      long id,
+      long length,
+      boolean keepCredentials,
+      String operator,
+      UnwrappedKeys memberKeys,
+      State state) {
+    this.operator = operator;
     this.id = id;
     this.length = length;
     this.keepCredentials = keepCredentials;
@@ -102,6 +112,11 @@ final class Upload implements AutoCloseable {
       if (version.isAfter(clusterVersion)) {
         throw CoreError.UPGRADE_REQUIRED.fault("The backup needs cluster version %s.", version);
       }
+    } else if (PolicyTable.suspends(key, row, operator)) {
+      // The current denials survive, so with those of the backup, no operator might be left.
+      throw AccessError.NOT_PERMITTED.fault(
+          "The backup denies %s, so restoring it would lock you out. Use the certificate of another operator.",
+          operator);
     }
   }
 

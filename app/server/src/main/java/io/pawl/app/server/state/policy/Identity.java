@@ -8,14 +8,20 @@ import com.google.common.collect.Sets;
 import io.pawl.domain.machine.State;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Predicate;
 
 /**
  * A client principal, its policies and its groups. Both are looked up by name for every request.
+ *
+ * @param person present if the principal is one
  */
 public record Identity(
-    String name, SortedSet<PolicyName> policies, Optional<Memberships> memberships) {
+    String name,
+    SortedSet<PolicyName> policies,
+    Optional<Memberships> memberships,
+    Optional<Person> person) {
   public static final int MAX_POLICIES = 64;
 
   public Identity {
@@ -26,6 +32,10 @@ public record Identity(
         Principal.MAX_NAME_BYTES);
     checkArgument(
         policies.size() <= MAX_POLICIES, "A token can have at most %s policies.", MAX_POLICIES);
+  }
+
+  public Identity(String name, SortedSet<PolicyName> policies, Optional<Memberships> memberships) {
+    this(name, policies, memberships, Optional.empty());
   }
 
   public Identity(String name, SortedSet<PolicyName> policies) {
@@ -46,12 +56,38 @@ public record Identity(
             : ImmutableSortedSet.of(PolicyName.DEFAULT, PolicyName.ownedBy(name)));
   }
 
-  public Principal principal() {
-    return Principal.client(name, policies.contains(PolicyName.ROOT));
+  public Identity plus(Set<PolicyName> more) {
+    return new Identity(
+        name, ImmutableSortedSet.copyOf(Sets.union(policies, more)), memberships, person);
+  }
+
+  /** The principal, given the {@link #acl} of this identity. */
+  public Principal principal(Acl acl) {
+    return Principal.client(name, acl.isRoot());
+  }
+
+  /** The principals whose denial suspends it. */
+  public List<String> principals() {
+    return person.map(it -> List.of(name, it.role())).orElse(List.of(name));
+  }
+
+  public boolean isSuspendedIn(State state) {
+    return principals().stream().anyMatch(principal -> PolicyTable.isSuspended(state, principal));
   }
 
   public List<Memberships.Grant> groups(State state) {
-    return memberships.map(it -> it.grantsIn(state)).orElse(List.of());
+    boolean mayOperate = person.filter(Person::mayOperate).isPresent();
+    return memberships.stream()
+        .flatMap(it -> it.grantsIn(state).stream())
+        .map(grant -> mayOperate ? grant : grant.withoutRoot())
+        .toList();
+  }
+
+  /** The policies that it has apart from its groups. A person's own is not stored in tokens. */
+  public Set<PolicyName> directPolicies() {
+    return person.filter(Person::hasOwnRules).isPresent()
+        ? Sets.union(policies, Set.of(PolicyName.ownedBy(name)))
+        : policies;
   }
 
   public SortedSet<PolicyName> groupPolicies(State state) {
@@ -61,23 +97,18 @@ public record Identity(
 
   /** Combines its own policies with those of its groups. One that does not exist grants nothing. */
   public Acl acl(State state) {
-    if (PolicyTable.get(state, PolicyName.ownedBy(name))
-        .filter(Policy::suspendsOwner)
-        .isPresent()) {
+    if (isSuspendedIn(state)) {
       return Acl.SUSPENDED;
     }
-    if (policies.contains(PolicyName.ROOT)) {
-      return Acl.ROOT;
-    }
-    return new Acl(
-        Sets.union(policies, groupPolicies(state)).stream()
-            .flatMap(policy -> PolicyTable.get(state, policy).stream())
-            .toList());
+    Set<PolicyName> all = Sets.union(directPolicies(), groupPolicies(state));
+    return all.contains(PolicyName.ROOT)
+        ? Acl.ROOT
+        : new Acl(all.stream().flatMap(policy -> PolicyTable.get(state, policy).stream()).toList());
   }
 
   /** For reporting what it may do. Only the pipeline authorizes a request. */
   public Predicate<Permission> permissions(State state) {
     Acl acl = acl(state);
-    return permission -> permission.isGrantedTo(principal(), acl);
+    return permission -> permission.isGrantedTo(principal(acl), acl);
   }
 }

@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Sets;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
@@ -28,10 +29,17 @@ public record Memberships(long mountId, SortedSet<String> aliases) {
   /** A slice that stores groups. */
   public interface Directory {
     Optional<Grant> grantOf(State state, long mountId, String alias);
+
+    /** Whether an alias of this login method selects a group of operators. It reads a rule. */
+    boolean admitsOperators(State state, long mountId);
   }
 
   /** The policies that a group gives to its members. */
-  public record Grant(String group, SortedSet<PolicyName> policies) {}
+  public record Grant(String group, SortedSet<PolicyName> policies) {
+    Grant withoutRoot() {
+      return new Grant(group, Sets.filter(policies, policy -> !policy.equals(PolicyName.ROOT)));
+    }
+  }
 
   public Memberships {
     aliases = ImmutableSortedSet.copyOf(aliases);
@@ -54,6 +62,16 @@ public record Memberships(long mountId, SortedSet<String> aliases) {
     return known.isEmpty()
         ? Optional.empty()
         : Optional.of(new Memberships(mountId, ImmutableSortedSet.copyOf(known)));
+  }
+
+  /** Whether a login method can make people operators, so that only operators may change it. */
+  public static boolean admitsOperators(State state, long mountId) {
+    return state.slices().implementing(Directory.class).stream()
+        .anyMatch(slice -> slice.admitsOperators(state, mountId));
+  }
+
+  public boolean grantRootIn(State state) {
+    return grantsIn(state).stream().anyMatch(grant -> grant.policies().contains(PolicyName.ROOT));
   }
 
   List<Grant> grantsIn(State state) {

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Utf8;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An ACL policy, as in Vault. The serving member parses it, so apply never depends on a parser.
@@ -16,6 +17,8 @@ import java.util.List;
 public record Policy(PolicyName name, String source, List<Rule> rules) {
   public static final int MAX_SOURCE_BYTES = 60 << 10;
   public static final int MAX_RULES = 1000;
+
+  private static final String DISPLAY_NAME = "# display name: ";
 
   /** In a principal's own policy, this rule suspends the principal. */
   public static final Rule DENY_ALL = Rule.of("*", Capability.DENY);
@@ -43,6 +46,20 @@ public record Policy(PolicyName name, String source, List<Rule> rules) {
   /** A policy whose source is generated from its rules. */
   public static Policy of(PolicyName name, List<Rule> rules) {
     return new Policy(name, rules.stream().map(rule -> rule + "\n").collect(joining()), rules);
+  }
+
+  /** A principal's own policy. A comment keeps a person's display name beyond their tokens. */
+  public static Policy ownedBy(String principal, Optional<String> displayName, List<Rule> rules) {
+    Policy plain = of(PolicyName.ownedBy(principal), rules);
+    String comment = displayName.map(it -> DISPLAY_NAME + it + "\n").orElse("");
+    return new Policy(plain.name, comment + plain.source, rules);
+  }
+
+  /** The display name that {@link #ownedBy} has kept. */
+  public Optional<String> ownerDisplayName() {
+    return Optional.of(source.substring(0, Math.max(0, source.indexOf('\n'))))
+        .filter(line -> line.startsWith(DISPLAY_NAME))
+        .map(line -> line.substring(DISPLAY_NAME.length()));
   }
 
   /** Whether this is a principal's own policy, and overrides all its others, even {@code root}. */

@@ -11,6 +11,7 @@ import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The ACL policies, encoded by {@link PolicyCodec}.
@@ -39,6 +40,25 @@ public final class PolicyTable {
     return state
         .get(key(name.value()), PolicyCodec::read)
         .or(() -> Optional.of(Policy.DEFAULT).filter(builtIn -> builtIn.name().equals(name)));
+  }
+
+  /** Whether {@code pawl deny} has suspended a principal. */
+  public static boolean isSuspended(State state, String principal) {
+    return get(state, PolicyName.ownedBy(principal)).filter(Policy::suspendsOwner).isPresent();
+  }
+
+  /** Whether a row of any table suspends a principal. */
+  public static boolean suspends(Bytes key, Bytes row, String principal) {
+    return key.equals(key(PolicyName.ownedBy(principal).value()))
+        && Rows.parse(row, PolicyCodec::read).suspendsOwner();
+  }
+
+  /** The principals' own policies, for the names that start with a prefix. Scans the store. */
+  public static Stream<Policy> owned(State state, String prefix) {
+    String names = PolicyName.ownedBy(prefix).value();
+    return Page.<Policy>all(
+            last -> list(state, names, last.map(it -> it.name().value()).orElse("")))
+        .flatMap(List::stream);
   }
 
   /** Lists the stored policies whose names start with a prefix and follow {@code after}. */

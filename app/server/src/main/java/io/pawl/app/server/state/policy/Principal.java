@@ -23,7 +23,7 @@ public record Principal(String name, Kind kind) {
     ANONYMOUS,
     /** An application or a person, subject to its policies. */
     CLIENT,
-    /** Has the {@code root} policy. */
+    /** Has the {@code root} policy, directly or through a group. */
     OPERATOR,
     /** A node, identified by the members' CA. It is never treated as a client of the same name. */
     MEMBER,

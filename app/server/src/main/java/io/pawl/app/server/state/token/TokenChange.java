@@ -46,8 +46,9 @@ public sealed interface TokenChange extends Command {
         return Refusal.of(AccessRefusal.TOKEN_TOO_DEEP, TokenTable.MAX_DEPTH);
       }
       TokenTable.add(tx, token);
-      return TokenTable.bytesOf(tx, token.identity().name()) > TokenTable.MAX_BYTES_PER_PRINCIPAL
-          ? Refusal.of(AccessRefusal.TOKENS_FULL, TokenTable.MAX_BYTES_PER_PRINCIPAL)
+      long limit = TokenTable.limitOf(tx, token.identity());
+      return TokenTable.bytesOf(tx, token.identity().name()) > limit
+          ? Refusal.of(AccessRefusal.TOKENS_FULL, limit)
           : tx.done();
     }
 
@@ -58,9 +59,7 @@ public sealed interface TokenChange extends Command {
 
     @Override
     public ClusterVersion since() {
-      return token.identity().memberships().isPresent()
-          ? ClusterVersion.V2
-          : ClusterVersion.INITIAL;
+      return token.spec().since();
     }
   }
 

@@ -5,6 +5,7 @@ import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableSortedSet;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.Memberships;
+import io.pawl.app.server.state.policy.Person;
 import io.pawl.app.server.state.policy.PolicyCodec;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.domain.wire.ByteReader;
@@ -28,9 +29,11 @@ import java.util.SortedSet;
  *           sweep 5   at_ms u64 | digests
  * token     spec | has_parent u8 | [digest 32] | created_at_ms u64 | expires_at_ms u64 | uses u64
  * spec      principal | count u8 | policies | lifetime | max_uses u64 | display_name
- *           | count u16 | each: key | value | parts u8 | [login] | [groups]
+ *           | count u16 | each: key | value | parts u8 | [login] | [groups] | [person] | [creator]
  * login     if parts has bit 0: mount_path | mount_id u64 | role
  * groups    if parts has bit 1, from cluster version 2: mount_id u64 | count u16 | aliases
+ * person    if parts has bit 2, from cluster version 3, see {@link Person}
+ * creator   if parts has bit 3, from cluster version 3: principal
  * lifetime  ttl_ms u64 | max_ttl_ms u64 | explicit_max_ttl_ms u64 | period_ms u64 | renewable u8
  * strings   length u16 | UTF-8. Policies, keys and aliases are in ascending order
  * </pre>
@@ -38,6 +41,8 @@ import java.util.SortedSet;
 public final class TokenCodec {
   private static final int HAS_LOGIN = 1;
   private static final int HAS_GROUPS = 2;
+  private static final int HAS_PERSON = 4;
+  private static final int HAS_CREATOR = 8;
 
   private TokenCodec() {}
 
@@ -67,11 +72,18 @@ public final class TokenCodec {
     write(out, spec.lifetime());
     out.u64(spec.maxUses()).string(spec.displayName()).strings(spec.metadata());
     Optional<Memberships> groups = spec.identity().memberships();
-    out.u8((spec.login().isPresent() ? HAS_LOGIN : 0) | (groups.isPresent() ? HAS_GROUPS : 0));
+    Optional<Person> person = spec.identity().person();
+    out.u8(
+        (spec.login().isPresent() ? HAS_LOGIN : 0)
+            | (groups.isPresent() ? HAS_GROUPS : 0)
+            | (person.isPresent() ? HAS_PERSON : 0)
+            | (spec.creator().isPresent() ? HAS_CREATOR : 0));
     spec.login()
         .ifPresent(
             login -> out.string(login.mountPath()).u64(login.mountId()).string(login.role()));
     groups.ifPresent(memberships -> memberships.writeTo(out));
+    person.ifPresent(it -> it.writeTo(out));
+    spec.creator().ifPresent(out::string);
   }
 
   private static TokenSpec readSpec(ByteReader in) {
@@ -82,13 +94,17 @@ public final class TokenCodec {
     String displayName = in.string("display_name");
     SortedMap<String, String> metadata = in.strings("metadata");
     int parts = in.u8("parts");
-    in.require(parts <= (HAS_LOGIN | HAS_GROUPS), "Unknown parts %02x of a token.", parts);
+    in.require(parts < 2 * HAS_CREATOR, "Unknown parts %02x of a token.", parts);
     Optional<TokenSpec.Login> login =
         (parts & HAS_LOGIN) == 0 ? Optional.empty() : Optional.of(readLogin(in));
     Optional<Memberships> groups =
         (parts & HAS_GROUPS) == 0 ? Optional.empty() : Optional.of(Memberships.read(in));
-    return new TokenSpec(
-        new Identity(principal, policies, groups), lifetime, maxUses, displayName, metadata, login);
+    Optional<Person> person =
+        (parts & HAS_PERSON) == 0 ? Optional.empty() : Optional.of(Person.read(in));
+    Optional<String> creator =
+        (parts & HAS_CREATOR) == 0 ? Optional.empty() : Optional.of(in.string("creator"));
+    Identity identity = new Identity(principal, policies, groups, person);
+    return new TokenSpec(identity, lifetime, maxUses, displayName, metadata, login, creator);
   }
 
   private static TokenSpec.Login readLogin(ByteReader in) {

@@ -7,6 +7,7 @@ import com.google.common.base.Utf8;
 import com.google.common.collect.ImmutableSortedMap;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.domain.log.ClusterVersion;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -17,6 +18,8 @@ import java.util.SortedMap;
  * @param displayName a label for people. It never selects a policy
  * @param maxUses how many requests the token serves, or 0 for any number
  * @param login the role that issued it, if it came from a login method
+ * @param creator who issued it. A token that acts for its creator has the creator of that one's
+ *     token. Empty for a login and what derives from it, and before cluster version 3
  */
 public record TokenSpec(
     Identity identity,
@@ -24,7 +27,8 @@ public record TokenSpec(
     long maxUses,
     String displayName,
     SortedMap<String, String> metadata,
-    Optional<Login> login) {
+    Optional<Login> login,
+    Optional<String> creator) {
 
   /** The limit for the display name and the metadata together. */
   public static final int MAX_LABEL_BYTES = 2 << 10;
@@ -35,7 +39,7 @@ public record TokenSpec(
    * @param mountId tells the method from a later one at the same path
    */
   public record Login(String mountPath, long mountId, String role) {
-    /** All logins to a role share a principal, and with it a share of each member's resources. */
+    /** The principal of the role's logins, unless they are those of people. */
     public String principal() {
       return mountPath + role;
     }
@@ -55,6 +59,28 @@ public record TokenSpec(
     checkArgument(
         login.isEmpty() || !identity.policies().contains(PolicyName.ROOT),
         "A login method cannot issue root tokens.");
+  }
+
+  public TokenSpec(
+      Identity identity,
+      Lifetime lifetime,
+      long maxUses,
+      String displayName,
+      SortedMap<String, String> metadata,
+      Optional<Login> login) {
+    this(identity, lifetime, maxUses, displayName, metadata, login, Optional.empty());
+  }
+
+  public TokenSpec createdBy(Optional<String> principal) {
+    return new TokenSpec(identity, lifetime, maxUses, displayName, metadata, login, principal);
+  }
+
+  /** The first cluster version that can store it. */
+  public ClusterVersion since() {
+    if (creator.isPresent() || identity.person().isPresent()) {
+      return ClusterVersion.V3;
+    }
+    return identity.memberships().isPresent() ? ClusterVersion.V2 : ClusterVersion.INITIAL;
   }
 
   private static int sizeOf(String label) {

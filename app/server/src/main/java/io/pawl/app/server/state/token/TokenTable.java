@@ -2,6 +2,8 @@
 package io.pawl.app.server.state.token;
 
 import io.pawl.app.server.state.mount.MountTable;
+import io.pawl.app.server.state.policy.Identity;
+import io.pawl.app.server.state.policy.Person;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Page;
@@ -13,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Tokens, encoded by {@link TokenCodec}, and their indexes. A token that is no longer valid stays
@@ -20,7 +23,8 @@ import java.util.Set;
  *
  * <pre>
  * "!token|" digest 32                             the token
- * "!token-bytes|" principal                       u64, the size of the principal's tokens
+ * "!token-bytes|" principal                       u64, the size of the principal's tokens. A role's
+ *                                                 includes those of its people
  * "!token-child|" parent 32 | digest 32           empty
  * "!token-children|" parent 32                    u64, the number of its children
  * "!token-expiry|" expires_at_ms u64 | digest 32  empty; a revoked token expires at 0
@@ -79,6 +83,13 @@ public final class TokenTable {
     return state.page(TOKENS, Rows.successor(TOKENS.concat(after)), limit, TokenTable::decode);
   }
 
+  /** All tokens, valid or not. Scans the store. */
+  public static Stream<Token> all(State state) {
+    return Page.<Token>all(
+            last -> list(state, last.map(Token::digest).orElse(Bytes.EMPTY), Page.MAX_ITEMS))
+        .flatMap(List::stream);
+  }
+
   /** The digests of expired or revoked tokens and their descendants, children first. */
   static List<Bytes> obsolete(State state, long now, int limit) {
     Set<Bytes> batch = new LinkedHashSet<>();
@@ -122,8 +133,15 @@ public final class TokenTable {
     return state.counter(sizeKey(principal));
   }
 
+  /** A person may take as much as their role has left, so that none can lock the others out. */
+  static long limitOf(State state, Identity identity) {
+    long ofRole = identity.person().map(person -> bytesOf(state, person.role())).orElse(0L);
+    return Math.max(0, MAX_BYTES_PER_PRINCIPAL - ofRole);
+  }
+
   static void add(Transaction tx, Token token) {
     write(tx, token);
+    countInRole(tx, token, 1);
     if (token.parent().isPresent()) {
       Bytes parent = token.parent().get();
       tx.put(CHILDREN.concat(parent).concat(token.digest()), Bytes.EMPTY);
@@ -137,12 +155,22 @@ public final class TokenTable {
   }
 
   static void remove(Transaction tx, Token token) {
+    countInRole(tx, token, -1);
     tx.removeCounted(TOKENS.concat(token.digest()), sizeKey(token.identity().name()));
     expiryKey(token).ifPresent(tx::remove);
     if (token.parent().isPresent()) {
       Bytes parent = token.parent().get();
       tx.remove(CHILDREN.concat(parent).concat(token.digest()));
       tx.add(CHILD_COUNTS.concat(parent), -1);
+    }
+  }
+
+  private static void countInRole(Transaction tx, Token token, long sign) {
+    Optional<Person> person = token.identity().person();
+    if (person.isPresent()) {
+      Bytes key = TOKENS.concat(token.digest());
+      tx.add(
+          sizeKey(person.get().role()), sign * (key.length() + tx.get(key).orElseThrow().length()));
     }
   }
 

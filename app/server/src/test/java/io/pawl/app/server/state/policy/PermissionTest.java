@@ -104,7 +104,8 @@ class PermissionTest {
   private static List<Permission> granted(Identity identity, Policy... stored) {
     TestState state = new TestState();
     Stream.of(stored).forEach(policy -> state.execute(new PolicyChange.Put(policy)).orThrow());
-    return granted(identity.principal(), identity.acl(state.view()));
+    Acl acl = identity.acl(state.view());
+    return granted(identity.principal(acl), acl);
   }
 
   private static List<Permission> granted(Principal principal, Acl acl) {

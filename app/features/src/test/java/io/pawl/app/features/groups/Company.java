@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.groups;
+
+import static io.pawl.app.features.TestFeatures.APPROLE;
+import static io.pawl.app.features.TestFeatures.GROUPS;
+import static io.pawl.app.features.TestFeatures.JWT;
+import static io.pawl.app.features.TestFeatures.KV;
+import static io.pawl.app.features.TestFeatures.LOGIN;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.features.SynchronousProviders;
+import io.pawl.app.features.jwt.io.TestIssuer;
+import io.pawl.app.server.http.InMemoryApi;
+import io.pawl.app.server.http.InMemoryApi.Client;
+import io.pawl.app.server.http.InMemoryApi.Reply;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Rule;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.Command;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A cluster whose people sign in at {@code auth/sso/}. The group {@code staff} may use the value
+ * {@code db}, and create tokens and secret IDs.
+ */
+final class Company {
+  static final TestIssuer ISSUER = TestIssuer.ec("1");
+  static final String ROLE = "auth/sso/role/people";
+
+  final InMemoryApi api;
+  final Client operator;
+
+  Company(ClusterVersion version) {
+    api =
+        new InMemoryApi(
+            List.of(new SynchronousProviders().asFeature(), KV, GROUPS, LOGIN, JWT, APPROLE),
+            version);
+    operator = api.operator;
+    enable("sso");
+    api.putPolicy(
+        "staff",
+        Rule.of("secret/data/db", Capability.READ, Capability.UPDATE),
+        Rule.of("auth/token/create*", Capability.UPDATE, Capability.SUDO),
+        Rule.of("auth/approle/role/+/secret-id", Capability.UPDATE));
+    group("staff", "staff");
+    operator.send("PUT", "values/db", "s3cret").expect(204);
+  }
+
+  void enable(String method) {
+    String path = "auth/" + method;
+    operator.post("sys/" + path, "type", "jwt").expect(204);
+    operator.post(path + "/config", "jwt_validation_pubkeys", ISSUER.pem()).expect(204);
+    operator
+        .post(
+            path + "/role/people",
+            "user_claim",
+            "name",
+            "bound_audiences",
+            "pawl",
+            "groups_claim",
+            "groups",
+            "token_ttl",
+            "1h")
+        .expect(204);
+  }
+
+  /** Creates a group with an alias of the same name, and returns the alias's path. */
+  @CanIgnoreReturnValue
+  String group(String name, String policies) {
+    String id =
+        operator
+            .post("identity/group", "name", name, "type", "external", "policies", policies)
+            .expect(200)
+            .text("data.id");
+    return "identity/group-alias/id/" + alias(operator, name, id).expect(200).text("data.id");
+  }
+
+  Reply alias(Client caller, String name, String groupId) {
+    String accessor = operator.get("sys/auth/sso").text("data.accessor");
+    return caller.post(
+        "identity/group-alias", "name", name, "mount_accessor", accessor, "canonical_id", groupId);
+  }
+
+  Reply login(String method, String role, String subject, String name, String... groups) {
+    Map<String, Object> claims =
+        Map.of(
+            "sub",
+            subject,
+            "name",
+            name,
+            "aud",
+            "pawl",
+            "exp",
+            1L << 40,
+            "groups",
+            List.of(groups));
+    return api.anonymous("10.0.0.9")
+        .post("auth/" + method + "/login", "role", role, "jwt", ISSUER.sign(claims));
+  }
+
+  Reply login(String subject, String name) {
+    return login("sso", "people", subject, name, "staff");
+  }
+
+  @CanIgnoreReturnValue
+  Client signIn(String subject, String name) {
+    return api.withToken(login(subject, name));
+  }
+
+  void upgrade() {
+    api.commit(List.of(new Command.Upgrade(ClusterVersion.V3, List.of("n1-1", "n2-1", "n3-1"))));
+  }
+
+  @CanIgnoreReturnValue
+  Reply deny(String name) {
+    return operator.send("DELETE", "access/" + name, "");
+  }
+
+  /** Asserts the status with which every member answers a client's read of {@code db}. */
+  static void assertReads(Client client, int status) {
+    client.race("GET", "values/db", "").forEach(reply -> reply.expect(status));
+  }
+}

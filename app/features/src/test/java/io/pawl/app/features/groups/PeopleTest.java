@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.groups;
+
+import static io.pawl.app.features.groups.Company.assertReads;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.server.http.InMemoryApi;
+import io.pawl.app.server.http.InMemoryApi.Client;
+import io.pawl.app.server.http.InMemoryApi.Reply;
+import io.pawl.domain.log.ClusterVersion;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** A person is a principal, whatever they are called and whichever token they use. */
+final class PeopleTest {
+  private static final String DANA = "auth/sso/sub:1";
+
+  private final Company company = new Company(ClusterVersion.SUPPORTED);
+  private final InMemoryApi api = company.api;
+  private final Client operator = company.operator;
+
+  private Reply allow(String name) {
+    return operator.post("access/" + name, "level", "write", "prefix", "own/");
+  }
+
+  @Test
+  void a_denial_covers_a_persons_tokens_and_logins_and_spares_a_colleague() {
+    Client dana = company.signIn("1", "dana");
+    Client child = api.withToken(dana.post("auth/token/create", "display_name", "innocent"));
+    Client orphan = api.withToken(dana.post("auth/token/create-orphan", "policies", "staff"));
+    Client colleague = company.signIn("2", "eric");
+    operator.post("auth/sso/role/jobs", "user_claim", "sub", "bound_audiences", "pawl").expect(204);
+
+    company.deny("dana").expect(200, DANA, "sso-dana");
+
+    Stream.of(dana, child, orphan).forEach(client -> assertReads(client, 403));
+    company.login("1", "renamed").expect(403, "pawl deny");
+    company.login("sso", "jobs", "1", "dana").expect(403, "pawl deny");
+    assertReads(colleague, 200);
+  }
+
+  @Test
+  void a_denial_stops_a_write_and_a_login_in_flight() {
+    Client dana = company.signIn("1", "dana");
+
+    api.against(() -> company.deny(DANA), () -> dana.send("PUT", "values/db", "x")).expect(403);
+    api.against(() -> company.deny("auth/sso/sub:2?force=true"), () -> company.login("2", "eric"))
+        .expect(403);
+  }
+
+  @Test
+  void denying_a_role_covers_its_people_and_their_orphans() {
+    Client dana = company.signIn("1", "dana");
+    Client orphan = api.withToken(dana.post("auth/token/create-orphan", "policies", "staff"));
+
+    company.deny("auth/sso/people").expect(200);
+
+    Stream.of(dana, orphan).forEach(client -> assertReads(client, 403));
+  }
+
+  @Test
+  void each_person_has_a_share_of_their_own_for_all_their_tokens() {
+    Client dana = company.signIn("1", "dana");
+    Client child = api.withToken(dana.post("auth/token/create"));
+    Client namesake = company.signIn("2", "dana");
+    Client renamed = company.signIn("1", "daniela");
+
+    assertThat(dana.account())
+        .isNotEqualTo(namesake.account())
+        .isEqualTo(child.account())
+        .isEqualTo(renamed.account());
+  }
+
+  @Test
+  void the_audit_log_names_a_person_even_if_a_role_refuses_them() {
+    assertReads(api.withToken(company.signIn("1", "dana").post("auth/token/create")), 200);
+    operator.post(Company.ROLE, "bound_subject", "1").expect(204);
+    company.login("2", "mallory").expect(400, "bound_subject");
+
+    assertThat(api.auditLog())
+        .map(Object::toString)
+        .anyMatch(
+            line -> line.contains("ok  sso-dana (" + DANA + ")") && line.contains("value.get"))
+        .anyMatch(line -> line.contains("LOGIN_FAILED  sso-mallory (auth/sso/sub:2)"));
+  }
+
+  @Test
+  void a_name_that_two_principals_have_is_refused() {
+    Client dana = company.signIn("1", "dana");
+    company.signIn("2", "Dana");
+    company.signIn("3", "eric");
+    operator.post("tokens", "name", "sso-eric", "operator", false).expect(200);
+
+    Stream.of(company.deny("dana"), allow("sso-dana"), operator.get("access/sso-dana?path=a"))
+        .forEach(reply -> reply.expect(409, "PRINCIPAL_AMBIGUOUS", DANA, "auth/sso/sub:2"));
+    company.deny("sso-eric").expect(409, "principal:sso-eric", "auth/sso/sub:3");
+
+    assertReads(dana, 200);
+    assertThat(company.deny("principal:sso-eric").text("principal")).isEqualTo("sso-eric");
+  }
+
+  @Test
+  void nobody_obtains_or_deflects_anything_by_choosing_a_name_or_a_subject() {
+    company.enable("other");
+    allow("billing").expect(200);
+    allow("auth/other/sub:1").expect(200);
+    List<Client> impostors =
+        Stream.of("ops", "billing", "ci", "people", "../other/sub:1", "a\nb\u202e", "x".repeat(999))
+            .map(name -> company.signIn(name, name))
+            .toList();
+
+    impostors.forEach(client -> client.send("PUT", "values/own/a", "x").expect(403));
+    company.signIn("1", "dana").send("PUT", "values/own/a", "x").expect(403);
+    assertThat(operator.get("tokens").body()).doesNotContain("\\n", "\u202e", "\\u202e");
+    allow("ci").expect(409, "principal:ci");
+    assertThat(company.deny("billing").text("principal")).isEqualTo("billing");
+    assertThat(company.deny("auth/sso/people").text("principal")).isEqualTo("auth/sso/people");
+  }
+
+  @Test
+  void rules_follow_the_subject_and_not_the_name() {
+    Client dana = company.signIn("1", "dana");
+    allow("sso-dana").expect(200, DANA);
+    Client restricted = api.withToken(dana.post("auth/token/create", "policies", "default"));
+
+    dana.send("PUT", "values/own/a", "x").expect(204);
+    company.signIn("1", "daniela").send("PUT", "values/own/a", "x").expect(204);
+    company.signIn("2", "dana").send("PUT", "values/own/a", "x").expect(403);
+    restricted.send("PUT", "values/own/a", "x").expect(403);
+  }
+
+  @Test
+  void a_name_outlasts_the_tokens_only_of_those_with_rules() {
+    company.signIn("1", "dana");
+    company.signIn("2", "eric");
+    company.deny("dana").expect(200);
+    api.advance(Duration.ofHours(2));
+    api.runJobs();
+
+    operator.get("access").expect(200, "sso-dana");
+    operator.post("access/dana?restore=true").expect(200, DANA);
+    company.deny("eric").expect(404, "pawl audit");
+    allow("sso-eric").expect(200, "No person");
+    company.deny("auth/sso/sub:2").expect(404);
+    company.deny("auth/sso/sub:2?force=true").expect(200);
+    company.login("2", "eric").expect(403);
+  }
+
+  @Test
+  void a_new_method_at_the_same_path_inherits_denials_but_no_grants() {
+    company.signIn("1", "dana");
+    company.signIn("2", "eric");
+    company.deny("dana").expect(200);
+    allow("sso-eric").expect(200);
+    operator.send("DELETE", "sys/auth/sso", "").expect(204);
+
+    operator.post("sys/auth/sso", "type", "jwt").expect(400, "auth/sso/sub:2");
+    operator.send("DELETE", "access/sso-eric?prefix=own/", "").expect(200);
+    company.enable("sso");
+
+    company.login("1", "dana").expect(403);
+  }
+
+  @Test
+  void listings_show_the_person_and_the_policies_of_their_groups() {
+    company.signIn("1", "dana");
+
+    operator.get("tokens").expect(200, DANA, "sso-dana", "\"group_policies\":[\"staff\"]");
+    operator.get("access/dana?path=secret/data/db").expect(200, DANA, "staff");
+  }
+
+  @Test
+  void a_denial_lists_what_the_principal_issued_under_other_names() {
+    Reply alice = operator.post("tokens", "name", "alice", "operator", true);
+    Client asAlice = api.withToken(alice.text("token"));
+    asAlice.post("sys/auth/approle", "type", "approle").expect(204);
+    asAlice.post("auth/approle/role/web").expect(204);
+    String named = asAlice.post("tokens", "name", "backdoor", "operator", true).text("id");
+    Reply delegated = asAlice.post("auth/token/create-orphan", "policies", "staff");
+    String indirect =
+        api.withToken(delegated).post("auth/token/create-orphan").text("auth.accessor");
+    String secretId =
+        asAlice.post("auth/approle/role/web/secret-id").text("data.secret_id_accessor");
+    String unrelated =
+        operator.post("auth/approle/role/web/secret-id").text("data.secret_id_accessor");
+
+    Reply denied = company.deny("alice");
+
+    denied.expect(200, named, delegated.text("auth.accessor"), indirect, secretId);
+    assertThat(denied.body()).doesNotContain(alice.text("id"), unrelated);
+  }
+
+  @Test
+  void tokens_from_before_the_upgrade_keep_working_and_a_denial_lists_them() {
+    Company old = new Company(ClusterVersion.V2);
+    Reply dana = old.login("1", "dana");
+    old.login("1", "former name").expect(200);
+    Reply ci = old.operator.post("auth/token/create", "policies", "staff", "display_name", "ci");
+    old.operator.post("tokens", "name", "alice", "operator", true).expect(200);
+    old.deny("sso-dana").expect(404, dana.text("auth.accessor"));
+    old.deny(DANA + "?force=true").expect(409, "pawl upgrade");
+
+    old.upgrade();
+    old.signIn("1", "dana");
+
+    old.deny("dana").expect(200, dana.text("auth.accessor"), "does not record who signed in");
+    old.signIn("2", "sso-former name");
+    old.deny("sso-former%20name")
+        .expect(200, "\"uncovered\"", "of sso-former name (auth/sso/people)");
+    old.deny("ci?force=true").expect(200, ci.text("auth.accessor"));
+    old.deny("alice").expect(200, "does not record who created");
+    assertReads(old.api.withToken(dana), 200);
+  }
+}

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.service.access;
+
+import io.pawl.app.api.AccessApi;
+import io.pawl.app.server.state.policy.Person;
+import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.app.server.state.policy.Principal;
+import io.pawl.app.server.state.token.CredentialOwner;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.app.server.state.token.TokenTable;
+import io.pawl.domain.machine.State;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What a denial does not cover. Finding that scans all tokens.
+ *
+ * @param given the name by which the operator referred to the principal
+ */
+record DenialGaps(String given, NamedPrincipal denied, State state, long now) {
+  private static final int MAX_LISTED = 100;
+
+  /** Describes the working credentials that the principal created, or that have its name. */
+  List<String> uncovered() {
+    Stream<String> others =
+        state.slices().implementing(CredentialOwner.class).stream()
+            .flatMap(slice -> slice.createdBy(state, denied.name(), now));
+    Stream<String> tokens =
+        working(token -> isCreatedByIt(token) || hasItsName(token)).map(DenialGaps::describe);
+    List<String> found = Stream.concat(tokens, others).limit(MAX_LISTED + 1).toList();
+    return found.size() <= MAX_LISTED
+        ? found
+        : Stream.concat(found.stream().limit(MAX_LISTED), Stream.of("and more")).toList();
+  }
+
+  /**
+   * Points out the working tokens of which the cluster cannot tell whether they are the
+   * principal's.
+   *
+   * @param isOperator whether its certificate would be an operator's
+   */
+  List<String> warnings(boolean isOperator) {
+    List<String> warnings = new ArrayList<>();
+    Optional<String> method = Person.methodOf(denied.name());
+    if (method.isPresent()) {
+      warn(token -> isOfRoleAt(method.get(), token), "who signed in", warnings);
+    } else if (isOperator || TokenTable.all(state).anyMatch(this::isItsRootToken)) {
+      warn(DenialGaps::lacksCreator, "who created it", warnings);
+    }
+    return warnings;
+  }
+
+  private void warn(Predicate<Token> isSuspect, String missing, List<String> warnings) {
+    working(isSuspect.and(token -> !hasItsName(token)))
+        .findFirst()
+        .map(
+            token ->
+                "The %s does not record %s, and others may not either. Review `pawl token list`."
+                    .formatted(describe(token), missing))
+        .ifPresent(warnings::add);
+  }
+
+  private Stream<Token> working(Predicate<Token> filter) {
+    return TokenTable.all(state)
+        .filter(filter)
+        .filter(
+            token ->
+                TokenService.isUsable(token, state, now) && !token.identity().isSuspendedIn(state));
+  }
+
+  private boolean isCreatedByIt(Token token) {
+    return token.spec().creator().filter(denied.name()::equals).isPresent();
+  }
+
+  /** A person's namesake is somebody else, but any other token with that label may be theirs. */
+  private boolean hasItsName(Token token) {
+    Optional<Person> person = token.identity().person();
+    if (person.isPresent() && Person.methodOf(denied.name()).isPresent()) {
+      return false;
+    }
+
+    String label = person.map(Person::displayName).orElse(token.spec().displayName());
+    return Stream.of(given, denied.person().orElse(denied.name()))
+        .anyMatch(name -> standsFor(name, label, token.identity().name()));
+  }
+
+  private static boolean standsFor(String name, String label, String principal) {
+    return label.equals(name)
+        || (principal.startsWith(Principal.ASSIGNED)
+            && simplify(label).equalsIgnoreCase(simplify(Person.displayPrefix(principal) + name)));
+  }
+
+  /** Vault's API replaces punctuation in the display name of a token. */
+  private static String simplify(String label) {
+    return label.replaceAll("\\p{Punct}", "-");
+  }
+
+  private boolean isItsRootToken(Token token) {
+    return token.identity().name().equals(denied.name())
+        && token.identity().policies().contains(PolicyName.ROOT);
+  }
+
+  private static boolean isOfRoleAt(String method, Token token) {
+    return token.identity().person().isEmpty() && token.identity().name().startsWith(method);
+  }
+
+  /** Only operators issue tokens under other names, and never under that of a role or a person. */
+  private static boolean lacksCreator(Token token) {
+    String principal = token.identity().name();
+    return token.spec().creator().isEmpty()
+        && (!principal.startsWith(Principal.ASSIGNED) || principal.startsWith(TokenService.PATH));
+  }
+
+  private static String describe(Token token) {
+    return "token %s of %s"
+        .formatted(
+            token.accessor(),
+            AccessApi.describe(
+                token.identity().name(),
+                Optional.of(token.spec().displayName())
+                    .filter(it -> !it.equals(token.identity().name()))));
+  }
+}
