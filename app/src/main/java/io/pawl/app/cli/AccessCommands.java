@@ -187,27 +187,40 @@ final class AccessCommands {
     private @Nullable String principal;
 
     private record Rules(
-        String name, Optional<String> person, boolean denied, List<AccessApi.PathRule> rules) {
+        String name,
+        Optional<String> person,
+        boolean denied,
+        List<AccessApi.Grant> grants,
+        List<AccessApi.PathRule> otherRules) {
+      static Rules of(AccessControl.Grants found) {
+        AccessApi.PrincipalRules owner = found.principal();
+        return new Rules(
+            owner.name(), owner.person(), owner.denied(), found.grants(), found.otherRules());
+      }
+
       @Override
       public String toString() {
         String who = AccessApi.describe(name, person);
-        if (denied || rules.isEmpty()) {
+        if (denied || (grants.isEmpty() && otherRules.isEmpty())) {
           return who + (denied ? "  denied" : "  no rules");
         }
-        return rules.stream().map(rule -> who + "  " + rule).collect(Collectors.joining("\n"));
+        return Stream.concat(
+                grants.stream().map(it -> it.level() + "  " + it.prefix()), otherRules.stream())
+            .map(line -> who + "  " + line)
+            .collect(Collectors.joining("\n"));
       }
     }
 
     @Override
     protected Stream<Rules> run(PawlClient pawl, Console console) {
       List<Rules> found =
-          pawl.access().rules().stream()
+          pawl.access().grants().stream()
+              .map(Rules::of)
               .filter(
                   it -> principal == null || Person.answersTo(principal, it.name(), it.person()))
-              .map(it -> new Rules(it.name(), it.person(), it.denied(), it.rules()))
               .toList();
       return principal != null && found.isEmpty()
-          ? Stream.of(new Rules(principal, Optional.empty(), false, List.of()))
+          ? Stream.of(new Rules(principal, Optional.empty(), false, List.of(), List.of()))
           : found.stream();
     }
   }

@@ -178,8 +178,7 @@ These rules also match, but do not count:
         .isEqualTo("alice may read secret/app/\n");
     pawl("allow", "alice", "write", "secret/app/mail/");
     assertThat(pawl("access", "list").out())
-        .startsWith("alice  secret/data/app/*  read\n")
-        .contains("alice  secret/data/app/mail/*  create, read, update, patch, delete\n");
+        .isEqualTo("alice  read  secret/app/\nalice  write  secret/app/mail/\n");
     assertThat(pawl("deny", "alice", "secret/app/").out())
         .contains("no longer has a rule for secret/app/");
     assertThat(pawl("deny", "alice", "secret/app/").err()).startsWith("RULE_UNKNOWN: ");

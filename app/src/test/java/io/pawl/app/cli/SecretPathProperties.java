@@ -122,6 +122,7 @@ final class SecretPathProperties {
 
     try (PawlClient reader = clientOf("reader")) {
       assertThat(pawl("allow", "reader", "read", path)).isEqualTo("reader may read " + path + "\n");
+      assertThat(pawl("access", "list", "reader")).isEqualTo("reader  read  " + path + "\n");
       assertThat(pawl("access", "explain", "reader", path)).contains("Allowed to read");
       assertThat(reader.get(path).orElseThrow().text()).contains(content);
       pawl("deny", "reader", path);
@@ -191,7 +192,9 @@ final class SecretPathProperties {
     try (PawlClient client = node.http().pawlClient()) {
       pawl("mount", "add", "kv-v2", "--path", "moved");
       client.put("moved/eu/db", "old");
+      pawl("allow", "frank", "read", "moved/");
       pawl("mount", "remove", "moved", "--yes");
+      assertThat(pawl("access", "list", "frank")).contains("frank  moved/data/*  read\n");
       assertThatThrownBy(() -> client.get("moved/eu/db")).hasMessageStartingWith("MOUNT_UNKNOWN");
       assertThat(succeeded(fromBackup(backUp(), "list"))).doesNotContain("moved/");
 

@@ -113,6 +113,21 @@ public final class AccessControl {
     return transport.read(AccessApi.Changed.class, call);
   }
 
+  /**
+   * A principal's rules in the terms of {@link #allow}.
+   *
+   * @param otherRules those that were written by hand, or whose mount has been removed or upgraded
+   */
+  public record Grants(
+      AccessApi.PrincipalRules principal,
+      List<AccessApi.Grant> grants,
+      List<AccessApi.PathRule> otherRules) {}
+
+  /** Lists the grants of every principal that has any {@link #rules}. */
+  public List<Grants> grants() {
+    return rules().stream().map(KvMountTable.read(transport)::grantsOf).toList();
+  }
+
   /** Lists the rules of every principal that has any. */
   public List<AccessApi.PrincipalRules> rules() {
     return transport

@@ -2,13 +2,9 @@
 package io.pawl.app.features.kv.service;
 
 import static com.google.common.base.Preconditions.checkArgument;
-import static io.pawl.app.server.state.policy.Capability.CREATE;
-import static io.pawl.app.server.state.policy.Capability.DELETE;
-import static io.pawl.app.server.state.policy.Capability.LIST;
-import static io.pawl.app.server.state.policy.Capability.PATCH;
-import static io.pawl.app.server.state.policy.Capability.UPDATE;
 import static java.util.stream.Collectors.toSet;
 
+import com.google.common.base.Ascii;
 import io.pawl.app.api.Level;
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.features.kv.state.KvMounts;
@@ -71,24 +67,15 @@ public final class ValueGrants {
   public static List<Rule> rules(Level level, Mount mount, String prefix) {
     checkArgument(
         !("/" + prefix).contains("/+/"), "In a policy, a directory named + would be a wildcard.");
-    String values = prefix + "*";
-    String root = mount.path();
-    if (mount.type().equals(KvMounts.V1)) {
-      return List.of(
-          level == Level.READ
-              ? Rule.of(root + values, Capability.READ, LIST)
-              : Rule.of(root + values, CREATE, Capability.READ, UPDATE, DELETE, LIST));
-    }
-    return level == Level.READ
-        ? List.of(
-            Rule.of(root + "data/" + values, Capability.READ),
-            Rule.of(root + "metadata/" + values, Capability.READ, LIST))
-        : List.of(
-            Rule.of(root + "data/" + values, CREATE, Capability.READ, UPDATE, PATCH, DELETE),
-            Rule.of(
-                root + "metadata/" + values, CREATE, Capability.READ, UPDATE, PATCH, DELETE, LIST),
-            Rule.of(root + "delete/" + values, UPDATE),
-            Rule.of(root + "undelete/" + values, UPDATE),
-            Rule.of(root + "destroy/" + values, UPDATE));
+    return level.rules(mount.path(), mount.type().equals(KvMounts.V2), prefix).stream()
+        .map(rule -> Rule.of(rule.path(), capabilities(rule.capabilities())))
+        .toList();
+  }
+
+  private static Capability[] capabilities(List<String> names) {
+    return names.stream()
+        .map(Ascii::toUpperCase)
+        .map(Capability::valueOf)
+        .toArray(Capability[]::new);
   }
 }
