@@ -154,7 +154,7 @@ final class LiveRestoreTest {
           .contains("UPGRADE_REQUIRED", "pawl upgrade");
       var unusedVersion = pawl.cluster().upgrade();
       retireInheritedKeys(node.http(), pawl);
-      pawl.put(GoldenFiles.VALUE, "later");
+      pawl.put("secret/" + GoldenFiles.VALUE, "later");
 
       assertThat(restore(node.http(), golden.backup(), "undo", "--yes").err())
           .contains("is a backup of cluster", "--force");

@@ -48,7 +48,7 @@ final class EncryptedLogTest {
       Runnable load =
           () -> {
             while (!isDone.get()) {
-              pawl.put(PREFIX + written.get(), SECRET);
+              pawl.put("secret/" + PREFIX + written.get(), SECRET);
               written.incrementAndGet();
             }
           };
@@ -69,7 +69,7 @@ final class EncryptedLogTest {
       int joiner = cluster.add("mvstore");
       cluster.start(joiner);
       cluster.awaitMembers(0, 1, 2, joiner);
-      assertThat(pawl.list(PREFIX)).hasSize(written.get());
+      assertThat(pawl.list("secret/" + PREFIX)).hasSize(written.get());
       assertThat(cluster.member(joiner).get("/v1/values/" + PREFIX + 0).body()).isEqualTo(SECRET);
 
       cluster.stopAll();

@@ -39,7 +39,7 @@ final class AccessViewTest extends ConsoleTest {
     post("sys/auth/ci/github", Map.of("type", "jwt"));
     post("auth/ci/github/role/deploy", Map.of("user_claim", "sub", "bound_subject", MARKUP));
     post("sys/auth/kubernetes", Map.of("type", "kubernetes"));
-    operator.access().allow("reports", Level.READ, "reports/");
+    operator.access().allow("reports", Level.READ, "secret/reports/");
     operator.access().forceDenial("mallory");
   }
 

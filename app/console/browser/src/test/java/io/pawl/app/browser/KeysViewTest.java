@@ -15,7 +15,7 @@ final class KeysViewTest extends ConsoleTest {
   void the_registry_shows_the_slots_and_epochs_of_the_chosen_key() throws IOException {
     long old = operator.keys().active(Purpose.RAFT).orElseThrow();
     var unused = operator.rotateKey(Purpose.RAFT);
-    operator.put("a", "x").orThrow();
+    operator.put("secret/a", "x").orThrow();
     long key = operator.keys().active(Purpose.STORAGE).orElseThrow();
     register("batch", key, 3);
     register("batch", key, 41);

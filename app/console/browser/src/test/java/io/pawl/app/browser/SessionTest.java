@@ -80,7 +80,7 @@ final class SessionTest extends ConsoleTest {
 
   @Test
   void an_expired_token_ends_the_session_but_keeps_the_location() throws IOException {
-    operator.put("expiry", "hunter2").orThrow();
+    operator.put("secret/expiry", "hunter2").orThrow();
     String token = createToken(Map.of("policies", "root", "ttl", "1h"));
     signIn(api(), "secrets?path=secret/expiry", token);
     browser.click("Show fields");
@@ -139,7 +139,7 @@ final class SessionTest extends ConsoleTest {
 
   @Test
   void a_secret_can_be_found_and_edited_with_the_keyboard_alone() {
-    operator.put("keyboard", "old").orThrow();
+    operator.put("secret/keyboard", "old").orThrow();
     browser.open(api().url());
     browser.await("the token has the focus", () -> browser.focused().startsWith("Token"));
     browser.press(operatorToken, Keys.ENTER);
