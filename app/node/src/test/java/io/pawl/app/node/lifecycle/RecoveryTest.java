@@ -15,6 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What the simulation cannot show, because its damaged logs never look intact. */
 final class RecoveryTest {
 
+  private static final Lifecycle.Settings SETTINGS =
+      new Lifecycle.Settings("n1:1", true, Duration.ZERO);
   private static final MemberIdentity SELF =
       MemberIdentity.of("n1-0000abcd", new ClusterId(1, 2), false, "n1:1", "");
   private static final Event INSPECTED =
@@ -22,7 +24,7 @@ final class RecoveryTest {
           new LogSummary(new LogPosition(2, 5), List.of(), List.of(), /* isIntact= */ true),
           /* canRebuildStore= */ true);
 
-  private Lifecycle lifecycle;
+  private Lifecycle lifecycle = Lifecycle.of(SETTINGS);
   private MemberIdentity manifest = SELF;
 
   @ParameterizedTest
@@ -46,7 +48,7 @@ final class RecoveryTest {
   }
 
   private void launch() {
-    lifecycle = Lifecycle.of(new Lifecycle.Settings("n1:1", true, Duration.ZERO));
+    lifecycle = Lifecycle.of(SETTINGS);
     accept(new Event.Opened(manifest, /* isCopy= */ false));
   }
 
