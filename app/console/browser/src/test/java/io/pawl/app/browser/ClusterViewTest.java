@@ -31,6 +31,7 @@ final class ClusterViewTest extends ConsoleTest {
       browser.awaitText("Healthy", "3 of 3", "Tolerates 1 failure", "Traffic on n2", "In sync");
       assertThat(browser.texts("td .badge"))
           .containsExactlyInAnyOrder("leader", "follower", "follower");
+      assertThat(browser.text()).contains("Revision").doesNotContain("Write requests");
       browser.review("cluster");
 
       three.node(2).stop();

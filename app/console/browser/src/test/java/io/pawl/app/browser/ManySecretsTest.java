@@ -33,7 +33,7 @@ final class ManySecretsTest extends ConsoleTest {
 
     browser.click("Show more");
     browser.awaitText("t00199", "200 shown");
-    assertThat(browser.focused()).isEqualTo("t00100");
+    assertThat(browser.focused()).isEqualTo("secret/tenants/t00100");
   }
 
   @Test

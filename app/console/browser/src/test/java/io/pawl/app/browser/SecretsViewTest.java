@@ -49,8 +49,8 @@ final class SecretsViewTest extends ConsoleTest {
     browser.awaitText("No matches");
     browser.review("secrets-no-matches");
     browser.type("Search paths below this directory", "db", Keys.ENTER);
-    browser.awaitText("queue/Orders-DB", "2 in total");
-    browser.click("db");
+    browser.awaitText("teams/billing/prod/queue/Orders-DB", "2 in total");
+    browser.click("teams/billing/prod/db");
     browser.awaitText("Versions");
     browser.review("secret-concealed");
     assertThat(audited()).noneMatch(record -> record.startsWith("value.get teams/"));
@@ -85,7 +85,7 @@ final class SecretsViewTest extends ConsoleTest {
     browser.type("Field value", "app");
     browser.click("Add field");
     browser.type("Field name", "password");
-    browser.type("Field value", "two\nlines");
+    browser.type("Field value", "two", Keys.chord(Keys.SHIFT, Keys.ENTER), "lines");
     browser.click("Create");
     browser.awaitText("secret/new/taken already exists");
     browser.review("secret-create");
@@ -429,7 +429,7 @@ final class SecretsViewTest extends ConsoleTest {
     assertThat(browser.drainRequests()).noneMatch(url -> url.contains("/v1/?"));
 
     browser.go("/secrets?path=secret/./&search=hid");
-    browser.click("hidden");
+    browser.click("secret/./hidden");
     browser.awaitText("Show fields");
   }
 
@@ -446,7 +446,7 @@ final class SecretsViewTest extends ConsoleTest {
     browser.awaitText("Not a KV mount");
     browser.click("Cancel");
     browser.go("/secrets?path=app/db");
-    browser.awaitText("starts with its mount");
+    browser.awaitText("starts with its mount", "secret/app/db or teams/billing/app/db");
   }
 
   private static Map<String, ?> data(

@@ -14,6 +14,10 @@ const EXAMPLE = `path "secret/data/TEAM/*" {
 path "secret/metadata/TEAM/*" {
   capabilities = ["read", "list"]
 }
+
+path "secret/undelete/TEAM/*" {
+  capabilities = ["update"]
+}
 `;
 
 const POLICIES = {

@@ -102,7 +102,7 @@ function summary({ members, leader, tolerance, warnings }) {
     [
       "Revision",
       number(Math.max(0, ...up.map((member) => member.revision))),
-      "Write requests applied",
+      "Orders all changes to the cluster",
     ],
   );
 }

@@ -99,7 +99,7 @@ async function children(directory) {
 
 function matches(directory, search) {
   const columns = {
-    Path: ({ name }) => entryLink(directory.path, name.slice(directory.name.length)),
+    Path: ({ name }) => entryLink("", directory.mount + name),
     Version: ({ version }) => version,
     Size: ({ length }) => bytes(length),
     Stored: ({ stored }) => time(stored),

@@ -12,10 +12,30 @@ import { parseDotenv } from "./dotenv.js";
 const LABELS = { JSON: "Value in JSON", Text: "Value", Base64: "Value in Base64" };
 const TYPES = { JSON: JSON_TYPE, Text: "text/plain", Base64: "application/octet-stream" };
 
+/** Shows a final line break, which is invisible in a text area and would break a password. */
+function lineBreakNote(control, isVerbatim) {
+  const text = "The value ends with a line break, which is stored too.";
+  const note = h("p", { class: "muted", role: "status" }, text);
+  const update = () => (note.hidden = !(isVerbatim() && control.value.endsWith("\n")));
+  control.addEventListener("input", update);
+  update();
+  return note;
+}
+
+/** A value of one line behaves like any other input. Shift+Enter starts a second line. */
+function submitOnEnter(event) {
+  const { key, shiftKey, isComposing, target } = event;
+  if (key === "Enter" && !shiftKey && !isComposing && !target.value.includes("\n")) {
+    event.preventDefault();
+    target.form.requestSubmit();
+  }
+}
+
 export function textEditor(format, text = "") {
   const control = input({ value: text, class: "mono tall" }, "textarea");
+  const note = lineBreakNote(control, () => format === "Text");
   return {
-    element: field(LABELS[format], control),
+    element: h("div", { class: "stack" }, field(LABELS[format], control), note),
     isEdited: () => control.value !== text,
     value: () => ({ bytes: encode(format, control.value), type: TYPES[format] }),
   };
@@ -62,7 +82,7 @@ export function fieldsEditor(initial) {
     [...added].forEach(add);
   }
 
-  const addButton = button("Add field", () => add(["", ""]).firstChild.focus());
+  const addButton = button("Add field", () => add(["", ""]).querySelector("input").focus());
   const actions = h(
     "div",
     { class: "actions" },
@@ -96,6 +116,7 @@ function fieldRow([initialName, initialValue], onRemove) {
       class: "mono",
       placeholder: "value",
       rows: 1,
+      onkeydown: submitOnEnter,
     },
     "textarea",
   );
@@ -104,7 +125,12 @@ function fieldRow([initialName, initialValue], onRemove) {
     { text: "Text", json: "JSON" },
   );
   return {
-    element: h("div", { class: "field-row" }, name, text, type, button("Remove", onRemove)),
+    element: h(
+      "div",
+      {},
+      h("div", { class: "field-row" }, name, text, type, button("Remove", onRemove)),
+      lineBreakNote(text, () => type.value === "text"),
+    ),
     isBlank: () => name.value === "" && text.value === "",
     name: () => name.value,
     value: () =>

@@ -70,10 +70,18 @@ function deleteButton(secret, current) {
   return secret.offer("delete", button("Delete", open));
 }
 
-function confirmDeletion(secret, current) {
-  const text = secret.isVersioned
-    ? "Applications can no longer read it. Its versions are kept, so you can restore it."
-    : "This mount keeps no versions, so the secret cannot be restored.";
+async function consequenceOfDeletion(secret) {
+  if (!secret.isVersioned) {
+    return "This mount keeps no versions, so the secret cannot be restored.";
+  }
+  const kept = "Applications can no longer read it. Its versions are kept";
+  return (await secret.may("restore"))
+    ? `${kept}, so you can restore it.`
+    : `${kept}, but your policies do not let you restore it here. An operator can.`;
+}
+
+async function confirmDeletion(secret, current) {
+  const text = await consequenceOfDeletion(secret);
   const submit = () => report(secret.delete(current), `Deleted ${secret.path}.`);
   confirmDanger({ title: `Delete ${secret.path}?`, text, action: "Delete", submit });
 }

@@ -18,7 +18,7 @@ export function secretsView({ api, session, parameters: { path = "", search = ""
     if (mount.type === "transit") {
       return transitCard(session, mount.path);
     }
-    const entry = new Entry(session, mount, target);
+    const entry = await new Entry(session, mount, target).resolve();
     return entry.isDirectory ? directoryCard(entry, search) : secretDetails(entry);
   }
 

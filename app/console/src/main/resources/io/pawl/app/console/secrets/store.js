@@ -4,22 +4,35 @@ import { ApiError, onStatus, url } from "../lib/api.js";
 
 export const PAGE_SIZE = 100;
 
+const MAX_SUGGESTIONS = 4;
+
 /** Resolves to the description of the mount that covers a path such as `secret/app/db`. */
 export async function findMount(api, path) {
-  const { data } = await api.get(url`/v1/sys/internal/ui/mounts/${path}`).catch((error) => {
-    // The API denies a path without a mount too, and the pawl command leaves the mount out.
+  const { data } = await api.get(url`/v1/sys/internal/ui/mounts/${path}`).catch(async (error) => {
+    // The API denies a path without a mount too.
     if (error.status === 403) {
-      error.remedy = "Check that the path starts with its mount, as in `secret/app/db`.";
+      error.remedy = `Check that the path starts with its mount.${await suggestion(api, path)}`;
     }
     throw error;
   });
   return data;
 }
 
+/** Suggests the same path in the KV mounts that the user has access to, if they are few. */
+async function suggestion(api, path) {
+  const visible = await api.get("/v1/sys/internal/ui/mounts").catch(() => null);
+  const paths = Object.entries(visible?.data.secret ?? {})
+    .filter(([, { type }]) => type === "kv")
+    .map(([mount]) => `\`${mount}${path}\``);
+  const isHelpful = paths.length > 0 && paths.length <= MAX_SUGGESTIONS;
+  return isHelpful ? ` Did you mean ${paths.join(" or ")}?` : "";
+}
+
 /** A secret or a directory, which need not exist. */
 export class Entry {
   #session;
   #api;
+  #description;
   #url;
 
   constructor(session, mount, path) {
@@ -36,6 +49,7 @@ export class Entry {
     this.isVersioned = mount.options.version === "2";
     this.#session = session;
     this.#api = session.api;
+    this.#description = mount;
     this.#url = url`/v1/values/${this.name}?mount=${this.mount}`;
   }
 
@@ -57,12 +71,17 @@ export class Entry {
     return {
       list: { [path("metadata")]: ["list"] },
       createBelow: { [`${path("data")}*`]: ["create"] },
+      readBelow: { [`${path("data")}*`]: ["read"] },
       create: { [path("data")]: ["create"] },
       read: { [path("data")]: ["read"] },
       replace: { [path("data")]: ["update"] },
       edit: { [path("data")]: ["read", "update"] },
       delete: { [path("data")]: ["delete"] },
-      restore: { [path("data")]: ["read", "update"], [path("undelete")]: ["update"] },
+      restore: {
+        [path("data")]: ["read", "update"],
+        [path("metadata")]: ["read"],
+        [path("undelete")]: ["update"],
+      },
       destroy: { [path("destroy")]: ["update"] },
       inspect: { [path("metadata")]: ["read"] },
       configure: { [path("metadata")]: ["update"] },
@@ -80,6 +99,24 @@ export class Entry {
 
   get isDirectory() {
     return this.path.endsWith("/");
+  }
+
+  /**
+   * Resolves to the directory that a path without its final slash stands for, or else to this entry.
+   * A policy for `app/*` grants nothing on a secret named `app`, so its user can only mean `app/`.
+   */
+  async resolve() {
+    const mayAny = async (entry, ...actions) =>
+      (await Promise.all(actions.map((action) => entry.may(action)))).includes(true);
+    if (this.isDirectory || (await mayAny(this, "read", "inspect", "create", "replace", "delete"))) {
+      return this;
+    }
+    const directory = new Entry(this.#session, this.#description, `${this.path}/`);
+    const hasChildren = async () =>
+      (await directory.may("list")) && (await directory.children())?.length !== 0;
+    return (await mayAny(directory, "createBelow", "readBelow")) || (await hasChildren())
+      ? directory
+      : this;
   }
 
   /** Resolves to each direct child's `{name, isDeleted}`, or to null if there are too many. */
