@@ -7,7 +7,7 @@ groups:
         expr: absent(up{job=~"pawl|pawl-ready"} == 1)
         for: 1m
         labels: {severity: critical}
-        annotations: {summary: "Prometheus cannot scrape any member. If `pawl members` fails too, start the members. Otherwise, check Prometheus' network and its token, which a restore drops."}
+        annotations: {summary: "Prometheus cannot scrape any member. If `pawl members list` fails too, start the members. Otherwise, check Prometheus' network and its token, which a restore drops."}
       - alert: PawlScrapeRefused
         expr: up{job="pawl"} == 0 and on (instance) up{job="pawl-ready"} == 1
         for: 5m
@@ -17,7 +17,7 @@ groups:
         expr: sum(pawl_raft_leader) < 1
         for: 1m
         labels: {severity: critical}
-        annotations: {summary: "The cluster has no leader, so reads and writes fail. Run `pawl members`."}
+        annotations: {summary: "The cluster has no leader, so reads and writes fail. Run `pawl members list`."}
       - alert: PawlMemberDown
         # If no member responds, the fault may be Prometheus' own, and PawlClusterDown fires instead.
         expr: (up{job="pawl"} == 0 unless on (instance) up{job="pawl-ready"} == 1) and on () up{job=~"pawl|pawl-ready"} == 1
@@ -53,7 +53,7 @@ groups:
         expr: sum(rate(pawl_request_seconds_count{outcome=~"NO_LEADER|OUTCOME_UNKNOWN|INTERNAL_ERROR|KEK_.*|STORE_.*|DISK_SPACE_LOW|AUDIT_FAILED|CLOCK_UNTRUSTED"}[5m])) > 0.1
         for: 5m
         labels: {severity: critical}
-        annotations: {summary: "Requests are failing. Check the nodes' logs and `pawl members`."}
+        annotations: {summary: "Requests are failing. Check the nodes' logs and `pawl members list`."}
       - alert: PawlDecryptionFailed
         expr: increase(pawl_decryption_failures_total{source="store"}[15m]) > 0
         labels: {severity: critical}
@@ -113,7 +113,7 @@ groups:
         expr: time() - max(pawl_backup_last_success_timestamp_seconds) > 2 * min(pawl_backup_interval_seconds)
         for: 15m
         labels: {severity: critical}
-        annotations: {summary: "No member has written a backup for two intervals. Check their logs, and run `pawl backup`."}
+        annotations: {summary: "No member has written a backup for two intervals. Check their logs, and run `pawl backup create`."}
       - alert: PawlAuditLogOverrun
         expr: increase(pawl_audit_files_deleted_total[1h]) > 16
         labels: {severity: warning}

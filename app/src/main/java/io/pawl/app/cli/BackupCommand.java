@@ -31,45 +31,48 @@ import picocli.CommandLine.Parameters;
 
 /** Writes backups, and reads them offline. */
 @Command(
-    description = {
-      "Back up a running cluster to a file. Restore it with `pawl restore`.",
-      "The backup contains all retained versions of every value. The whole file is encrypted, so"
-          + " restoring also requires the key encryption key (KEK)."
-    },
-    footer = "pawl backup pawl.backup",
+    description = "Back up a cluster, and check and read backups offline.",
+    footer = "pawl backup create pawl.backup",
     subcommands = {
+      BackupCommand.Create.class,
       BackupCommand.Check.class,
       BackupCommand.ListVersions.class,
       BackupCommand.Get.class
     })
-final class BackupCommand extends ClusterCommand {
-  @Parameters(
-      arity = "0..1",
-      paramLabel = "FILE",
-      description = "File to create. Must not already exist.")
-  private @Nullable Path file;
+final class BackupCommand extends PawlCommand {
 
-  private record Written(String file, long length) {
+  @Command(
+      name = "create",
+      description = {
+        "Back up a running cluster to a file. Restore it with `pawl restore`.",
+        "The backup contains all retained versions of every value. The whole file is encrypted, so"
+            + " restoring also requires the key encryption key (KEK)."
+      },
+      footer = "pawl backup create pawl.backup")
+  static final class Create extends ClusterCommand {
+    @Parameters(paramLabel = "FILE", description = "File to create. Must not already exist.")
+    private Path file = Path.of("");
+
+    private record Written(String file, long length) {
+      @Override
+      public String toString() {
+        return "Wrote %s bytes to %s. Verify it with `pawl backup check %s --kek KEK`."
+            .formatted(length, file, file);
+      }
+    }
+
     @Override
-    public String toString() {
-      return "Wrote %s bytes to %s. Verify it with `pawl backup check %s --kek KEK`."
-          .formatted(length, file, file);
-    }
-  }
-
-  @Override
-  protected Stream<Written> run(PawlClient pawl, Console console) throws IOException {
-    if (file == null) {
-      throw usageError("Missing FILE. Specify where to write the backup.");
-    }
-    if (Files.exists(file)) {
-      throw usageError("%s already exists. Choose a different file name.".formatted(file));
-    }
-    try (Progress progress = new Progress(console)) {
-      progress.show("Waiting for the member to write the backup");
-      ClusterApi.Backup backup =
-          pawl.cluster().backup(file, (bytes, total) -> progress.show("Downloading", bytes, total));
-      return Stream.of(new Written(file.toString(), backup.length()));
+    protected Stream<Written> run(PawlClient pawl, Console console) throws IOException {
+      if (Files.exists(file)) {
+        throw usageError("%s already exists. Choose a different file name.".formatted(file));
+      }
+      try (Progress progress = new Progress(console)) {
+        progress.show("Waiting for the member to write the backup");
+        ClusterApi.Backup backup =
+            pawl.cluster()
+                .backup(file, (bytes, total) -> progress.show("Downloading", bytes, total));
+        return Stream.of(new Written(file.toString(), backup.length()));
+      }
     }
   }
 

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.pawl.app.api.KeyApi;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.app.cli.command.TimeArguments;
 import io.pawl.app.client.PawlClient;
@@ -26,11 +27,17 @@ final class KeyCommands {
   private KeyCommands() {}
 
   @Command(
+      description = "List and retire the data encryption keys.",
+      footer = "pawl keys list",
+      subcommands = {ListKeys.class, Retire.class})
+  static final class Keys extends PawlCommand {}
+
+  @Command(
+      name = "list",
       description =
           "List the data encryption keys (DEKs), the rotation schedule and re-encryption progress.",
-      footer = "pawl keys",
-      subcommands = KeyCommands.Retire.class)
-  static final class Keys extends ClusterCommand {
+      footer = "pawl keys list")
+  static final class ListKeys extends ClusterCommand {
 
     private record ListedKey(
         long id,
@@ -122,7 +129,7 @@ final class KeyCommands {
       },
       footer = "pawl keys retire 1926352102")
   static final class Retire extends ClusterCommand {
-    @Parameters(paramLabel = "KEY_ID", description = "Key to retire, as shown by `pawl keys`.")
+    @Parameters(paramLabel = "KEY_ID", description = "Key to retire, as shown by `pawl keys list`.")
     private long id;
 
     private record Retired(long id, List<String> members) {
@@ -162,7 +169,7 @@ final class KeyCommands {
   @Command(
       description = {
         "Generate a new data encryption key and make it the active key, now or on a schedule.",
-        "The cluster then re-encrypts its data in the background; see `pawl keys`. With --purpose,"
+        "The cluster then re-encrypts its data in the background; see `pawl keys list`. With --purpose,"
             + " every run generates another key."
       },
       footer = "pawl rotate --purpose storage")
@@ -216,17 +223,24 @@ final class KeyCommands {
   }
 
   @Command(
+      description = "Inspect the writer registry.",
+      footer = "pawl writers list",
+      subcommands = ListWriters.class)
+  static final class Writers extends PawlCommand {}
+
+  @Command(
+      name = "list",
       description = {
         "List the writers registered under each key, with their nonce slots and epochs.",
         "A writer is a member that encrypts under the key. Its slot and epoch are part of every"
             + " nonce it uses."
       },
-      footer = "pawl writers --dek 1926352102")
-  static final class Writers extends ClusterCommand {
+      footer = "pawl writers list --dek 1926352102")
+  static final class ListWriters extends ClusterCommand {
     @Option(
         names = "--dek",
         paramLabel = "KEY_ID",
-        description = "List only the writers of this key, as shown by `pawl keys`.")
+        description = "List only the writers of this key, as shown by `pawl keys list`.")
     private @Nullable Long dek;
 
     private record Writer(

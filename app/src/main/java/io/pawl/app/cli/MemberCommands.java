@@ -7,6 +7,7 @@ import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.ExitCode;
+import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.log.LogPosition;
@@ -44,14 +45,20 @@ final class MemberCommands {
   }
 
   @Command(
+      description = "List and remove the cluster's members.",
+      footer = "pawl members list",
+      subcommands = {ListMembers.class, Remove.class})
+  static final class Members extends PawlCommand {}
+
+  @Command(
+      name = "list",
       description = {
         "List the members, with their addresses, roles and replication progress.",
         "Waits for an election to end. Exits with code 10 unless a majority of the members then agrees"
             + " on a leader."
       },
-      footer = "pawl members",
-      subcommands = Remove.class)
-  static final class Members extends ClusterCommand {
+      footer = "pawl members list")
+  static final class ListMembers extends ClusterCommand {
 
     private record Member(
         String name,
@@ -261,7 +268,7 @@ final class MemberCommands {
     @Option(
         names = "--from",
         paramLabel = "FILE",
-        description = "Backup to restore, as written by `pawl backup`.")
+        description = "Backup to restore, as written by `pawl backup create`.")
     private @Nullable Path backup;
 
     @Option(

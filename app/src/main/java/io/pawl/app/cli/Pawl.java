@@ -48,10 +48,12 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 
 /** The entry point of {@code pawl}: runs a subcommand and prints its results or its error. */
 @Command(
@@ -61,7 +63,7 @@ import picocli.CommandLine.ParameterException;
           + " AES-GCM nonces unique.",
       "Commands connect to the cluster at --addr or $PAWL_ADDR. They authenticate with a client"
           + " certificate (--tls-cert), the token in $PAWL_TOKEN, or the one that `pawl login` saved.",
-      "Run `pawl COMMAND --help` for a command's options."
+      "Run `pawl help COMMAND` for a command's options."
     },
     footer = "pawl dev")
 public final class Pawl extends PawlCommand {
@@ -122,6 +124,7 @@ public final class Pawl extends PawlCommand {
           .put(LOCAL, "check-nonces", CheckNoncesCommand.class)
           .put(LOCAL, "inspect", InspectCommand.class)
           .put(LOCAL, "generate-completion", Completion.class)
+          .put(LOCAL, "help", HelpCommand.class)
           .buildOrThrow();
 
   private static final Set<String> NODE_COMMANDS = Set.of("serve", "dev", "demo");
@@ -209,9 +212,7 @@ public final class Pawl extends PawlCommand {
       json = command.isJson();
       return command.execute(console);
     } catch (ParameterException e) {
-      String command = e.getCommandLine().getCommandSpec().qualifiedName();
-      String problem = CharMatcher.is('.').trimTrailingFrom(String.valueOf(e.getMessage()));
-      console.warn("%s. See %s --help.".formatted(problem, command));
+      console.warn(describe(e));
       return ExitCode.USAGE.code();
     } catch (Fault e) {
       if (e.sentinel() == CliError.OUTPUT_FAILED) {
@@ -226,6 +227,17 @@ public final class Pawl extends PawlCommand {
       e.printStackTrace(new PrintStream(console.err(), true, StandardCharsets.UTF_8));
       return fail(console, new Fault(CoreError.INTERNAL_ERROR, e + ".", e), json);
     }
+  }
+
+  /** States a usage error. If it concerns a noun, this also lists the noun's verbs. */
+  private static String describe(ParameterException error) {
+    CommandSpec command = error.getCommandLine().getCommandSpec();
+    String problem = CharMatcher.is('.').trimTrailingFrom(String.valueOf(error.getMessage()));
+    String verbs =
+        command.parent() == null || command.subcommands().isEmpty()
+            ? ""
+            : " Available: %s.".formatted(String.join(", ", command.subcommands().keySet()));
+    return "%s.%s See %s --help.".formatted(problem, verbs, command.qualifiedName());
   }
 
   /**
@@ -296,6 +308,31 @@ public final class Pawl extends PawlCommand {
   private static boolean isClosedPipe(Fault outputFailure) {
     // Java has no exception type for EPIPE, so match the C library's message.
     return Ascii.toLowerCase(outputFailure.detail()).contains("broken pipe");
+  }
+
+  @Command(description = "Print a command's help.", footer = "pawl help backup create")
+  static final class HelpCommand extends PawlCommand {
+    @Parameters(paramLabel = "COMMAND", description = "A command, and any subcommand.")
+    private List<String> names = List.of();
+
+    @Override
+    protected Stream<Text> run(Console console) {
+      CommandLine command = commandLine(names.toArray(String[]::new));
+      for (String name : names) {
+        command = command.getSubcommands().get(name);
+        if (command == null) {
+          throw usageError("Unknown command '%s'. `pawl help` lists them.".formatted(name));
+        }
+      }
+      return Stream.of(new Text(help(command)));
+    }
+
+    private record Text(String text) {
+      @Override
+      public String toString() {
+        return text;
+      }
+    }
   }
 
   @Command(

@@ -84,7 +84,7 @@ public final class Demo {
   }
 
   private void storeValues() {
-    run("", "leader", "members");
+    run("", "leader", "members", "list");
     transcript.endStep("One node initializes a cluster, and two others join it.");
 
     run(SECRET, "version 1", "put", PATH);
@@ -107,14 +107,14 @@ public final class Demo {
     cluster.start(leader);
     transcript.add("(start %s)".formatted(leader));
     cluster.awaitConvergence();
-    run("", "n3", "members");
+    run("", "n3", "members", "list");
     transcript.endStep("The cluster survives the loss of its leader, which later catches up.");
   }
 
   private void rotateKey() {
     run("", "rotated: ", "rotate", "--purpose", "storage");
     cluster.awaitReencryption();
-    run("", "left to re-encrypt: 0", "keys");
+    run("", "left to re-encrypt: 0", "keys", "list");
     verifyValues();
     transcript.endStep("The storage key is rotated, and every value is re-encrypted.");
   }

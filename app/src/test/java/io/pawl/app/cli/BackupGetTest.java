@@ -159,11 +159,12 @@ final class BackupGetTest {
     String address = "--addr=" + node.http().url();
     String kek = "--kek=" + node.kek;
 
-    assertThat(Output.of("backup", home + "/quiet", address, Output.UNTIL_DEADLINE).err())
+    assertThat(Output.of("backup", "create", home + "/quiet", address, Output.UNTIL_DEADLINE).err())
         .isEmpty();
     assertThat(run("check").err()).isEmpty();
 
-    assertThat(stderrOnTerminal("backup", home + "/shown", address, Output.UNTIL_DEADLINE))
+    assertThat(
+            stderrOnTerminal("backup", "create", home + "/shown", address, Output.UNTIL_DEADLINE))
         .startsWith("\rWaiting for the member to write the backup...\n")
         .endsWith("\rDownloading: 0 MiB (100%)\n");
     assertThat(stderrOnTerminal("backup", "check", home + "/shown", kek))

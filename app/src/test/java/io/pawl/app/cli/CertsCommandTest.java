@@ -36,7 +36,8 @@ final class CertsCommandTest {
   @Test
   void a_renewal_keeps_the_names_and_replaces_the_key()
       throws IOException, GeneralSecurityException {
-    run("pawl certs . --members n1=[::1]:7000 --hosts '*.example.com' --operator admin --days 1");
+    run(
+        "pawl certs generate . --members n1=[::1]:7000 --hosts '*.example.com' --operator admin --days 1");
     Map<String, X509Certificate> before =
         Map.of("n1", certificate(home, "n1"), "admin", certificate(home, "admin"));
 
@@ -58,12 +59,12 @@ final class CertsCommandTest {
   @Test
   @Tag("faults")
   void an_existing_certificate_is_kept_but_must_have_the_requested_hosts() {
-    run("pawl certs . --members n1=::1");
+    run("pawl certs generate . --members n1=::1");
 
-    assertThat(run("pawl certs . --members n1=[::1]:7000"))
+    assertThat(run("pawl certs generate . --members n1=[::1]:7000"))
         .contains("existing")
         .doesNotContain("created");
-    assertThat(run("! pawl certs . --members n1=10.0.0.2"))
+    assertThat(run("! pawl certs generate . --members n1=10.0.0.2"))
         .contains("n1.pem is not valid for 10.0.0.2");
   }
 
@@ -71,7 +72,7 @@ final class CertsCommandTest {
   @Tag("faults")
   void certificates_neither_outlive_their_ca_nor_suffer_from_its_renewal()
       throws IOException, GeneralSecurityException {
-    run("pawl certs . --members n1 --days 9999");
+    run("pawl certs generate . --members n1 --days 9999");
     X509Certificate ca = certificate(home, "members-ca");
     assertThat(certificate(home, "n1").getNotAfter()).isEqualTo(ca.getNotAfter());
 
@@ -88,7 +89,7 @@ final class CertsCommandTest {
   @Test
   @Tag("faults")
   void a_renewal_that_cannot_succeed_changes_nothing() throws IOException {
-    run("pawl certs . --members n1 && pawl certs other --members n2");
+    run("pawl certs generate . --members n1 && pawl certs generate other --members n2");
     String key = Files.readString(home.resolve("n1.key"));
 
     assertThat(run("! pawl certs renew . n1 n3")).contains("has no n3.pem");
@@ -105,7 +106,7 @@ final class CertsCommandTest {
   @Tag("faults")
   void a_ca_is_never_replaced_with_a_client_certificate()
       throws IOException, GeneralSecurityException {
-    run("pawl certs . --members n1");
+    run("pawl certs generate . --members n1");
     X509Certificate ca = certificate(home, "ca");
 
     assertThat(run("! pawl certs renew . ./ca")).contains("is the certificate of a CA");
@@ -118,7 +119,7 @@ final class CertsCommandTest {
   void a_private_key_without_a_certificate_is_not_overwritten() throws IOException {
     Path key = Files.writeString(home.resolve("ca.p12"), "existing key");
 
-    assertThat(run("! pawl certs . --members n1")).contains("ca.p12 exists");
+    assertThat(run("! pawl certs generate . --members n1")).contains("ca.p12 exists");
     assertThat(key).hasContent("existing key");
   }
 
@@ -172,13 +173,14 @@ final class CertsCommandTest {
   void invalid_arguments_are_rejected_before_any_file_is_written(String options) {
     String[] command =
         Iterables.toArray(
-            Iterables.concat(List.of("certs", home + "/certs"), List.of(options.split(" ", -1))),
+            Iterables.concat(
+                List.of("certs", "generate", home + "/certs"), List.of(options.split(" ", -1))),
             String.class);
 
     Output output = Output.of(command);
 
     assertThat(output.code()).isEqualTo(2);
-    assertThat(output.err()).hasLineCount(1).endsWith("See pawl certs --help.\n");
+    assertThat(output.err()).hasLineCount(1).endsWith("See pawl certs generate --help.\n");
     assertThat(home.resolve("certs")).doesNotExist();
   }
 }

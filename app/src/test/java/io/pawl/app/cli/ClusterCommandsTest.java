@@ -380,7 +380,7 @@ These rules also match, but do not count:
   void a_replaced_key_can_be_retired_once_its_values_have_been_reencrypted() {
     put("secret/app/old", "text");
     String old =
-        pawl("keys")
+        pawl("keys", "list")
             .out()
             .lines()
             .filter(line -> line.contains("storage"))
@@ -392,33 +392,34 @@ These rules also match, but do not count:
 
     assertThat(pawl("rotate", "--purpose", "storage").out()).startsWith("rotated: new key ");
     Deadline.await(
-        () -> pawl("keys").out(), () -> pawl("keys").out().contains("left to re-encrypt: 0\n"));
+        () -> pawl("keys", "list").out(),
+        () -> pawl("keys", "list").out().contains("left to re-encrypt: 0\n"));
     assertThat(pawl("keys", "retire", old).out()).startsWith("retired: key " + old);
-    assertThat(pawl("keys").out()).doesNotContain(old);
+    assertThat(pawl("keys", "list").out()).doesNotContain(old);
     assertThat(pawl("get", "secret/app/old").out()).isEqualTo("text");
   }
 
   @Test
   void the_rotation_schedule_can_be_set_shown_and_turned_off() {
     assertThat(pawl("rotate", "--every", "30d").out()).isEqualTo("scheduled rotation: every 30d\n");
-    assertThat(pawl("keys").out()).contains("scheduled rotation: every 30d\n");
+    assertThat(pawl("keys", "list").out()).contains("scheduled rotation: every 30d\n");
     assertThat(pawl("rotate", "--every", "90m").out()).contains("every 1h30m\n");
     assertThat(pawl("rotate", "--every", "59m").err()).contains("at least an hour");
     assertThat(pawl("rotate").err()).contains("either --purpose or --every");
 
     assertThat(pawl("rotate", "--every", "off").err()).isEmpty();
-    assertThat(pawl("keys").out()).contains("scheduled rotation: off\n");
+    assertThat(pawl("keys", "list").out()).contains("scheduled rotation: off\n");
   }
 
   @Test
   void members_reports_whether_the_cluster_has_a_quorum() throws IOException {
-    assertThat(pawl("members"))
+    assertThat(pawl("members", "list"))
         .matches(status -> status.code() == 0 && status.out().contains("leader"));
 
     try (LocalCluster two = newCluster(Map.of("n2", "mvstore", "n3", "mvstore"))) {
       two.start();
       two.stop("n3");
-      String[] members = {"members", "--addr", two.addresses()};
+      String[] members = {"members", "list", "--addr", two.addresses()};
       Deadline.await(() -> "the cluster loses its quorum", () -> Output.of(members).code() == 10);
       assertThat(Output.of(members).out()).contains("n3: Unreachable.");
     }

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
 import io.pawl.app.api.Problems;
-import io.pawl.app.cli.certs.CertsCommand;
 import io.pawl.app.cli.command.CliError;
-import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.ExitCode;
 import java.io.ByteArrayInputStream;
@@ -19,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,7 +26,8 @@ import picocli.CommandLine;
 
 /** Tests behavior shared by all commands: help, error reporting and output failures. */
 final class PawlTest {
-  private static final Pattern COMMAND_REFERENCE = Pattern.compile("`pawl ([a-z]+)");
+  /** A command in backticks, up to its first option or placeholder. */
+  private static final Pattern COMMAND_REFERENCE = Pattern.compile("`pawl((?: [a-z][a-z-]*)+)");
 
   private static Stream<CommandLine> withSubcommands(CommandLine commandLine) {
     return Stream.concat(
@@ -84,12 +84,7 @@ final class PawlTest {
     String rows =
         withSubcommands(Pawl.commandLine())
             .skip(1)
-            // Skip groups that cannot be run on their own.
-            .filter(
-                commandLine ->
-                    commandLine.getSubcommands().isEmpty()
-                        || commandLine.getCommand() instanceof ClusterCommand
-                        || commandLine.getCommand() instanceof CertsCommand)
+            .filter(commandLine -> commandLine.getSubcommands().isEmpty())
             .map(
                 commandLine ->
                     "| `%s` | %s |\n"
@@ -102,21 +97,58 @@ final class PawlTest {
   }
 
   @Test
-  void error_messages_mention_only_commands_that_exist() {
+  void errors_and_alerts_mention_only_commands_that_can_be_run() throws IOException {
+    List<String> runnable =
+        withSubcommands(Pawl.commandLine())
+            .filter(command -> command.getSubcommands().isEmpty())
+            .map(command -> command.getCommandSpec().qualifiedName() + " ")
+            .toList();
+    Stream<String> advice =
+        Stream.concat(
+            Problems.SENTINELS.with(CliError.values()).stream().map(error -> error.remedy()),
+            Files.readAllLines(Path.of("deploy/monitoring/alerts.yml")).stream());
+
     assertThat(
-            Problems.SENTINELS.with(CliError.values()).stream()
-                .flatMap(error -> COMMAND_REFERENCE.matcher(error.remedy()).results())
-                .map(command -> command.group(1)))
+            advice
+                .flatMap(text -> COMMAND_REFERENCE.matcher(text).results())
+                .map(match -> "pawl" + match.group(1) + " "))
         .isNotEmpty()
-        .isSubsetOf(Pawl.COMMANDS.columnKeySet());
+        .allMatch(mention -> runnable.stream().anyMatch(mention::startsWith));
+  }
+
+  @Test
+  void a_noun_needs_a_verb_and_every_command_has_help() {
+    for (CommandLine command : withSubcommands(Pawl.commandLine()).skip(1).toList()) {
+      String name = command.getCommandSpec().qualifiedName().substring("pawl ".length());
+      Set<String> verbs = command.getSubcommands().keySet();
+
+      assertThat(run("help " + name).out()).startsWith("Usage: pawl " + name + " ");
+      if (name.matches("[a-z]+s") && !Set.of("status", "certs").contains(name)) {
+        assertThat(verbs).as("The verbs of %s", name).contains("list");
+      }
+      if (!verbs.isEmpty()) {
+        assertThat(command.getCommandSpec().positionalParameters()).as(name).isEmpty();
+        assertThat(List.of(run(name), run(name + " status")))
+            .allSatisfy(
+                output -> {
+                  assertThat(output.code()).isEqualTo(ExitCode.USAGE.code());
+                  assertThat(output.err()).contains("Available: " + String.join(", ", verbs));
+                });
+      }
+    }
+    assertThat(run("help backup status").code()).isEqualTo(ExitCode.USAGE.code());
+  }
+
+  private static Output run(String arguments) {
+    return Output.of(arguments.split(" ", -1));
   }
 
   @Test
   void a_usage_error_states_the_problem_and_points_to_the_help() {
     assertThat(Output.of("lsit"))
         .isEqualTo(new Output(2, "", "Unmatched argument at index 0: 'lsit'. See pawl --help.\n"));
-    assertThat(Output.of("keys", "--jsn").err())
-        .isEqualTo("Unknown option: '--jsn'. See pawl keys --help.\n");
+    assertThat(Output.of("keys", "list", "--jsn").err())
+        .isEqualTo("Unknown option: '--jsn'. See pawl keys list --help.\n");
     assertThat(Output.of("kek").err())
         .isEqualTo(
             "Missing subcommand. Available: generate, check, replace. See pawl kek --help.\n");

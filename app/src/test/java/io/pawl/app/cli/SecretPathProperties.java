@@ -266,7 +266,7 @@ final class SecretPathProperties {
 
   private static String backUp() {
     String file = home.resolve(UUID.randomUUID() + ".backup").toString();
-    pawl("backup", file);
+    pawl("backup", "create", file);
     return file;
   }
 

@@ -124,7 +124,7 @@ final class VaultKekTest implements KekContract {
 
       vault.signal("STOP");
       assertServes(http, "paused");
-      assertThat(Output.of("backup", backup, "--addr", http.url()).code()).isZero();
+      assertThat(Output.of("backup", "create", backup, "--addr", http.url()).code()).isZero();
       assertThat(http.send("POST", "/v1/keys", "{\"purpose\": \"storage\"}").body())
           .contains("KEK_UNAVAILABLE", "did not respond within 3 seconds");
       vault.signal("KILL");

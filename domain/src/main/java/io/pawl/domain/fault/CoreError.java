@@ -17,7 +17,7 @@ public enum CoreError implements Sentinel {
       Kind.CONFLICT,
       "The epoch is lower than the latest one that this node registered under this key.",
       "Register the next free epoch. This usually follows a disk restore."),
-  KEY_ID_RESERVED(Kind.CONFLICT, "Key id 0 is reserved.", "Use an id that `pawl keys` lists."),
+  KEY_ID_RESERVED(Kind.CONFLICT, "Key id 0 is reserved.", "Use an id that `pawl keys list` shows."),
   NODE_ID_RESERVED(
       Kind.CONFLICT,
       "Node id 0 is reserved.",
@@ -92,7 +92,7 @@ public enum CoreError implements Sentinel {
   KEY_UNKNOWN(
       Kind.CONFLICT,
       "The cluster has no key with this id.",
-      "Use an id that `pawl keys` lists. Data that another cluster encrypted must be decrypted"
+      "Use an id that `pawl keys list` shows. Data that another cluster encrypted must be decrypted"
           + " there."),
   KEY_CONFLICT(
       Kind.CONFLICT,
@@ -106,7 +106,7 @@ public enum CoreError implements Sentinel {
   KEY_IN_USE(
       Kind.CONFLICT,
       "Stored values or transit keys are still encrypted under the key.",
-      "Retry when `pawl keys` shows no ciphertexts under it. If the count stops falling, the"
+      "Retry when `pawl keys list` shows no ciphertexts under it. If the count stops falling, the"
           + " leader's server log says why."),
   KEY_RING_FULL(
       Kind.CONFLICT,
@@ -132,7 +132,7 @@ public enum CoreError implements Sentinel {
   NOT_BOOTSTRAPPED(
       Kind.CONFLICT,
       "The cluster has no keys yet.",
-      "The first leader generates them. Check with `pawl members` that there is a leader, then"
+      "The first leader generates them. Check with `pawl members list` that there is a leader, then"
           + " retry."),
   WRITE_COUNT_EXHAUSTED(
       Kind.CONFLICT,

@@ -11,7 +11,7 @@ public enum LogError implements Sentinel {
   NO_LEADER(
       Kind.NO_QUORUM,
       "No leader is reachable.",
-      "The request had no effect. Check with `pawl members` that a majority is up, then retry."),
+      "The request had no effect. Check with `pawl members list` that a majority is up, then retry."),
   LOG_FAILED(
       Kind.ENVIRONMENT,
       "The replicated log could not be read or written.",
@@ -45,7 +45,7 @@ public enum LogError implements Sentinel {
   MEMBERS_CHANGING(
       Kind.UNRESOLVED,
       "A membership change is in progress.",
-      "Wait for it to finish. `pawl members` shows the result."),
+      "Wait for it to finish. `pawl members list` shows the result."),
   MEMBERS_MISSING(
       Kind.CONFLICT,
       "Too few members are reachable for a membership change, which could cost the cluster its"
@@ -54,7 +54,7 @@ public enum LogError implements Sentinel {
   MEMBER_REMOVED(
       Kind.CONFLICT,
       "This node has been removed from the cluster or replaced.",
-      "Check with `pawl members` that the removal was intended. If it was not, keep this data"
+      "Check with `pawl members list` that the removal was intended. If it was not, keep this data"
           + " directory, which may be the only good copy. If it was, the node can rejoin with an"
           + " empty one."),
   NAME_IN_USE(
@@ -75,7 +75,7 @@ public enum LogError implements Sentinel {
   SNAPSHOT_EMPTY(
       Kind.CONFLICT,
       "The member has not applied any entries, so there is nothing to snapshot.",
-      "Wait until `pawl members` shows an applied entry, then retry."),
+      "Wait until `pawl members list` shows an applied entry, then retry."),
   STATE_MISMATCH(
       Kind.CONFLICT,
       "The data directory belongs to another node or cluster.",

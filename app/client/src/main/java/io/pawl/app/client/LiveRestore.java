@@ -42,7 +42,7 @@ record LiveRestore(HttpTransport transport, RestoreListener listener) {
     }
     transport.awaitBulk(
         () -> isFinished(restore, length),
-        "If the restore was committed, it finishes by itself. See `pawl members`.");
+        "If the restore was committed, it finishes by itself. See `pawl members list`.");
   }
 
   private TransferListener listenerOf(Step step) {

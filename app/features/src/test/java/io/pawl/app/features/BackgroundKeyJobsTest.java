@@ -96,7 +96,7 @@ final class BackgroundKeyJobsTest {
     DekId old = ring().activeStorage();
     operator.post("keys", "purpose", "storage").expect(200);
 
-    operator.post("keys/retire?key=" + old).expect(409, "KEY_IN_USE", "`pawl keys`");
+    operator.post("keys/retire?key=" + old).expect(409, "KEY_IN_USE", "`pawl keys list`");
   }
 
   private void register(DekId key, int epoch) {

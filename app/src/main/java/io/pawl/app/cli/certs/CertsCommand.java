@@ -22,24 +22,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.ScopeType;
 
-/** Generates and renews CAs and certificates. */
 @Command(
-    sortOptions = false,
-    description = {
-      "Generate the CAs and certificates of a cluster.",
-      "Members and clients get separate CAs, so a client certificate cannot be used to join the"
-          + " cluster. Existing files are kept, so you can add names later. Keep the directory off"
-          + " the members: only file permissions protect the CAs' keys."
-    },
-    footer = "pawl certs ./certs --members n1,n2,n3 --operator admin --writer billing",
-    subcommands = CertsCommand.Renew.class)
+    description = "Generate and renew CAs and certificates.",
+    footer = "pawl certs generate ./certs --members n1,n2,n3",
+    subcommands = {CertsCommand.Generate.class, CertsCommand.Renew.class})
 public final class CertsCommand extends PawlCommand {
   /** Names that are safe to use unquoted in a certificate subject and a file name. */
   private static final Pattern VALID_NAME =
@@ -49,55 +39,6 @@ public final class CertsCommand extends PawlCommand {
       Pattern.compile("(\\*\\.)?[A-Za-z0-9-]+(\\.[A-Za-z0-9-]+)*");
 
   private record Member(String name, List<String> hosts) {}
-
-  @Parameters(
-      arity = "0..1",
-      paramLabel = "DIRECTORY",
-      description = "Output directory. Created if it does not exist.")
-  private @Nullable Path directory;
-
-  @Option(
-      names = "--members",
-      split = ",",
-      hideParamSyntax = true,
-      paramLabel = "NAME[=HOST],...",
-      description =
-          "Members to issue certificates for, each with the host that it advertises. Every"
-              + " certificate is also valid for localhost and 127.0.0.1.")
-  private List<String> members = List.of();
-
-  @Option(
-      names = "--hosts",
-      split = ",",
-      hideParamSyntax = true,
-      paramLabel = "HOST,...",
-      description =
-          "Additional host names or IP addresses for every member's certificate, such as that of a"
-              + " load balancer.")
-  private List<String> hosts = List.of();
-
-  @Option(
-      names = "--operator",
-      split = ",",
-      hideParamSyntax = true,
-      paramLabel = "NAME,...",
-      description = "Operators (administrators) to issue client certificates for.")
-  private List<String> operators = List.of();
-
-  @Option(
-      names = "--writer",
-      split = ",",
-      hideParamSyntax = true,
-      paramLabel = "NAME,...",
-      description = "Applications to issue client certificates for.")
-  private List<String> writers = List.of();
-
-  @Option(
-      names = "--days",
-      scope = ScopeType.INHERIT,
-      paramLabel = "N",
-      description = "Validity, limited by that of the CA, which is ten years. Default: 365.")
-  private int days = 365;
 
   private record Certificates(List<Certificate> certificates) {
     @Override
@@ -114,70 +55,130 @@ public final class CertsCommand extends PawlCommand {
     }
   }
 
-  @Override
-  protected Stream<Certificates> run(Console console) throws IOException {
-    if (directory == null || members.isEmpty()) {
-      throw usageError("Specify DIRECTORY and --members.");
-    }
-    List<Member> nodes = members.stream().map(this::parseMember).toList();
-    List<String> clients = Stream.concat(operators.stream(), writers.stream()).toList();
-    validateNames(Stream.concat(nodes.stream().map(Member::name), clients.stream()).toList());
-    CertificateDirectory certificates = open(directory);
-    List<Certificate> all = new ArrayList<>();
-    try {
-      all.add(certificates.ca(MEMBERS_CA));
-      all.add(certificates.ca(CLIENTS_CA));
-      for (Member node : nodes) {
-        all.add(certificates.issue(node.name(), node.hosts()));
-      }
-      for (String client : clients) {
-        all.add(certificates.issue(client, /* hosts= */ List.of()));
-      }
-    } catch (GeneralSecurityException e) {
-      throw unusable(directory, e);
-    }
-    return Stream.of(new Certificates(all));
-  }
-
-  /** Parses {@code NAME[=HOST]}. A port after the host is ignored. */
-  private Member parseMember(String member) {
-    List<String> parts = Splitter.on('=').limit(2).splitToList(member);
-    List<String> all = new ArrayList<>(List.of("localhost", "127.0.0.1"));
-    if (parts.size() == 2) {
-      all.add(parseArgument(() -> HostAndPort.fromString(parts.get(1)).getHost()));
-    }
-    all.addAll(hosts);
-    for (String host : all) {
-      if (!InetAddresses.isInetAddress(host) && !DNS_NAME.matcher(host).matches()) {
-        throw usageError("'%s' is neither a host name nor an IP address.".formatted(host));
-      }
-    }
-    return new Member(parts.get(0), all);
-  }
-
-  /** Validates all names up front, so that an invalid one leaves no files behind. */
-  private void validateNames(List<String> names) {
-    for (String name : names) {
-      if (!VALID_NAME.matcher(name).matches() || names.indexOf(name) != names.lastIndexOf(name)) {
-        throw usageError(
-            ("Invalid name '%s'. Names must be unique, must not be ca or members-ca, and must"
-                    + " consist of up to 64 letters, digits, dots, hyphens and underscores,"
-                    + " starting with a letter or digit.")
-                .formatted(name));
-      }
-    }
-  }
-
-  private CertificateDirectory open(Path path) {
-    if (days < 1) {
-      throw usageError("--days must be at least 1.");
-    }
-    return new CertificateDirectory(path, Duration.ofDays(days));
-  }
-
   private static Fault unusable(Path directory, GeneralSecurityException cause) {
     return RequestError.CERTIFICATE_UNUSABLE.fault(
         cause, "A file in %s is damaged or belongs to another CA: %s.", directory, cause);
+  }
+
+  /** A command that issues certificates. */
+  abstract static class Issuing extends PawlCommand {
+    @Option(
+        names = "--days",
+        paramLabel = "N",
+        description = "Validity, limited by that of the CA, which is ten years. Default: 365.")
+    private int days = 365;
+
+    final CertificateDirectory open(Path path) {
+      if (days < 1) {
+        throw usageError("--days must be at least 1.");
+      }
+      return new CertificateDirectory(path, Duration.ofDays(days));
+    }
+  }
+
+  @Command(
+      name = "generate",
+      sortOptions = false,
+      description = {
+        "Generate the CAs and certificates of a cluster.",
+        "Members and clients get separate CAs, so a client certificate cannot be used to join the"
+            + " cluster. Existing files are kept, so you can add names later. Keep the directory off"
+            + " the members: only file permissions protect the CAs' keys."
+      },
+      footer = "pawl certs generate ./certs --members n1,n2,n3 --operator admin --writer billing")
+  static final class Generate extends Issuing {
+    @Parameters(
+        paramLabel = "DIRECTORY",
+        description = "Output directory. Created if it does not exist.")
+    private Path directory = Path.of("");
+
+    @Option(
+        names = "--members",
+        required = true,
+        split = ",",
+        hideParamSyntax = true,
+        paramLabel = "NAME[=HOST],...",
+        description =
+            "Members to issue certificates for, each with the host that it advertises. Every"
+                + " certificate is also valid for localhost and 127.0.0.1.")
+    private List<String> members = List.of();
+
+    @Option(
+        names = "--hosts",
+        split = ",",
+        hideParamSyntax = true,
+        paramLabel = "HOST,...",
+        description =
+            "Additional host names or IP addresses for every member's certificate, such as that of a"
+                + " load balancer.")
+    private List<String> hosts = List.of();
+
+    @Option(
+        names = "--operator",
+        split = ",",
+        hideParamSyntax = true,
+        paramLabel = "NAME,...",
+        description = "Operators (administrators) to issue client certificates for.")
+    private List<String> operators = List.of();
+
+    @Option(
+        names = "--writer",
+        split = ",",
+        hideParamSyntax = true,
+        paramLabel = "NAME,...",
+        description = "Applications to issue client certificates for.")
+    private List<String> writers = List.of();
+
+    @Override
+    protected Stream<Certificates> run(Console console) throws IOException {
+      List<Member> nodes = members.stream().map(this::parseMember).toList();
+      List<String> clients = Stream.concat(operators.stream(), writers.stream()).toList();
+      validateNames(Stream.concat(nodes.stream().map(Member::name), clients.stream()).toList());
+      CertificateDirectory certificates = open(directory);
+      List<Certificate> all = new ArrayList<>();
+      try {
+        all.add(certificates.ca(MEMBERS_CA));
+        all.add(certificates.ca(CLIENTS_CA));
+        for (Member node : nodes) {
+          all.add(certificates.issue(node.name(), node.hosts()));
+        }
+        for (String client : clients) {
+          all.add(certificates.issue(client, /* hosts= */ List.of()));
+        }
+      } catch (GeneralSecurityException e) {
+        throw unusable(directory, e);
+      }
+      return Stream.of(new Certificates(all));
+    }
+
+    /** Parses {@code NAME[=HOST]}. A port after the host is ignored. */
+    private Member parseMember(String member) {
+      List<String> parts = Splitter.on('=').limit(2).splitToList(member);
+      List<String> all = new ArrayList<>(List.of("localhost", "127.0.0.1"));
+      if (parts.size() == 2) {
+        all.add(parseArgument(() -> HostAndPort.fromString(parts.get(1)).getHost()));
+      }
+      all.addAll(hosts);
+      for (String host : all) {
+        if (!InetAddresses.isInetAddress(host) && !DNS_NAME.matcher(host).matches()) {
+          throw usageError("'%s' is neither a host name nor an IP address.".formatted(host));
+        }
+      }
+      return new Member(parts.get(0), all);
+    }
+
+    /** Validates all names up front, so that an invalid one leaves no files behind. */
+    private void validateNames(List<String> names) {
+      for (String name : names) {
+        if (!VALID_NAME.matcher(name).matches() || names.indexOf(name) != names.lastIndexOf(name)) {
+          throw usageError(
+              ("Invalid name '%s'. Names must be unique, must not be ca or members-ca, and must"
+                      + " consist of up to 64 letters, digits, dots, hyphens and underscores,"
+                      + " starting with a letter or digit.")
+                  .formatted(name));
+        }
+      }
+    }
   }
 
   @Command(
@@ -188,10 +189,11 @@ public final class CertsCommand extends PawlCommand {
             + " certificates stay valid."
       },
       footer = "pawl certs renew ./certs n1 n2 n3 admin")
-  static final class Renew extends PawlCommand {
-    @ParentCommand private CertsCommand parent = new CertsCommand();
-
-    @Parameters(index = "0", paramLabel = "DIRECTORY", description = "Written by `pawl certs`.")
+  static final class Renew extends Issuing {
+    @Parameters(
+        index = "0",
+        paramLabel = "DIRECTORY",
+        description = "Written by `pawl certs generate`.")
     private Path directory = Path.of("");
 
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "NAME", description = "What to renew.")
@@ -199,7 +201,7 @@ public final class CertsCommand extends PawlCommand {
 
     @Override
     protected Stream<Certificates> run(Console console) throws IOException {
-      CertificateDirectory certificates = parent.open(directory);
+      CertificateDirectory certificates = open(directory);
       for (String name : names) {
         if (!certificates.contains(name)) {
           throw usageError("%s has no %s.pem.".formatted(directory, name));

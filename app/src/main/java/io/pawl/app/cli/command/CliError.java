@@ -19,7 +19,7 @@ public enum CliError implements Sentinel {
       Kind.ENVIRONMENT,
       "The command's output could not be written completely.",
       "Free up disk space or redirect the output. The command's changes remain in effect, so check"
-          + " `pawl keys` before you retry a rotation."),
+          + " `pawl keys list` before you retry a rotation."),
   NOT_IN_BACKUP(
       Kind.NOT_FOUND,
       "The backup has no such mount, value or version.",

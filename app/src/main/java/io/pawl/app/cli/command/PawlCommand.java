@@ -42,13 +42,13 @@ public abstract class PawlCommand {
    * picocli.CommandLine.IExitCodeGenerator} also sets the exit code; an {@link Exit} sets it
    * without printing anything. The caller closes the stream.
    *
-   * <p>A command group does not override this method. It lists its subcommands in its annotation.
+   * <p>A noun, such as {@code backup}, does not override this method, and takes no parameters,
+   * which could swallow a misspelled verb. It lists its verbs as subcommands in its annotation.
    *
    * @throws IOException if a file cannot be read
    */
   protected Stream<? extends Record> run(Console console) throws IOException {
-    throw usageError(
-        "Missing subcommand. Available: " + String.join(", ", spec.subcommands().keySet()));
+    throw usageError("Missing subcommand.");
   }
 
   /** A result that sets the exit code and prints nothing. */

@@ -78,7 +78,7 @@ final class KekReplacementDrillTest {
       Load load = new Load(cluster);
       try (load) {
         backedUp = load.awaitProgress();
-        pawl(cluster.node(1), "backup", backup.toString());
+        pawl(cluster.node(1), "backup", "create", backup.toString());
         pawl(cluster.node(2), "snapshot");
         for (int i = 0; i < cluster.size(); i++) {
           cluster.stop(i);

@@ -27,7 +27,7 @@ final class FileModesTest {
         pawl serve --node n1 --data data --listen %d --http %d --kek kek --backup-dir backups &
         export PAWL_ADDR=http://127.0.0.1:%2$d
         pawl init --timeout 1m
-        pawl backup manual.backup
+        pawl backup create manual.backup
         curl -sf -X POST $PAWL_ADDR/v1/backup
         cp -p data/pawl.internal/backup spooled.backup
         pawl restore manual.backup --save undo.backup --yes

@@ -40,11 +40,11 @@ public enum ClusterError implements Sentinel {
       "Start every node that still has its data, and recover from the one that `pawl"
           + " recover` names. A forced recovery accepts the loss."),
   MEMBER_UNKNOWN(
-      Kind.NOT_FOUND, "There is no such member.", "List the members with `pawl members`."),
+      Kind.NOT_FOUND, "There is no such member.", "List the members with `pawl members list`."),
   MEMBER_SUSPENDED(
       Kind.NOT_SERVING,
       "This member has stopped serving, because it is damaged, is a copy, or has left its cluster.",
-      "Send requests to another member. `pawl members` shows the state of each."),
+      "Send requests to another member. `pawl members list` shows the state of each."),
   RESTORE_IN_PROGRESS(
       Kind.NOT_SERVING,
       "A restore is replacing the cluster's state.",
@@ -78,7 +78,7 @@ public enum ClusterError implements Sentinel {
   KEY_IN_LOG(
       Kind.CONFLICT,
       "A member's log may still need the key.",
-      "Start or remove any member that `pawl members` shows as down, run `pawl compact`, and retry."),
+      "Start or remove any member that `pawl members list` shows as down, run `pawl compact`, and retry."),
   MEMBERS_NOT_READY(
       Kind.CONFLICT,
       "Not every member has the new KEK. The request had no effect.",

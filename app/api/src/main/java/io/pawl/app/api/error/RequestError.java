@@ -13,8 +13,8 @@ public enum RequestError implements Sentinel {
   TLS_REQUIRED(
       Kind.ENVIRONMENT,
       "Connections over a network require TLS on both sides.",
-      "Use https addresses, and configure TLS on the client and the node. `pawl certs`"
-          + " generates certificates."),
+      "Use https addresses, and configure TLS on the client and the node. `pawl certs generate`"
+          + " creates certificates."),
   CERTIFICATE_UNUSABLE(
       Kind.ENVIRONMENT,
       "A certificate, private key or CA file is unusable.",

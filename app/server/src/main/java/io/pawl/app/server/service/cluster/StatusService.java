@@ -148,7 +148,7 @@ public record StatusService(
     // Omit the fault's detail, because health checks are unauthenticated.
     auditLog.problem().ifPresent(fault -> problems.add(fault.sentinel().description()));
     if (status.leader().isEmpty()) {
-      problems.add("No leader is known: see `pawl members`.");
+      problems.add("No leader is known: see `pawl members list`.");
     }
     if (status.notReadyReason().isEmpty()) {
       // Report a missing key only if no other problem, such as loading a snapshot, may explain it.
