@@ -18,6 +18,7 @@ import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.migrate.Finding;
 import io.pawl.app.cli.migrate.Finding.Status;
 import io.pawl.app.cli.migrate.MountImport;
+import io.pawl.app.cli.migrate.Omissions;
 import io.pawl.app.cli.migrate.Pass;
 import io.pawl.app.cli.migrate.Pass.Mode;
 import io.pawl.app.cli.migrate.PolicyImport;
@@ -58,7 +59,7 @@ final class ImportCommand extends PawlCommand {
     @Option(names = "--mount", paramLabel = "PATH", description = "KV mount. Default: secret.")
     private String mount = "secret";
 
-    @Option(names = "--no-policies", description = "Copy only the mount.")
+    @Option(names = "--no-policies", description = "Copy and report only the mount.")
     private boolean noPolicies;
 
     @Option(names = "--dry-run", description = "Compare, and change nothing.")
@@ -129,9 +130,13 @@ final class ImportCommand extends PawlCommand {
       console.warn(mode == Mode.COMPARE ? "Comparing Pawl with Vault." : "Copying from Vault.");
       Pass pass = new Pass(vault.vaultApi(), pawl.vaultApi(), mode, report);
       try {
-        new MountImport(pass, MountPaths.mount(mount) + "/").run();
+        String path = MountPaths.mount(mount) + "/";
+        new MountImport(pass, path).run();
         if (!noPolicies) {
           new PolicyImport(pass).run();
+        }
+        if (!noPolicies && mode == Mode.COMPARE) {
+          new Omissions(pass, path).run();
         }
       } catch (Fault e) {
         throw e.sentinel() == CliError.OUTPUT_FAILED

@@ -290,11 +290,36 @@ final class OnboardingCommandsTest {
     operator("auth add jwt --path moved");
     operator("group put holder --alias admins --method moved");
     assertThat(user("group put mover --policy typo --alias interns --method moved").err())
-        .contains("Policy typo does not exist");
+        .contains("Policy \"typo\" does not exist");
 
     assertThat(user("group put mover --policy admin --alias admins --method moved").err())
         .contains("may have no members");
 
     assertThat(operator("group list")).doesNotContain("interns");
+  }
+
+  @Test
+  void a_developer_lists_only_the_mounts_that_a_policy_grants() {
+    operator("mount add kv-v2 --path granted");
+    operator("mount add kv-v2 --path withheld");
+    operator("policy put developer", "path \"granted/data/*\" { capabilities = [\"read\"] }");
+    assertThat(user("login token", operator("token create dev --policy developer")).code())
+        .isZero();
+
+    assertThat(user("mount list").out())
+        .containsPattern("granted/ +kv-v2")
+        .doesNotContain("withheld");
+  }
+
+  @Test
+  void the_servers_warnings_go_to_standard_error() {
+    operator("auth add approle --path warned");
+
+    assertThat(user("role put warned/web token_policies=typo token_ttl=90d"))
+        .returns(0, Output::code)
+        .returns("stored: auth/warned/role/web\n", Output::out)
+        .extracting(Output::err)
+        .asString()
+        .contains("Policy \"typo\" does not exist", "TTL of 2160h", "capped at 768h");
   }
 }

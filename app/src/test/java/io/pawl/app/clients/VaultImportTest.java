@@ -131,6 +131,8 @@ final class VaultImportTest {
         set -e
         vault secrets enable -path=legacy -default-lease-ttl=1h kv
         vault kv put legacy/app/db password=s3cret
+        vault auth enable -path=legacy-ci approle && vault write -f auth/legacy-ci/role/web
+        vault write identity/group name=legacy-team
         echo 'path "legacy/*" { capabilities = ["read"] } # verbatim' > policy.hcl
         for name in reader edited principal:billing; do vault policy write $name policy.hcl; done
         echo 'path "legacy/*" { capabilities = ["update"], denied_parameters = { a = [] } }' |
@@ -151,8 +153,16 @@ final class VaultImportTest {
     assertThat(pawl.run("vault policy list")).doesNotContain("restricted", "principal:billing");
     assertThat(pawl.run("vault policy read edited")).contains("deny");
 
-    vault.run("vault policy delete restricted");
-    importWith("--mount legacy --overwrite", 0);
+    pawl.run("echo '# Rewritten' | vault policy write restricted -");
+    assertThat(importWith("--mount legacy --overwrite", 0))
+        .containsPattern("skipped sys/policies/acl/restricted .* keeps its own")
+        .contains(
+            "skipped auth/legacy-ci/ A login method of type approle",
+            "skipped auth/legacy-ci/role/web Roles are not copied",
+            "skipped identity/group/name/legacy-team ",
+            "skipped secret/ It is another KV mount")
+        .doesNotContain("skipped sys/ ", "skipped cubbyhole/", "agent-registry");
+    assertThat(pawl.run("vault policy read restricted")).contains("Rewritten");
     assertSameOnBoth(
         "vault kv get legacy/app/db; vault policy read reader; vault policy read edited");
   }

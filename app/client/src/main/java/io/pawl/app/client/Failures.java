@@ -2,7 +2,6 @@
 package io.pawl.app.client;
 
 import com.google.common.base.Throwables;
-import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.error.RequestError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -41,7 +40,7 @@ final class Failures {
       Throwable reason = cause(failure, CertificateException.class).orElse(tls.get());
       return new Fault(
           tls.get() instanceof SSLHandshakeException
-              ? AccessError.NOT_AUTHENTICATED
+              ? RequestError.TLS_FAILED
               : RequestError.TLS_REQUIRED,
           "%s: %s".formatted(member, reason.getMessage()),
           failure);
@@ -61,8 +60,7 @@ final class Failures {
 
   /** Returns whether retrying is futile until someone fixes the certificates or addresses. */
   static boolean isPermanent(Fault failure) {
-    return failure.sentinel() == AccessError.NOT_AUTHENTICATED
-        || failure.sentinel() == RequestError.TLS_REQUIRED;
+    return failure.sentinel().isAnyOf(RequestError.TLS_FAILED, RequestError.TLS_REQUIRED);
   }
 
   /**

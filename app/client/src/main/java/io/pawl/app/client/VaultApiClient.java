@@ -17,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,9 +29,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VaultApiClient {
   private final HttpTransport transport;
+  private final Consumer<String> warnings;
 
   VaultApiClient(HttpTransport transport) {
+    this(transport, warning -> {});
+  }
+
+  private VaultApiClient(HttpTransport transport, Consumer<String> warnings) {
     this.transport = transport;
+    this.warnings = warnings;
+  }
+
+  /**
+   * Returns a client that reports the warnings of writes and logins, such as an unknown policy or a
+   * capped TTL. By default, they are discarded.
+   */
+  public VaultApiClient warningTo(Consumer<String> listener) {
+    return new VaultApiClient(transport, listener);
   }
 
   /** A JSON object in a response. A missing or null field reads as empty. */
@@ -70,8 +85,13 @@ public final class VaultApiClient {
     }
   }
 
-  private record Body(Optional<Object> data, Optional<Object> auth, Optional<List<String>> errors) {
-    static final Body EMPTY = new Body(Optional.empty(), Optional.empty(), Optional.empty());
+  private record Body(
+      Optional<Object> data,
+      Optional<Object> auth,
+      Optional<List<String>> errors,
+      Optional<List<String>> warnings) {
+    static final Body EMPTY =
+        new Body(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   /** Returns the response's {@code data}, or empty if nothing exists at the path. */
@@ -106,7 +126,7 @@ public final class VaultApiClient {
 
   /** Logs in once, and returns the response's {@code auth}. This client does not use the token. */
   public Data logIn(Login login) {
-    return authOf(transport.sendQuery(login.request()));
+    return reported(transport.sendQuery(login.request())).auth().map(Data::of).orElse(Data.EMPTY);
   }
 
   /**
@@ -121,7 +141,10 @@ public final class VaultApiClient {
         parameters.entrySet().stream()
             .map(it -> Call.encodeQuery(it.getKey()) + "=" + Call.encodeQuery(it.getValue()))
             .collect(joining("&", "?", ""));
-    return authOf(transport.sendOnce(Call.vault("GET", target(path) + query, Bytes.EMPTY)));
+    return reported(transport.sendOnce(Call.vault("GET", target(path) + query, Bytes.EMPTY)))
+        .auth()
+        .map(Data::of)
+        .orElse(Data.EMPTY);
   }
 
   private static String target(String path) {
@@ -137,9 +160,15 @@ public final class VaultApiClient {
     return bodyOf(response).data().map(Data::of);
   }
 
-  private static Data dataOf(HttpResponse<byte[]> response) {
+  private Data dataOf(HttpResponse<byte[]> response) {
+    return reported(response).data().map(Data::of).orElse(Data.EMPTY);
+  }
+
+  private Body reported(HttpResponse<byte[]> response) {
     requireSuccess(response);
-    return bodyOf(response).data().map(Data::of).orElse(Data.EMPTY);
+    Body body = bodyOf(response);
+    body.warnings().orElse(List.of()).forEach(warnings);
+    return body;
   }
 
   static Data authOf(HttpResponse<byte[]> response) {

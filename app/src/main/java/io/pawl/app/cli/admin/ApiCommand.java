@@ -45,7 +45,7 @@ public final class ApiCommand extends ClusterCommand {
 
   @Override
   protected Stream<Reply> run(PawlClient pawl, Console console) {
-    VaultApiClient api = pawl.vaultApi();
+    VaultApiClient api = pawl.vaultApi().warningTo(console::warn);
     String path = target.replaceFirst("^/(v1/)?", "");
     Map<?, ?> data =
         switch (verb) {

@@ -39,7 +39,7 @@ public final class AuthCommands extends PawlCommand {
   @Command(name = "list", description = "List the login methods.", footer = "pawl auth list")
   static final class ListAll extends MountVerbs.ListAll {
     ListAll() {
-      super("sys/auth");
+      super("sys/auth", "auth");
     }
   }
 

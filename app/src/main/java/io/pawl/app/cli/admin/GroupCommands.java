@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.admin;
 
-import com.google.common.base.Ascii;
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.error.GroupError;
 import io.pawl.app.cli.admin.Results.Changed;
@@ -114,14 +113,11 @@ public final class GroupCommands extends PawlCommand {
 
     @Override
     protected Stream<Changed> run(PawlClient pawl, Console console) {
-      VaultApiClient api = pawl.vaultApi();
+      VaultApiClient api = pawl.vaultApi().warningTo(console::warn);
       if (alias == null) {
         store(api);
       } else {
         storeWithAlias(api, alias);
-      }
-      if (policies != null) {
-        warnAboutMissing(policies, api, console);
       }
       return Stream.of(new Changed("stored", group.path()));
     }
@@ -160,19 +156,6 @@ public final class GroupCommands extends PawlCommand {
             "The group was stored, but setting its alias failed, so it may have no members. "
                 + e.detail(),
             e);
-      }
-    }
-
-    private static void warnAboutMissing(
-        List<String> policies, VaultApiClient api, Console console) {
-      try {
-        List<String> existing = api.list("sys/policies/acl/");
-        policies.stream()
-            .filter(policy -> !policy.isEmpty() && !existing.contains(Ascii.toLowerCase(policy)))
-            .map("Policy %s does not exist. Create it with `pawl policy put`."::formatted)
-            .forEach(console::warn);
-      } catch (Fault cannotList) {
-        // Skip the warning: a caller may manage groups without permission to list policies.
       }
     }
   }

@@ -38,10 +38,13 @@ public final class MountCommands extends PawlCommand {
     }
   }
 
-  @Command(name = "list", description = "List the mounts.", footer = "pawl mount list")
+  @Command(
+      name = "list",
+      description = "List the mounts that you have access to.",
+      footer = "pawl mount list")
   static final class ListAll extends MountVerbs.ListAll {
     ListAll() {
-      super("sys/mounts");
+      super("sys/mounts", "secret");
     }
   }
 

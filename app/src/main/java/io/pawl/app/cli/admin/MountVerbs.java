@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.admin;
 
+import io.pawl.app.api.error.AccessError;
 import io.pawl.app.cli.admin.Results.Changed;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.client.VaultApiClient;
 import io.pawl.app.client.VaultApiClient.Data;
+import io.pawl.domain.fault.Fault;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,9 +25,14 @@ final class MountVerbs {
 
   abstract static class ListAll extends ClusterCommand {
     private final String table;
+    private final String visibleSection;
 
-    ListAll(String table) {
+    /**
+     * Takes the table's path, and its section in the response of {@code sys/internal/ui/mounts}.
+     */
+    ListAll(String table, String visibleSection) {
       this.table = table;
+      this.visibleSection = visibleSection;
     }
 
     private record Row(String path, String type, String accessor, String description) {
@@ -47,9 +55,21 @@ final class MountVerbs {
 
     @Override
     protected final Stream<Listing> run(PawlClient pawl, Console console) {
-      Data all = pawl.vaultApi().read(table).orElse(Data.EMPTY);
+      Data all = read(pawl.vaultApi());
       Stream<String> paths = all.fields().keySet().stream().map(Object::toString);
       return Stream.of(new Listing(paths.map(path -> Row.of(path, all.object(path))).toList()));
+    }
+
+    /** Reads the whole table or, if the caller may not, the entries that it has access to. */
+    private Data read(VaultApiClient api) {
+      try {
+        return api.read(table).orElse(Data.EMPTY);
+      } catch (Fault e) {
+        if (e.sentinel() != AccessError.NOT_PERMITTED) {
+          throw e;
+        }
+        return api.read("sys/internal/ui/mounts").orElse(Data.EMPTY).object(visibleSection);
+      }
     }
   }
 

@@ -45,7 +45,8 @@ final class Verbs {
 
     @Override
     protected final Stream<Changed> run(PawlClient pawl, Console console) {
-      MissingMounts.checkedWrite(pawl.vaultApi(), resource.path() + suffix, fields(console));
+      MissingMounts.checkedWrite(
+          pawl.vaultApi().warningTo(console::warn), resource.path() + suffix, fields(console));
       return Stream.of(new Changed(outcome, resource.path()));
     }
   }
@@ -71,7 +72,7 @@ final class Verbs {
       if (changes.isEmpty()) {
         return Stream.of(new Description(resource.read(pawl.vaultApi(), path).fields()));
       }
-      MissingMounts.checkedWrite(pawl.vaultApi(), path, changes);
+      MissingMounts.checkedWrite(pawl.vaultApi().warningTo(console::warn), path, changes);
       return Stream.of(new Changed("stored", path));
     }
   }

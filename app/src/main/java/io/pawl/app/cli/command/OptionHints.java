@@ -19,6 +19,8 @@ public final class OptionHints {
           "To log in, run `pawl login`, and unset PAWL_TOKEN if it is set.",
           RequestError.TLS_REQUIRED,
           "Check --tls-ca, --tls-cert and --tls-key, or PAWL_TLS_*. On a trusted network, pass --insecure.",
+          RequestError.TLS_FAILED,
+          "Check --addr, --tls-ca (such as members-ca.pem) and --tls-cert.",
           ClusterError.RECOVERY_UNSAFE,
           "To force it, add --force.",
           KvError.CONDITION_REQUIRED,

@@ -83,19 +83,20 @@ public final class LoginCommand extends ClusterCommand {
   @Override
   protected Stream<LoggedIn> run(PawlClient pawl, Console console) throws IOException {
     if (print) {
-      return Stream.of(new LoggedIn(Optional.of(obtainToken(pawl.vaultApi(), console))));
+      return Stream.of(new LoggedIn(Optional.of(obtainToken(pawl, console))));
     }
     SavedToken saved = savedToken(console);
     // A login can use up its credential, so fail before it if the token could not be saved.
     saved.checkWritable();
-    saved.save(obtainToken(pawl.vaultApi(), console));
+    saved.save(obtainToken(pawl, console));
     if (hasExplicitCredential()) {
       console.warn("To use the saved token, unset PAWL_TOKEN, PAWL_TLS_CERT and PAWL_TLS_KEY.");
     }
     return Stream.of(new LoggedIn(Optional.empty()));
   }
 
-  private String obtainToken(VaultApiClient api, Console console) {
+  private String obtainToken(PawlClient pawl, Console console) {
+    VaultApiClient api = pawl.vaultApi().warningTo(console::warn);
     return switch (method) {
       case "oidc" -> signIn(api, console);
       case "token" -> verify(input.readSecret(console, "Token"));

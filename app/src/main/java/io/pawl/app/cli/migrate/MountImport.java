@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param mount the mount's path, with a trailing slash
  */
 public record MountImport(Pass pass, String mount) {
+  static final Set<String> KV_TYPES = Set.of("kv", "generic");
+
   private static final Map<String, Object> DEFAULT_CONFIG =
       Map.of("max_versions", 0L, "cas_required", false, "delete_version_after", "0s");
 
@@ -72,7 +74,7 @@ public record MountImport(Pass pass, String mount) {
 
   /** Returns "1" or "2", or an empty string for another secrets engine. */
   private static String kvVersion(Data mount) {
-    if (!Set.of("kv", "generic").contains(mount.string("type"))) {
+    if (!KV_TYPES.contains(mount.string("type"))) {
       return "";
     }
     return mount.object("options").string("version").equals("2") ? "2" : "1";

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.migrate;
 
-import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.error.RequestError;
 import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.migrate.Finding.Status;
@@ -11,7 +10,6 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.Sentinel;
-import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -68,12 +66,12 @@ public record Pass(
    */
   private static boolean isRefusal(Fault fault) {
     Sentinel error = fault.sentinel();
-    if (error == AccessError.NOT_AUTHENTICATED) {
-      return !(fault.getCause() instanceof IOException);
-    }
     return error.kind().retry() == Kind.Retry.NEVER
         && !error.isAnyOf(
-            RequestError.REQUEST_MALFORMED, RequestError.TLS_REQUIRED, CliError.OUTPUT_FAILED);
+            RequestError.REQUEST_MALFORMED,
+            RequestError.TLS_REQUIRED,
+            RequestError.TLS_FAILED,
+            CliError.OUTPUT_FAILED);
   }
 
   void report(Status status, String path, String detail) {

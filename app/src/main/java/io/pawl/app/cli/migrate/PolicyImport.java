@@ -7,7 +7,10 @@ import io.pawl.app.server.state.policy.PolicyName;
 import java.util.Map;
 import java.util.Set;
 
-/** Copies ACL policies verbatim. One that Pawl cannot enforce in full is not copied at all. */
+/**
+ * Copies ACL policies verbatim. One that Pawl cannot enforce in full is not copied at all, and
+ * fails the import until it has been rewritten by hand.
+ */
 public record PolicyImport(Pass pass) {
   private static final String POLICIES = "sys/policies/acl/";
   private static final Set<String> BUILT_IN = Set.of("root", "default-ceiling");
@@ -38,12 +41,24 @@ public record PolicyImport(Pass pass) {
       // Parsed here, so that a dry run reports what Pawl would refuse.
       var unused = PolicyParser.parse(PolicyName.parse(name), source);
     } catch (IllegalArgumentException e) {
-      pass.report(Status.FAILED, path, String.valueOf(e.getMessage()));
+      reportUnsupported(path, String.valueOf(e.getMessage()));
       return;
     }
     pass.reconcile(
         path,
         Pass.compare(pass.pawl().read(path).map(policy -> policy.string("policy")), source),
         () -> pass.pawl().write(path, Map.of("policy", source)));
+  }
+
+  private void reportUnsupported(String path, String reason) {
+    if (pass.pawl().read(path).isPresent()) {
+      pass.report(
+          Status.SKIPPED,
+          path,
+          reason + " Pawl keeps its own policy of this name, which was not compared.");
+    } else {
+      pass.report(
+          Status.FAILED, path, reason + " Rewrite it, and store it with `pawl policy put`.");
+    }
   }
 }

@@ -11,6 +11,7 @@ import io.pawl.app.api.Level;
 import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.api.tls.TestCa;
 import io.pawl.app.api.tls.TlsFiles;
+import io.pawl.app.cli.Output;
 import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestHttpClient;
@@ -144,6 +145,21 @@ final class MutualTlsTest {
       assertThatThrownBy(() -> anonymous.get("secret/billing/a"))
           .hasMessageContaining("NOT_AUTHENTICATED");
     }
+  }
+
+  @Test
+  void the_cli_names_the_cause_of_a_failed_handshake_and_asks_for_no_token() {
+    Output output =
+        Output.of(
+            "status",
+            "--addr=https://127.0.0.1:" + node.port(),
+            "--tls-ca=" + clientCa.file(),
+            Output.UNTIL_DEADLINE);
+
+    assertThat(output.err())
+        .startsWith("TLS_FAILED: ")
+        .contains("not signed by a trusted CA", "--tls-ca")
+        .doesNotContain("token", "login");
   }
 
   /** Such a log entry could not be decoded, which would halt every member. */

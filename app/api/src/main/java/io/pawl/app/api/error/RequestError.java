@@ -15,6 +15,11 @@ public enum RequestError implements Sentinel {
       "Connections over a network require TLS on both sides.",
       "Use https addresses, and configure TLS on the client and the node. `pawl certs generate`"
           + " creates certificates."),
+  TLS_FAILED(
+      Kind.ENVIRONMENT,
+      "The TLS handshake failed.",
+      "The client must trust the members' CA and use a host that their certificates name. A client"
+          + " certificate must be current, and from the clients' CA."),
   CERTIFICATE_UNUSABLE(
       Kind.ENVIRONMENT,
       "A certificate, private key or CA file is unusable.",
