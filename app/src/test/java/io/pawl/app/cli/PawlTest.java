@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Tests behavior shared by all commands: help, error reporting and output failures. */
@@ -47,6 +48,14 @@ final class PawlTest {
         .containsSubsequence(
             "\nSecrets:\n  put ", "\nAccess control:\n", "\n  deny ", "\nCluster:\n  init ")
         .containsOnlyOnce("\n  deny ");
+  }
+
+  @Test
+  void an_argument_that_starts_with_an_at_sign_is_not_a_file(@TempDir Path directory)
+      throws IOException {
+    String name = "@" + Files.writeString(directory.resolve("token"), "s3cret");
+
+    assertThat(Pawl.commandLine().parseArgs("get", "--", name).expandedArgs()).endsWith(name);
   }
 
   @Test

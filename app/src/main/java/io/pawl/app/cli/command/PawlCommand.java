@@ -129,7 +129,9 @@ public abstract class PawlCommand {
     return parser
         .registerConverter(HostAndPort.class, converter(PawlCommand::address))
         .registerConverter(KekSource.class, converter(KekSource::parse))
-        .setCaseInsensitiveEnumValuesAllowed(true);
+        .setCaseInsensitiveEnumValuesAllowed(true)
+        // By default, the content of FILE replaces an argument @FILE, even after "--".
+        .setExpandAtFiles(false);
   }
 
   /** Reports only the parser's message. picocli would add the value, which may hold a secret. */
