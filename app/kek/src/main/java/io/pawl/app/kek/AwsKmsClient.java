@@ -6,12 +6,17 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import com.google.common.base.Splitter;
 import com.google.common.base.Throwables;
 import com.google.common.io.ByteStreams;
+import com.google.common.primitives.Ints;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.pawl.app.api.tls.Credentials;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.error.KekError;
+import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
@@ -30,6 +35,9 @@ import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
+import software.amazon.awssdk.http.ExecutableHttpRequest;
+import software.amazon.awssdk.http.HttpExecuteRequest;
+import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
@@ -42,6 +50,7 @@ import software.amazon.awssdk.services.kms.model.EncryptResponse;
 import software.amazon.awssdk.services.kms.model.IncorrectKeyException;
 import software.amazon.awssdk.services.kms.model.InvalidCiphertextException;
 import software.amazon.awssdk.services.kms.model.KmsException;
+import software.amazon.awssdk.utils.AttributeMap;
 
 /**
  * Encrypts and decrypts with one key in AWS KMS. Every failure is {@code KEK_UNAVAILABLE}, so that
@@ -80,7 +89,7 @@ final class AwsKmsClient implements AutoCloseable {
             .region(Region.of(Splitter.on(':').splitToList(arn).get(3)))
             .defaultsMode(DefaultsMode.STANDARD)
             .credentialsProvider(this::resolveCredentials)
-            .httpClientBuilder(UrlConnectionHttpClient.builder().socketTimeout(timeout))
+            .httpClientBuilder(defaults -> new Transport(timeout, defaults))
             .overrideConfiguration(
                 config -> config.apiCallTimeout(timeout).addExecutionInterceptor(new Safeguards()));
     endpoint.ifPresent(builder::endpointOverride);
@@ -185,6 +194,41 @@ final class AwsKmsClient implements AutoCloseable {
     executor.shutdownNow();
     try (credentials) {
       kms.close();
+    }
+  }
+
+  /**
+   * Uses a configured proxy only for HTTPS. The SDK would also send it the requests for a loopback
+   * address, with their keys in plaintext.
+   */
+  private record Transport(SdkHttpClient proxied, SdkHttpClient direct) implements SdkHttpClient {
+    Transport(Duration timeout, AttributeMap defaults) {
+      this(
+          UrlConnectionHttpClient.builder().socketTimeout(timeout).buildWithDefaults(defaults),
+          UrlConnectionHttpClient.create(uri -> connectDirectly(uri, timeout)));
+    }
+
+    private static HttpURLConnection connectDirectly(URI uri, Duration timeout) {
+      try {
+        HttpURLConnection http = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
+        http.setConnectTimeout(Ints.saturatedCast(timeout.toMillis()));
+        http.setReadTimeout(Ints.saturatedCast(timeout.toMillis()));
+        return http;
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    @Override
+    public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
+      boolean isEncrypted = request.httpRequest().protocol().equals("https");
+      return (isEncrypted ? proxied : direct).prepareRequest(request);
+    }
+
+    @Override
+    public void close() {
+      proxied.close();
+      direct.close();
     }
   }
 

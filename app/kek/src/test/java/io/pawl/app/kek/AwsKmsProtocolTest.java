@@ -16,13 +16,18 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
 import io.pawl.ports.error.KekError;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Scanner;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -139,6 +144,36 @@ final class AwsKmsProtocolTest {
   void plain_http_is_refused_beyond_loopback() {
     try (Kek remote = source(ARN, "kms.invalid").open()) {
       assertUnavailable(remote, "requires HTTPS");
+    }
+  }
+
+  @Test
+  void only_https_goes_through_a_proxy() throws IOException {
+    respondWith(200, success(ARN));
+    try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      CompletableFuture<String> proxied = CompletableFuture.supplyAsync(() -> firstLine(proxy));
+      Map<String, String> settings =
+          Map.of("http.proxyHost", "127.0.0.1", "http.proxyPort", "" + proxy.getLocalPort());
+      settings.forEach(System::setProperty);
+      try (Kek local = source(ARN, "127.0.0.1").open();
+          Kek remote =
+              new KekSource.InAwsKms(ARN, Optional.of(URI.create("https://kms.invalid"))).open()) {
+        assertThat(local.canUnwrap(BINDING, WRAPPED)).isTrue();
+        assertUnavailable(remote, "the request failed");
+        assertThat(proxied.join()).startsWith("CONNECT kms.invalid:443 ");
+      } finally {
+        settings.keySet().forEach(System::clearProperty);
+      }
+    }
+  }
+
+  /** Returns the first line that a server receives, and closes the server. */
+  private static String firstLine(ServerSocket server) {
+    try (server;
+        Socket socket = server.accept()) {
+      return new Scanner(socket.getInputStream(), UTF_8).nextLine();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
