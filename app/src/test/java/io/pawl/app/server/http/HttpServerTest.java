@@ -162,7 +162,7 @@ final class HttpServerTest {
         () -> statusOf("GET", "/v1/secret/data/greedy/nested", "", token) == 200);
   }
 
-  /** Uses a new connection, because a refusal delays the next request on the same one. */
+  /** Uses a new connection, because a second refusal on the same one is delayed. */
   private static int statusOf(String method, String target, String body, String token) {
     return new TestHttpClient(node.port(), null)
         .send(method, target, body, "X-Vault-Token", token)

@@ -180,12 +180,19 @@ final class Exchange {
       HttpUtil.setTransferEncodingChunked(head, true);
       channel.writeAndFlush(head);
       stream(response.chunks().get());
-      return;
+    } else if (response.backoffSeconds() > 0) {
+      lease.release();
+      connection.enter(Phase.WRITING);
+      connection.pace(response.backoffSeconds(), () -> send(response));
+    } else {
+      send(response);
     }
+  }
+
+  private void send(Response response) {
     keepsAlive &= connection.mayKeepAlive();
     // Close the connection if its certificate has expired, so the client can present a renewed one.
     keepsAlive &= caller.certificate().filter(Exchange::hasExpired).isEmpty();
-    int backoffSeconds = response.backoffSeconds();
     connection.enter(Phase.WRITING);
     channel
         .writeAndFlush(message(response))
@@ -193,11 +200,8 @@ final class Exchange {
         .addListener(
             written -> {
               lease.release();
-              if (backoffSeconds > 0 && written.isSuccess()) {
-                connection.throttle(backoffSeconds, this::responseWritten);
-              } else {
-                responseWritten();
-              }
+              isWritten = true;
+              completeIfDone();
             });
   }
 
@@ -222,11 +226,6 @@ final class Exchange {
 
   private static ByteBuf buffer(Bytes bytes) {
     return Unpooled.wrappedBuffer(bytes.toArray());
-  }
-
-  private void responseWritten() {
-    isWritten = true;
-    completeIfDone();
   }
 
   private void completeIfDone() {

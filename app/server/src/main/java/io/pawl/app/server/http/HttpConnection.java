@@ -10,6 +10,7 @@ import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseEncoder;
+import io.netty.util.concurrent.Future;
 import io.pawl.app.server.http.ConnectionLimiter.Phase;
 import io.pawl.app.server.http.ConnectionLimiter.Tracked;
 import io.pawl.app.server.pipeline.Caller;
@@ -39,6 +40,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
   private @Nullable Exchange exchange;
   private boolean isThrottled;
+
+  /** Completes when the latest refusal permits a retry. */
+  private @Nullable Future<?> backoff;
 
   /**
    * What the layers below HTTP know about a connection.
@@ -114,17 +118,22 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     tracked.enter(phase);
   }
 
-  /** Stops reading for a while, so that a client that ignores a refusal costs next to nothing. */
-  void throttle(long seconds, Runnable then) {
-    isThrottled = true;
+  /**
+   * Sends a refusal that asks the client to back off. If the previous one's time has not passed,
+   * this one waits for it without reading, so that a client that ignores refusals costs next to
+   * nothing. Only refusals wait, because on a proxy's connection the next request is someone
+   * else's.
+   */
+  void pace(long backoffSeconds, Runnable refusal) {
+    Future<?> previous = backoff;
+    isThrottled = previous != null && !previous.isDone();
     regulate();
-    Runnable end =
-        () -> {
-          isThrottled = false;
-          regulate();
-          then.run();
-        };
-    channel.eventLoop().schedule(end, seconds, TimeUnit.SECONDS);
+    if (previous != null && isThrottled) {
+      previous.addListener(elapsed -> pace(backoffSeconds, refusal));
+    } else if (channel.isOpen()) {
+      backoff = channel.eventLoop().schedule(() -> {}, backoffSeconds, TimeUnit.SECONDS);
+      refusal.run();
+    }
   }
 
   /** Moves on to the next request, once this one has been read and its response written. */

@@ -98,7 +98,7 @@ public record Response(
     return status >= 200 && status <= 599 && status != 204 && status != 205 && status != 304;
   }
 
-  /** How long an overloaded node ignores the connection after this response; usually zero. */
+  /** How long this response asks the client to back off; usually zero. */
   int backoffSeconds() {
     return status == 429 ? headers.getInt(HttpHeaderNames.RETRY_AFTER, 0) : 0;
   }
