@@ -39,7 +39,12 @@ public final class TestOpenIdProvider {
   private final Map<String, Map<String, String>> requestsByCode = new ConcurrentHashMap<>();
 
   public TestOpenIdProvider(TestProvider server) {
-    issuer = server.endpoint("");
+    this(server, "");
+  }
+
+  /** A further provider on the same server, below a path. */
+  TestOpenIdProvider(TestProvider server, String path) {
+    issuer = server.endpoint(path);
     claims.putAll(
         Map.of(
             "iss",
@@ -58,10 +63,10 @@ public final class TestOpenIdProvider {
     for (String name : List.of("authorization", "token", "userinfo")) {
       metadata.put(name + "_endpoint", issuer.url() + "/" + name);
     }
-    server.on(DISCOVERY, reply(200, metadata));
-    server.on("/keys", reply(200, Map.of("keys", List.of(signer.jwk()))));
-    server.on("/authorization", this::redirect);
-    server.on("/token", this::redeem);
+    server.on(path + DISCOVERY, reply(200, metadata));
+    server.on(path + "/keys", reply(200, Map.of("keys", List.of(signer.jwk()))));
+    server.on(path + "/authorization", this::redirect);
+    server.on(path + "/token", this::redeem);
   }
 
   /** The fields of {@code auth/MOUNT/config}. The default role is {@code people}. */

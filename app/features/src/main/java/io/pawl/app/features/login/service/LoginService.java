@@ -125,6 +125,16 @@ public final class LoginService {
    */
   public Operation<Issued> login(
       Attempt attempt, Operation.Body<Context.Login, Verified> verifier) {
+    return screenedLogin(attempt, context -> completedFuture(verifier));
+  }
+
+  /**
+   * Like {@link #login}, with a first step that returns the verifier. Its refusals are not counted
+   * as failed logins, so it must neither call a provider nor check anything that can be guessed.
+   */
+  public Operation<Issued> screenedLogin(
+      Attempt attempt,
+      Operation.Body<Context.Login, Operation.Body<Context.Login, Verified>> screening) {
     String secret = tokens.generateSecret();
     Bytes digest = Token.digestOf(secret);
     return Operation.login(
@@ -137,7 +147,9 @@ public final class LoginService {
                       ? context
                           .loggedIn(earlier.get().identity())
                           .thenApply(audited -> earlier.get())
-                      : verify(attempt, verifier, context)
+                      : screening
+                          .run(context)
+                          .thenCompose(verifier -> verify(attempt, verifier, context))
                           .thenCompose(
                               verified -> issue(digest, attempt.mount(), verified, context));
               return token.thenApply(

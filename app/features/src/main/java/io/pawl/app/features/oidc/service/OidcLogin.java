@@ -108,7 +108,9 @@ public record OidcLogin(
   public Operation<TokenService.Issued> finish(Mount mount, Callback callback) {
     Attempt attempt = new Attempt(mount, "", callback.state());
     // Pass a barrier first: a stale configuration could send the code to an untrusted provider.
-    return jwt.logins().login(attempt, new Verifier(attempt, callback)).afterBarrier();
+    return jwt.logins()
+        .screenedLogin(attempt, new Verifier(attempt, callback)::screen)
+        .afterBarrier();
   }
 
   private CompletableFuture<RelyingParty> relyingParty(Attempt attempt, Context context) {
@@ -134,7 +136,7 @@ public record OidcLogin(
   }
 
   /** Verifies one callback. The pipeline may run it again, but the code is redeemed only once. */
-  private final class Verifier implements Operation.Body<Context.Login, Verified> {
+  private final class Verifier {
     private final Attempt attempt;
     private final Callback callback;
     private @Nullable CompletableFuture<Tokens> redemption;
@@ -144,13 +146,20 @@ public record OidcLogin(
       this.callback = callback;
     }
 
-    @Override
-    public CompletableFuture<Verified> run(Context.Login context) {
-      return relyingParty(attempt, context).thenCompose(client -> verify(client, context));
+    /** Refuses an unusable state first, so that it cannot block the logins from its address. */
+    CompletableFuture<Operation.Body<Context.Login, Verified>> screen(Context.Login context) {
+      return relyingParty(attempt, context)
+          .thenApply(client -> verifierOf(client, pendingFlow(client, context)));
     }
 
-    private CompletableFuture<Verified> verify(RelyingParty client, Context.Login context) {
-      Flow flow = pendingFlow(client, context);
+    private Operation.Body<Context.Login, Verified> verifierOf(RelyingParty client, Flow flow) {
+      return context ->
+          RedirectOwners.require(attempt.mount(), client.config(), flow.redirectUri(), context)
+              .thenCompose(isOwner -> verify(client, flow, context));
+    }
+
+    private CompletableFuture<Verified> verify(
+        RelyingParty client, Flow flow, Context.Login context) {
       Role role = attempt.roleNamed(flow.role().value(), context);
       OidcBinding binding = requireAllowed(flow.redirectUri(), role);
       if (redemption == null) {
