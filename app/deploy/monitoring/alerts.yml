@@ -118,3 +118,7 @@ groups:
         expr: increase(pawl_audit_files_deleted_total[1h]) > 16
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} deletes audit records quickly. Look for a flood, or raise --audit-log-size."}
+      - alert: PawlAuditThrottled
+        expr: pawl_request_seconds_count{outcome="AUDIT_THROTTLED"} > 0 unless pawl_request_seconds_count == pawl_request_seconds_count offset 10m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} throttles a principal to protect its audit log. Its server log says which."}

@@ -51,7 +51,8 @@ public final class AuditArchive {
   private final Path directory;
   private final long maxBytes;
   private final Runnable onDeletion;
-  private long lastSequence;
+  private volatile long lastSequence;
+  private volatile long lastCompressed;
 
   private record Segment(Path file, long sequence, long bytes) {}
 
@@ -84,18 +85,24 @@ public final class AuditArchive {
 
   /** Renames the log's current file, which must be closed. */
   void takeCurrentFile() throws IOException {
-    Files.move(
-        log,
-        Path.of(String.format(Locale.ROOT, "%s.%010d-%s", log, lastSequence + 1, timestamp())));
-    lastSequence++;
+    long sequence = lastSequence + 1;
+    Files.move(log, Path.of(String.format(Locale.ROOT, "%s.%010d-%s", log, sequence, timestamp())));
+    lastSequence = sequence;
+  }
+
+  /** Whether a file has been rotated since all of them were last compressed. */
+  boolean hasBacklog() {
+    return lastCompressed < lastSequence;
   }
 
   /** Deletes the oldest files that exceed the limit, and compresses the others. */
   void maintain() {
+    long sequence = lastSequence;
     try {
       do {
         prune();
       } while (compressNewest());
+      lastCompressed = sequence;
     } catch (IOException | UncheckedIOException e) {
       LOG.warn(
           "Cannot compress or delete the rotated files of {}: {}. Check its directory and free"

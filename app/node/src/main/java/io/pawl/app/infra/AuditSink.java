@@ -8,4 +8,9 @@ import java.io.IOException;
 interface AuditSink extends Closeable {
   /** Appends complete lines, without syncing them. It may be called again after a failure. */
   void append(String lines) throws IOException;
+
+  /** Whether rotated files await compression. Any thread may call this, and it does not block. */
+  default boolean hasBacklog() {
+    return false;
+  }
 }

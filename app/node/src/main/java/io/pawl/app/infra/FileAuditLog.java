@@ -11,8 +11,10 @@ import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.app.api.error.RequestError;
 import io.pawl.app.api.json.Json;
+import io.pawl.app.server.pipeline.Account;
 import io.pawl.app.server.ports.AuditLog;
 import io.pawl.app.server.ports.AuditRecord;
+import io.pawl.app.server.state.policy.Principal;
 import io.pawl.domain.fault.Fault;
 import java.io.IOException;
 import java.time.Duration;
@@ -45,6 +47,10 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
 
   private final AuditDestination destination;
   private final AuditSink sink;
+
+  /** Empty if the log deletes nothing. */
+  private final Optional<AuditShares> shares;
+
   private final ExecutorService writer =
       Executors.newSingleThreadExecutor(
           new ThreadFactoryBuilder().setNameFormat("pawl-audit").setDaemon(true).build());
@@ -90,6 +96,8 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
     } catch (IOException e) {
       throw failure(e);
     }
+    this.shares =
+        destination.maxBytes().map(max -> new AuditShares(max, sink::hasBacklog, System::nanoTime));
   }
 
   @Override
@@ -98,8 +106,9 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<Void> appendBatched(AuditRecord record, Executor eventLoop) {
-    CompletableFuture<Void> written = addToBatch(lineOf(record));
+  public CompletableFuture<Void> appendBatched(
+      AuditRecord record, Principal principal, Executor eventLoop) {
+    CompletableFuture<Void> written = addToBatch(charged(lineOf(record), Account.of(principal)));
     try {
       eventLoop.execute(this::flush);
     } catch (RejectedExecutionException stopping) {
@@ -109,12 +118,28 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<Void> appendRejection(AuditRecord record) {
+  public CompletableFuture<Void> appendRejection(AuditRecord record, Principal principal) {
+    Account account = Account.of(principal);
     String line = lineOf(record);
     int bytes = line.getBytes(UTF_8).length;
+    boolean hasShare = shares.filter(all -> all.isExhausted(account)).isEmpty();
     synchronized (this) {
-      return rejections.admit(record, bytes) ? enqueue(line) : completedFuture(null);
+      if (hasShare && rejections.admit(record, bytes)) {
+        return enqueue(charged(line, account));
+      }
+      rejections.count(record);
+      return completedFuture(null);
     }
+  }
+
+  @Override
+  public Optional<Fault> throttle(Principal principal) {
+    return shares.flatMap(all -> all.throttle(Account.of(principal)));
+  }
+
+  private String charged(String line, Account account) {
+    shares.ifPresent(all -> all.charge(account, line));
+    return line;
   }
 
   private static String lineOf(AuditRecord record) {
@@ -192,6 +217,7 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
    * @param nowNanos the time on the {@link System#nanoTime} clock
    */
   public void maintain(long nowNanos) {
+    shares.ifPresent(AuditShares::forgetIdle);
     abandonStuckWrite().forEach(batch -> batch.written().completeExceptionally(stall()));
     synchronized (this) {
       if (problem.isPresent() && current == null && pending == null) {

@@ -43,15 +43,16 @@ final class Rejections {
     }
   }
 
-  /** Returns true if a record of this size should be written. Otherwise, counts it. */
+  /** Charges a record to its principal's allowance, and returns whether it fits. */
   boolean admit(AuditRecord record, long bytes) {
     String principal = record.principal();
-    if (!principal.isEmpty()
-        && bytesByPrincipal.merge(principal, bytes, Long::sum) <= ALLOWANCE_BYTES) {
-      return true;
-    }
-    count(new Source(principal, record.address(), record.outcome()), 1);
-    return false;
+    return !principal.isEmpty()
+        && bytesByPrincipal.merge(principal, bytes, Long::sum) <= ALLOWANCE_BYTES;
+  }
+
+  /** Counts a request that gets no record of its own. */
+  void count(AuditRecord record) {
+    count(new Source(record.principal(), record.address(), record.outcome()), 1);
   }
 
   /** Adds the counts of an earlier interval whose summaries could not be written. */

@@ -83,6 +83,11 @@ final class RotatingAuditFile implements AuditSink {
   }
 
   @Override
+  public boolean hasBacklog() {
+    return archive.hasBacklog();
+  }
+
+  @Override
   public void close() throws IOException {
     try (current) {
       MoreExecutors.shutdownAndAwaitTermination(archiver, CLOSE_TIMEOUT);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.condition.OS.LINUX;
 import com.google.common.util.concurrent.MoreExecutors;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.server.ports.AuditRecord;
+import io.pawl.app.server.state.policy.Principal;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class FileAuditLogTest {
   private static final int REQUESTS = 2000;
+  private static final Principal CALLER = Principal.UNRESTRICTED;
 
   @TempDir private Path directory;
 
@@ -49,7 +51,8 @@ final class FileAuditLogTest {
   }
 
   private static void reject(FileAuditLog log, String principal, String address) {
-    log.appendRejection(request(principal, address, "GET /" + "é".repeat(500))).join();
+    AuditRecord record = request(principal, address, "GET /" + "é".repeat(500));
+    log.appendRejection(record, Principal.client(principal, false)).join();
   }
 
   private static void endInterval(FileAuditLog log, int number) {
@@ -142,9 +145,9 @@ final class FileAuditLogTest {
     Queue<Runnable> eventLoop = new ArrayDeque<>();
     try (FileAuditLog log = open(file)) {
       CompletableFuture<Void> first =
-          log.appendBatched(request("ann", "", "GET /"), eventLoop::add);
+          log.appendBatched(request("ann", "", "GET /"), CALLER, eventLoop::add);
       CompletableFuture<Void> second =
-          log.appendBatched(request("bob", "", "GET /"), eventLoop::add);
+          log.appendBatched(request("bob", "", "GET /"), CALLER, eventLoop::add);
       assertThat(first).isNotDone();
 
       eventLoop.remove().run();
@@ -161,12 +164,14 @@ final class FileAuditLogTest {
     stopped.shutdown();
     FileAuditLog log = open(file);
 
-    log.appendBatched(request("ann", "", "GET /"), stopped).join();
-    CompletableFuture<Void> abandoned = log.appendBatched(request("bob", "", "GET /"), task -> {});
+    log.appendBatched(request("ann", "", "GET /"), CALLER, stopped).join();
+    CompletableFuture<Void> abandoned =
+        log.appendBatched(request("bob", "", "GET /"), CALLER, task -> {});
     log.close();
 
     assertThat(abandoned).isCompleted();
-    assertThat(log.appendBatched(request("eve", "", "GET /"), stopped)).isCompletedExceptionally();
+    assertThat(log.appendBatched(request("eve", "", "GET /"), CALLER, stopped))
+        .isCompletedExceptionally();
     assertThat(records(file)).map(AuditRecord::principal).containsExactly("ann", "bob");
   }
 

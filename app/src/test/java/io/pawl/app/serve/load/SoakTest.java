@@ -36,7 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(value = LINUX, disabledReason = "Needs /proc and loop devices")
 final class SoakTest {
 
-  static final int AUDIT_LOG_MIB = 1;
+  /** Large enough that the load is not throttled. */
+  static final int AUDIT_LOG_MIB = 64;
 
   private static final Duration DURATION = Duration.ofMinutes(Long.getLong("pawl.minutes", 30));
   private static final int SAMPLES = 90;

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.KeyApi;
+import io.pawl.app.api.Level;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.backup.BackupSchedule;
+import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.PawlKeyService;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
@@ -116,7 +118,7 @@ final class MonitoringTest {
     expect(() -> cluster.clientCa().reissue(Duration.ofDays(20)), "PawlCaExpiringSoon");
     expect(() -> cluster.memberCa().reissue(Duration.ofDays(5)), "PawlCertificateExpiringSoon");
     expect(this::guessTokens, "PawlHighDenialRate");
-    expect(this::floodAuditLog, "PawlAuditLogOverrun");
+    expect(this::floodAuditLog, "PawlAuditLogOverrun", "PawlAuditThrottled");
     splitOffNode();
     expect(this::corruptSnapshot, "PawlDiskCorruption");
     expect(this::stopMajority, "PawlMemberDown", "PawlMemberNotReady", "PawlNoLeader");
@@ -214,15 +216,20 @@ final class MonitoringTest {
         "PawlHighDenialRate", () -> stranger.put("a", "", "Authorization", "Bearer pawl_guess"));
   }
 
-  /** Random names do not compress. */
+  /** Random names do not compress. Each principal floods the log until it is throttled. */
   private void floodAuditLog() {
     Random random = new Random(1);
-    repeatUntil(
-        "PawlAuditLogOverrun",
-        () ->
-            cluster
-                .member(0)
-                .get("/v1/values/" + new BigInteger(2500, random).toString(Character.MAX_RADIX)));
+    TestHttpClient member = cluster.member(0);
+    try (PawlClient operator = cluster.client(0)) {
+      for (int i = 0; i < 8; i++) {
+        operator.access().allow("flood-" + i, Level.READ, "");
+        String secret = member.createToken("flood-" + i).token();
+        String target;
+        do {
+          target = "/v1/values/" + new BigInteger(2500, random).toString(Character.MAX_RADIX);
+        } while (member.send("GET", target, "", "X-Vault-Token", secret).statusCode() == 404);
+      }
+    }
   }
 
   private void corruptSnapshot() throws IOException {

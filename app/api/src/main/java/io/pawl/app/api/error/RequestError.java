@@ -34,6 +34,11 @@ public enum RequestError implements Sentinel {
       "The audit log cannot be written.",
       "Use another member: this one only revokes access until it can write its audit log."
           + " Check that file and the free space on its disk."),
+  AUDIT_THROTTLED(
+      Kind.OVERLOADED,
+      "The principal has used up its share of the audit log.",
+      "Send fewer requests, or give each application its own principal. An operator can raise"
+          + " --audit-log-size."),
   CLOCK_UNTRUSTED(
       Kind.NOT_SERVING,
       "The member's clock may be wrong.",

@@ -9,6 +9,7 @@ import io.pawl.app.server.pipeline.OperationSpec.Trait;
 import io.pawl.app.server.pipeline.clock.ClockReading;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.app.server.state.policy.Permission;
+import io.pawl.app.server.state.policy.Principal;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -110,7 +111,7 @@ public final class Pipeline {
   public void rejected(String address, Sentinel reason) {
     Instant now = RequestAudit.now(environment);
     AuditRecord record = AuditRecord.of(now, "", address, "refused", reason.name());
-    var unused = environment.auditLog().appendRejection(record);
+    var unused = environment.auditLog().appendRejection(record, Principal.ANONYMOUS);
     environment.metrics().record(record.operation(), reason.name(), 0);
   }
 

@@ -2,13 +2,16 @@
 package io.pawl.app.server.pipeline;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import io.pawl.app.api.error.AccessError;
 import io.pawl.app.server.pipeline.OperationSpec.Trait;
 import io.pawl.app.server.ports.AuditMarkers;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.Person;
 import io.pawl.app.server.state.token.Token;
+import io.pawl.domain.fault.Fault;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -62,44 +65,36 @@ final class RequestAudit {
 
   /** Notes that the request is authorized. Audits the intent of a write, once for all attempts. */
   CompletableFuture<Void> start(OperationSpec operation) {
-    boolean isFirstAttempt = !hasStarted;
-    hasStarted = true;
-    return isFirstAttempt && operation.writes()
-        ? append(operation, AuditRecord.STARTED)
-        : completedFuture(null);
+    if (hasStarted || !operation.writes()) {
+      hasStarted = true;
+      return completedFuture(null);
+    }
+    Optional<Fault> throttled = throttle(operation);
+    hasStarted = throttled.isEmpty();
+    return hasStarted ? append(operation, AuditRecord.STARTED) : failedFuture(throttled.get());
   }
 
+  /**
+   * Audits an outcome. A read is throttled only now, so that concurrent ones cannot exceed their
+   * share together.
+   */
   CompletableFuture<Void> append(OperationSpec operation, String outcome) {
     if (operation.is(Trait.AUDIT_ONLY_IF_DENIED) && authorization.denial().isEmpty()) {
       return completedFuture(null);
     }
-    AuditRecord record =
-        new AuditRecord(
-            now(environment),
-            login.map(Login::principal).orElse(authorization.principal().name()),
-            login
-                .map(Login::displayName)
-                .or(
-                    () ->
-                        authorization
-                            .identity()
-                            .flatMap(Identity::person)
-                            .map(Person::displayName)),
-            authorization.token().map(Token::accessor),
-            request.caller().address(),
-            operation.name(),
-            request.line(),
-            resolved.isEmpty()
-                ? operation.resources()
-                : Stream.concat(operation.resources().stream(), resolved.stream()).toList(),
-            outcome,
-            version,
-            Optional.empty());
-    if (!hasStarted || operation.is(Trait.REFUSES)) {
-      return environment.auditLog().appendRejection(record);
+    // The body of a read may deny it too. A write that has started always gets its outcome.
+    boolean isDeniedRead = !operation.writes() && outcome.equals(AccessError.NOT_PERMITTED.name());
+    if (!hasStarted || operation.is(Trait.REFUSES) || isDeniedRead) {
+      return reject(operation, outcome);
     }
+    Optional<Fault> throttled = operation.writes() ? Optional.empty() : throttle(operation);
+    if (throttled.isPresent()) {
+      return reject(operation, throttled.get().sentinel().name())
+          .thenCompose(counted -> failedFuture(throttled.get()));
+    }
+    AuditRecord record = record(operation, outcome);
     CompletableFuture<Void> written =
-        environment.auditLog().appendBatched(record, request.executor());
+        environment.auditLog().appendBatched(record, authorization.principal(), request.executor());
     return operation.is(Trait.OUTLASTS_AUDIT_LOG)
         ? written.exceptionally(
             failure -> {
@@ -108,6 +103,44 @@ final class RequestAudit {
               return null;
             })
         : written;
+  }
+
+  private CompletableFuture<Void> reject(OperationSpec operation, String outcome) {
+    return environment
+        .auditLog()
+        .appendRejection(record(operation, outcome), authorization.principal());
+  }
+
+  /** Exempts the traffic between members, and what an operator needs in order to end a flood. */
+  private Optional<Fault> throttle(OperationSpec operation) {
+    boolean isExempt =
+        switch (authorization.principal().kind()) {
+          case MEMBER, UNRESTRICTED -> true;
+          case OPERATOR -> operation.is(Trait.OUTLASTS_AUDIT_LOG);
+          case CLIENT, ANONYMOUS -> false;
+        };
+    return isExempt || operation.is(Trait.AUDIT_ONLY_IF_DENIED)
+        ? Optional.empty()
+        : environment.auditLog().throttle(authorization.principal());
+  }
+
+  private AuditRecord record(OperationSpec operation, String outcome) {
+    return new AuditRecord(
+        now(environment),
+        login.map(Login::principal).orElse(authorization.principal().name()),
+        login
+            .map(Login::displayName)
+            .or(() -> authorization.identity().flatMap(Identity::person).map(Person::displayName)),
+        authorization.token().map(Token::accessor),
+        request.caller().address(),
+        operation.name(),
+        request.line(),
+        resolved.isEmpty()
+            ? operation.resources()
+            : Stream.concat(operation.resources().stream(), resolved.stream()).toList(),
+        outcome,
+        version,
+        Optional.empty());
   }
 
   private Marker marker() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.ports;
 
+import io.pawl.app.server.state.policy.Principal;
 import io.pawl.domain.fault.Fault;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -19,9 +20,10 @@ public interface AuditLog {
 
   /**
    * Like {@link #append}, but the write may wait for the tasks that are queued on the caller's
-   * event loop, so that their records can share it.
+   * event loop, so that their records can share it. The record is charged to the principal.
    */
-  default CompletableFuture<Void> appendBatched(AuditRecord record, Executor eventLoop) {
+  default CompletableFuture<Void> appendBatched(
+      AuditRecord record, Principal principal, Executor eventLoop) {
     return append(record);
   }
 
@@ -29,8 +31,16 @@ public interface AuditLog {
    * Like {@link #append}, for a request that was rejected before it could read or change anything.
    * Anyone can send these, so the log may count the record in a later summary instead.
    */
-  default CompletableFuture<Void> appendRejection(AuditRecord record) {
+  default CompletableFuture<Void> appendRejection(AuditRecord record, Principal principal) {
     return append(record);
+  }
+
+  /**
+   * Returns {@code AUDIT_THROTTLED} if more records of this principal could displace recent ones.
+   * The caller then refuses the request, because an authorized one always gets its record.
+   */
+  default Optional<Fault> throttle(Principal principal) {
+    return Optional.empty();
   }
 
   /** Why the last write failed. Becomes empty by itself once the log can be written again. */
