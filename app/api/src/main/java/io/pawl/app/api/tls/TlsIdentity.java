@@ -25,6 +25,7 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
@@ -36,7 +37,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.naming.InvalidNameException;
+import javax.naming.NamingException;
+import javax.naming.directory.Attribute;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
@@ -191,13 +193,18 @@ public record TlsIdentity(
   /** Returns the certificate's common name, or empty unless it has exactly one. */
   static Optional<NodeName> commonName(X509Certificate certificate) {
     try {
-      List<Rdn> names =
-          new LdapName(certificate.getSubjectX500Principal().getName())
-              .getRdns().stream().filter(part -> part.getType().equalsIgnoreCase("CN")).toList();
-      return names.size() == 1 && names.get(0).getValue() instanceof String name
+      List<Object> names = new ArrayList<>();
+      for (Rdn part : new LdapName(certificate.getSubjectX500Principal().getName()).getRdns()) {
+        // One part can have several attributes, as in CN=a+CN=b.
+        Attribute values = part.toAttributes().get("CN");
+        if (values != null) {
+          names.addAll(Collections.list(values.getAll()));
+        }
+      }
+      return names.size() == 1 && names.get(0) instanceof String name
           ? Optional.of(new NodeName(name))
           : Optional.empty();
-    } catch (InvalidNameException | IllegalArgumentException e) {
+    } catch (NamingException | IllegalArgumentException e) {
       return Optional.empty();
     }
   }
