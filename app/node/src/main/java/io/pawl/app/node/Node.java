@@ -41,6 +41,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Node implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+  private static final Duration TLS_CHECK_INTERVAL = Duration.ofSeconds(1);
   private static final Duration AUDIT_CHECK_INTERVAL = Duration.ofMillis(250);
 
   private final NodeSettings settings;
@@ -138,6 +139,7 @@ public final class Node implements AutoCloseable {
     HttpServer.Tls tls = null;
     if (memberCredentials != null) {
       tls = new HttpServer.Tls(memberCredentials.everyone(), memberCredentials.members());
+      closeables.add(scheduler.repeat(memberCredentials::refresh, TLS_CHECK_INTERVAL));
       metrics.watchAuthorities(memberCredentials.members(), memberCredentials.clients());
     }
     HttpServer server =

@@ -8,14 +8,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManager;
 
@@ -25,9 +24,16 @@ import javax.net.ssl.TrustManager;
  */
 public final class Credentials {
   private final Supplier<TlsIdentity> identity;
+  private final Supplier<TlsIdentity> loaded;
 
-  Credentials(Supplier<TlsIdentity> identity) {
-    this.identity = identity;
+  <T> Credentials(Reloader<T> files, Function<T, TlsIdentity> part) {
+    this.identity = () -> part.apply(files.current());
+    this.loaded = () -> part.apply(files.loaded());
+  }
+
+  Credentials(TlsIdentity fixed) {
+    this.identity = () -> fixed;
+    this.loaded = identity;
   }
 
   /**
@@ -37,7 +43,7 @@ public final class Credentials {
    */
   public static Credentials of(TlsFiles files) {
     return new Credentials(
-        new Reloader<TlsIdentity>(files, inUse -> TlsIdentity.read(files))::current);
+        new Reloader<TlsIdentity>(files, inUse -> TlsIdentity.read(files)), Function.identity());
   }
 
   /** Returns the earliest expiry time among the certificate chain and the CA that issued it. */
@@ -66,7 +72,7 @@ public final class Credentials {
 
   /** Returns a trust manager with the rules of {@link #context}, for another TLS implementation. */
   public static TrustManager trustManager(TlsIdentity identity) throws GeneralSecurityException {
-    return new StrictTrustManager(ReloadingContext.authorities(identity.authorities()));
+    return new StrictTrustManager(StrictTrustManager.authorities(identity.authorities()));
   }
 
   /**
@@ -94,39 +100,27 @@ public final class Credentials {
 
   /** Returns whether the peer's certificate was issued by a trusted CA. */
   public boolean trustsPeer(SSLSession session) {
-    try {
-      X509Certificate[] chain =
-          Arrays.stream(session.getPeerCertificates())
-              .map(X509Certificate.class::cast)
-              .toArray(X509Certificate[]::new);
-      ReloadingContext.authorities(current().authorities())
-          .checkClientTrusted(chain, chain[0].getPublicKey().getAlgorithm());
-      return true;
-    } catch (SSLPeerUnverifiedException | GeneralSecurityException e) {
-      return false;
-    }
+    return PeerTrust.chainOf(session)
+        .filter(chain -> PeerTrust.isIssuedBy(current(), chain, /* isServer= */ false))
+        .isPresent();
+  }
+
+  /** Returns the means to check the peer of one connection again. Call it before the handshake. */
+  public PeerTrust newPeerTrust() {
+    return new PeerTrust(loaded);
   }
 
   /** Returns the common name in the peer's certificate, or empty if there is none. */
   public static Optional<NodeName> peerName(SSLSession session) {
-    try {
-      return session.getPeerCertificates()[0] instanceof X509Certificate certificate
-          ? TlsIdentity.commonName(certificate)
-          : Optional.empty();
-    } catch (SSLPeerUnverifiedException e) {
-      return Optional.empty();
-    }
+    return PeerTrust.chainOf(session).flatMap(chain -> TlsIdentity.commonName(chain[0]));
   }
 
   /** Returns the earliest expiry time in the peer's certificate chain, or empty if it sent none. */
   public static Optional<Instant> peerExpiry(SSLSession session) {
-    try {
-      return Arrays.stream(session.getPeerCertificates())
-          .map(certificate -> ((X509Certificate) certificate).getNotAfter().toInstant())
-          .min(Comparator.naturalOrder());
-    } catch (SSLPeerUnverifiedException e) {
-      return Optional.empty();
-    }
+    return PeerTrust.chainOf(session).stream()
+        .flatMap(Arrays::stream)
+        .map(certificate -> certificate.getNotAfter().toInstant())
+        .min(Comparator.naturalOrder());
   }
 
   /** Returns the latest usable content of the files. */

@@ -58,17 +58,22 @@ public final class MemberCredentials {
 
   /** Returns the credentials for traffic between members, which trust only their CA. */
   public Credentials members() {
-    return new Credentials(() -> reloader.current().members());
+    return new Credentials(reloader, Content::members);
   }
 
   /** Returns credentials that trust only the CA of clients. */
   public Credentials clients() {
-    return new Credentials(() -> reloader.current().clients());
+    return new Credentials(reloader, Content::clients);
   }
 
   /** Returns the credentials for the client port, which trust both CAs. */
   public Credentials everyone() {
-    return new Credentials(() -> reloader.current().everyone());
+    return new Credentials(reloader, Content::everyone);
+  }
+
+  /** Reloads the files if they have changed. Call it periodically, for the open connections. */
+  public void refresh() {
+    var unused = reloader.current();
   }
 
   /** Returns what the operator should fix, if anything. It names no file, so anyone may see it. */

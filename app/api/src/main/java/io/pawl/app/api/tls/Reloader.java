@@ -19,7 +19,7 @@ final class Reloader<T> {
   private final TlsFiles files;
   private final Function<Optional<T>, T> reader;
   private HashCode fingerprint;
-  private T content;
+  private volatile T content;
   private String rejection = "";
   private long lastCheckNanos = System.nanoTime();
 
@@ -39,6 +39,11 @@ final class Reloader<T> {
       reload();
       lastCheckNanos = System.nanoTime();
     }
+    return content;
+  }
+
+  /** The content as of the latest check. It never blocks. */
+  T loaded() {
     return content;
   }
 

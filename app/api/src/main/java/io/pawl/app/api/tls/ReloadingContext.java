@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.api.tls;
 
-import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.security.KeyManagementException;
 import java.security.KeyStore;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -19,8 +18,6 @@ import javax.net.ssl.SSLServerSocketFactory;
 import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,7 +68,7 @@ final class ReloadingContext extends SSLContextSpi {
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(
           identity == null ? null : keyManagers(identity),
-          new TrustManager[] {new StrictTrustManager(authorities(authorities))},
+          new TrustManager[] {new StrictTrustManager(StrictTrustManager.authorities(authorities))},
           null);
       context.getServerSessionContext().setSessionTimeout(SESSION_TIMEOUT_SECONDS);
       context.getClientSessionContext().setSessionTimeout(SESSION_TIMEOUT_SECONDS);
@@ -84,7 +81,7 @@ final class ReloadingContext extends SSLContextSpi {
 
   private static KeyManager[] keyManagers(TlsIdentity identity) throws GeneralSecurityException {
     char[] noPassword = {};
-    KeyStore store = emptyStore();
+    KeyStore store = StrictTrustManager.emptyStore();
     store.setKeyEntry(
         "own", identity.key(), noPassword, identity.chain().toArray(X509Certificate[]::new));
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
@@ -92,41 +89,21 @@ final class ReloadingContext extends SSLContextSpi {
     return keys.getKeyManagers();
   }
 
-  static X509ExtendedTrustManager authorities(List<X509Certificate> authorities)
-      throws GeneralSecurityException {
-    KeyStore trusted = emptyStore();
-    for (X509Certificate authority : authorities) {
-      trusted.setCertificateEntry("ca-" + trusted.size(), authority);
-    }
-    TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-    factory.init(trusted);
-    return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
-  }
-
-  /** Uses JKS because PKCS#12 encryption is slow, and pointless for an in-memory store. */
-  private static KeyStore emptyStore() throws GeneralSecurityException {
-    try {
-      KeyStore store = KeyStore.getInstance("JKS");
-      store.load(null, null);
-      return store;
-    } catch (IOException e) {
-      throw new KeyManagementException(e);
-    }
-  }
-
   @Override
   protected SSLEngine engineCreateSSLEngine() {
-    return restricted(current().createSSLEngine());
+    return newEngine(SSLContext::createSSLEngine);
   }
 
   @Override
   protected SSLEngine engineCreateSSLEngine(String host, int port) {
-    return restricted(current().createSSLEngine(host, port));
+    return newEngine(latest -> latest.createSSLEngine(host, port));
   }
 
-  private static SSLEngine restricted(SSLEngine engine) {
+  private SSLEngine newEngine(Function<SSLContext, SSLEngine> factory) {
+    PeerTrust trust = credentials.newPeerTrust();
+    SSLEngine engine = factory.apply(current());
     engine.setSSLParameters(restricted(engine.getSSLParameters()));
-    return engine;
+    return new RecheckingEngine(engine, trust);
   }
 
   private static SSLParameters restricted(SSLParameters parameters) {

@@ -3,7 +3,11 @@ package io.pawl.app.api.tls;
 
 import com.google.common.base.Throwables;
 import com.google.common.net.InetAddresses;
+import java.io.IOException;
 import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.KeyManagementException;
+import java.security.KeyStore;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
@@ -11,6 +15,7 @@ import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
@@ -29,6 +34,29 @@ final class StrictTrustManager extends X509ExtendedTrustManager {
 
   StrictTrustManager(X509ExtendedTrustManager delegate) {
     this.delegate = delegate;
+  }
+
+  /** Returns a trust manager that checks only the path to one of these CAs. */
+  static X509ExtendedTrustManager authorities(List<X509Certificate> authorities)
+      throws GeneralSecurityException {
+    KeyStore trusted = emptyStore();
+    for (X509Certificate authority : authorities) {
+      trusted.setCertificateEntry("ca-" + trusted.size(), authority);
+    }
+    TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+    factory.init(trusted);
+    return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
+  }
+
+  /** Uses JKS because PKCS#12 encryption is slow, and pointless for an in-memory store. */
+  static KeyStore emptyStore() throws GeneralSecurityException {
+    try {
+      KeyStore store = KeyStore.getInstance("JKS");
+      store.load(null, null);
+      return store;
+    } catch (IOException e) {
+      throw new KeyManagementException(e);
+    }
   }
 
   @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.api.tls;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,6 +32,8 @@ import javax.net.ssl.SSLParameters;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CredentialsTest {
   private static final String REJECTED = "refused";
@@ -84,6 +87,17 @@ class CredentialsTest {
     assertRejected(withKey(alpha, missing), missing, "cannot be read");
     assertRejected(new TlsFiles(garbage, alpha.key(), alpha.authorities()), garbage, "contains");
     assertRejected(alpha.withAuthorities(garbage), garbage, "contains");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"CN=billing+CN=ops", "CN=ops+CN=a", "CN=ops,C=US+CN=billing"})
+  void a_common_name_counts_wherever_it_is_in_the_subject(String subject) {
+    KeyPair keys = TestCa.keys("EC", 256);
+    TlsFiles ambiguous = ca.issue(subject, keys, TestCa.YEAR);
+
+    assertRejected(ambiguous, ambiguous.certificate(), "must have exactly one common name");
+    assertThat(Credentials.of(ca.issue("C=US+CN=a", keys, TestCa.YEAR)).current().name().value())
+        .isEqualTo("a");
   }
 
   private static TlsFiles withKey(TlsFiles files, Path key) {
@@ -160,6 +174,28 @@ class CredentialsTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void either_end_stops_using_a_connection_once_it_distrusts_the_other(boolean isServer)
+      throws IOException {
+    Path trusted = Files.copy(ca.file(), directory.resolve("trusted.pem"));
+    Credentials alpha =
+        Credentials.of(ca.issueForServer("alpha").withAuthorities(isServer ? trusted : ca.file()));
+    Credentials beta =
+        Credentials.of(ca.issue("beta").withAuthorities(isServer ? ca.file() : trusted));
+    HttpClient client = Server.client(beta.context());
+    try (Server server = new Server(alpha.context())) {
+      assertThat(server.authenticate(client, "127.0.0.1")).isEqualTo("beta");
+
+      Files.copy(new TestCa(directory, "other").file(), trusted, REPLACE_EXISTING);
+      while (alpha.current().authorities().equals(beta.current().authorities())) {
+        LockSupport.parkNanos(10_000_000);
+      }
+
+      assertThat(server.authenticate(client, "127.0.0.1")).isEqualTo(REJECTED);
+    }
+  }
+
   @Test
   void a_certificate_has_a_problem_outside_its_own_validity_and_that_of_its_ca() {
     Instant now = Instant.now();
@@ -218,19 +254,22 @@ class CredentialsTest {
       http.start();
     }
 
+    static HttpClient client(SSLContext tls) {
+      return HttpClient.newBuilder().sslContext(tls).version(HttpClient.Version.HTTP_1_1).build();
+    }
+
     String authenticate(SSLContext client) {
       return authenticate(client, "127.0.0.1");
     }
 
     String authenticate(SSLContext client, String host) {
+      return authenticate(client(client), host);
+    }
+
+    String authenticate(HttpClient client, String host) {
       URI uri = URI.create("https://" + host + ":" + http.getAddress().getPort());
       try {
-        return HttpClient.newBuilder()
-            .sslContext(client)
-            .version(HttpClient.Version.HTTP_1_1)
-            .build()
-            .send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString())
-            .body();
+        return client.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString()).body();
       } catch (IOException e) {
         return REJECTED;
       } catch (InterruptedException e) {

@@ -13,6 +13,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.util.ReferenceCountUtil;
 import io.pawl.app.api.tls.Credentials;
+import io.pawl.app.api.tls.PeerTrust;
 import io.pawl.app.api.tls.TlsIdentity;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
@@ -76,6 +77,11 @@ final class TlsEngines implements AutoCloseable {
     engine.setUseClientMode(false);
     engine.setWantClientAuth(true);
     return engine;
+  }
+
+  /** BoringSSL's engines cannot be wrapped, so their owner must check the peer again. */
+  PeerTrust newPeerTrust() {
+    return credentials.newPeerTrust();
   }
 
   private void chooseProvider() {

@@ -8,9 +8,12 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.ReferenceCountUtil;
 import io.pawl.app.api.tls.Credentials;
+import io.pawl.app.api.tls.PeerTrust;
 import io.pawl.app.server.pipeline.Account;
 import io.pawl.app.server.pipeline.Caller.Certificate;
 import io.pawl.app.server.pipeline.FairQueue;
@@ -36,8 +39,11 @@ final class TlsHandler extends SslHandler {
   private static final int MAX_CHAIN_LENGTH = 10;
 
   private final Credentials members;
+  private final PeerTrust trust;
+  private final PeerTrust membership;
   private final Executor loopTurns;
   private Turn turn = Turn.NONE;
+  private boolean isMember;
   private int chainLength;
   private long chainBytes;
 
@@ -71,6 +77,7 @@ final class TlsHandler extends SslHandler {
 
     TlsHandler create(Channel channel, Account account) {
       return new TlsHandler(
+          engines.newPeerTrust(),
           engines.create(channel.alloc()),
           members,
           inTurn(poolQueue, pool, channel, account),
@@ -97,8 +104,14 @@ final class TlsHandler extends SslHandler {
   }
 
   private TlsHandler(
-      SSLEngine engine, Credentials members, Executor poolTurns, Executor loopTurns) {
+      PeerTrust trust,
+      SSLEngine engine,
+      Credentials members,
+      Executor poolTurns,
+      Executor loopTurns) {
     super(engine, poolTurns);
+    this.trust = trust;
+    this.membership = members.newPeerTrust();
     this.members = members;
     this.loopTurns = loopTurns;
     // By default, the input buffer of an upload grows to 16 reads before it is compacted.
@@ -114,6 +127,7 @@ final class TlsHandler extends SslHandler {
   @Override
   protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out)
       throws SSLException {
+    checkTrust();
     if (handshakeFuture().isDone()
         || turn == Turn.GRANTED
         || !(engine() instanceof ReferenceCountedOpenSslEngine)) {
@@ -121,6 +135,29 @@ final class TlsHandler extends SslHandler {
     } else if (turn == Turn.NONE) {
       turn = Turn.REQUESTED;
       loopTurns.execute(() -> takeTurn(context));
+    }
+  }
+
+  /** Checks the output too, because the client of a stream sends nothing. */
+  @Override
+  public void write(ChannelHandlerContext context, Object message, ChannelPromise promise)
+      throws Exception {
+    try {
+      checkTrust();
+    } catch (SSLException e) {
+      ReferenceCountUtil.release(message);
+      throw e;
+    }
+    super.write(context, message, promise);
+  }
+
+  /** Throws if the client's CA has been removed, or is no longer a CA of members. */
+  private void checkTrust() throws SSLException {
+    if (chainLength > 0) {
+      trust.check(engine());
+    }
+    if (isMember) {
+      membership.check(engine());
     }
   }
 
@@ -139,18 +176,25 @@ final class TlsHandler extends SslHandler {
   /**
    * The client's certificate. Only meaningful after the handshake.
    *
-   * @throws IllegalStateException if its chain is too long
+   * @throws IllegalStateException if its chain is too long, or no longer trusted
    */
   Optional<Certificate> certificate() {
     checkState(
         chainLength <= MAX_CHAIN_LENGTH, "The certificate chain exceeds the maximum length.");
     SSLSession session = engine().getSession();
+    isMember = members.trustsPeer(session);
+    try {
+      // The CAs may have changed during the handshake, or just now.
+      checkTrust();
+    } catch (SSLException e) {
+      throw new IllegalStateException(e);
+    }
     return Credentials.peerName(session)
         .map(
             name ->
                 new Certificate(
                     name.value(),
-                    members.trustsPeer(session),
+                    isMember,
                     Credentials.peerExpiry(session).orElseThrow().toEpochMilli()));
   }
 

@@ -63,7 +63,11 @@ final class TlsHandlerTest {
   private Server server;
   private Duration elapsed = Duration.ZERO;
 
-  private record Server(Credentials credentials, TlsEngines engines, TlsHandler.Factory handlers) {}
+  private record Server(
+      Credentials credentials,
+      Credentials members,
+      TlsEngines engines,
+      TlsHandler.Factory handlers) {}
 
   TlsHandlerTest(TlsProvider provider, String protocol, @TempDir Path directory)
       throws IOException {
@@ -120,6 +124,39 @@ final class TlsHandlerTest {
     assertThat(presented).hasSize(2);
     assertThat(presented.get(1).getPublicKey()).isEqualTo(renewed.getPublic());
     old.echo();
+  }
+
+  @Test
+  void removing_a_ca_ends_its_connections_in_both_directions_and_no_others() throws IOException {
+    SslContext client = client(clientCa.issue("billing"));
+    Connection requesting = connect(client);
+    Connection watching = connect(client);
+    Connection member = connect(client(memberCa.issue("n2")));
+    Connection anonymous = connect(anonymous().build());
+    TlsIdentity before = server.credentials().current();
+
+    provider.newCa(directory);
+    Deadline.await(() -> !server.credentials().current().equals(before));
+
+    assertThatThrownBy(requesting::echo).hasStackTraceContaining("no longer trusted");
+    assertThat(requesting.serverEnd.inboundMessages()).isEmpty();
+    assertThat(watching.serverEnd.writeAndFlush(Unpooled.buffer().writeByte(1)).cause())
+        .hasStackTraceContaining("no longer trusted");
+    member.echo();
+    anonymous.echo();
+  }
+
+  @Test
+  void a_member_is_disconnected_once_its_ca_is_trusted_only_for_clients() throws IOException {
+    Connection member = connect(client(memberCa.issue("n2")));
+    assertThat(member.handler.certificate()).map(Certificate::isMember).contains(true);
+    TlsIdentity before = server.members().current();
+
+    // Only the members' CAs are reloaded, so the port as a whole still trusts the old one.
+    var unused = new TestCa(directory, "members-ca");
+    Deadline.await(() -> !server.members().current().equals(before));
+
+    assertThatThrownBy(member::echo).hasStackTraceContaining("no longer trusted");
   }
 
   @Test
@@ -257,8 +294,9 @@ final class TlsHandlerTest {
           }
         };
     TlsEngines engines = new TlsEngines(credentials, ticker);
+    Credentials members = Credentials.of(files);
     return new Server(
-        credentials, engines, new TlsHandler.Factory(engines, Credentials.of(files), pool::add, 1));
+        credentials, members, engines, new TlsHandler.Factory(engines, members, pool::add, 1));
   }
 
   private SslContext client(TlsFiles files) throws SSLException {
