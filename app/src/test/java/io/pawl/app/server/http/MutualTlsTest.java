@@ -162,6 +162,16 @@ final class MutualTlsTest {
         .doesNotContain("token", "login");
   }
 
+  /** Otherwise, a member that connected before its CA was added would stay anonymous for good. */
+  @Test
+  void a_connection_without_a_credential_is_closed_so_that_it_can_present_a_certificate() {
+    TestHttpClient anonymous =
+        new TestHttpClient(node.port(), Credentials.trusting(memberCa.file()));
+
+    assertThat(anonymous.get("/v1/status").headers().firstValue("Connection")).contains("close");
+    assertThat(anonymous.get("/readyz").headers().firstValue("Connection")).isEmpty();
+  }
+
   /** Such a log entry could not be decoded, which would halt every member. */
   @ParameterizedTest
   @CsvSource({

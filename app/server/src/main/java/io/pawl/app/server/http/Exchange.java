@@ -193,6 +193,9 @@ final class Exchange {
     keepsAlive &= connection.mayKeepAlive();
     // Close the connection if its certificate has expired, so the client can present a renewed one.
     keepsAlive &= caller.certificate().filter(Exchange::hasExpired).isEmpty();
+    // Likewise if it has no credential: a client omits a certificate whose CA is not trusted yet.
+    keepsAlive &=
+        response.status() != HttpResponseStatus.UNAUTHORIZED.code() || caller.token().isPresent();
     connection.enter(Phase.WRITING);
     channel
         .writeAndFlush(message(response))
