@@ -217,7 +217,10 @@ final class AccessCommands {
           pawl.access().grants().stream()
               .map(Rules::of)
               .filter(
-                  it -> principal == null || Person.answersTo(principal, it.name(), it.person()))
+                  it ->
+                      principal == null
+                          || Person.answersTo(
+                              /* name= */ principal, /* principal= */ it.name(), it.person()))
               .toList();
       return principal != null && found.isEmpty()
           ? Stream.of(new Rules(principal, Optional.empty(), false, List.of(), List.of()))
