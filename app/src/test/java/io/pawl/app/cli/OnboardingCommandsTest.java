@@ -273,7 +273,7 @@ final class OnboardingCommandsTest {
 
     operator("deny ivan --force");
 
-    assertThat(operator("access ivan")).isEqualTo("ivan  denied");
+    assertThat(operator("access list ivan")).isEqualTo("ivan  denied");
   }
 
   @Test
