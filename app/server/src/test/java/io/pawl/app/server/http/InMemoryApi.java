@@ -62,6 +62,7 @@ public final class InMemoryApi {
   private final VirtualTime time = new VirtualTime();
   private final List<Node> nodes = new ArrayList<>();
   private final InMemoryCluster cluster = new InMemoryCluster(time, new Random(1), MEMBERS);
+  private final List<Proposal> proposals = new ArrayList<>();
   private final List<Feature> features;
   private final List<Routes> otherRoutes;
   private int requests;
@@ -225,6 +226,7 @@ public final class InMemoryApi {
         ReplicatedLog.class,
         (proxy, method, arguments) -> {
           if (method.getName().equals("propose")) {
+            proposals.add((Proposal) arguments[0]);
             Optional<Runnable> once = beforeNextProposal;
             beforeNextProposal = Optional.empty();
             once.ifPresent(Runnable::run);
@@ -372,6 +374,11 @@ public final class InMemoryApi {
   /** What each member has applied. */
   public List<State> states() {
     return nodes.stream().map(node -> node.applier().readableState()).toList();
+  }
+
+  /** What the members have proposed. */
+  public List<Proposal> proposals() {
+    return List.copyOf(proposals);
   }
 
   /** The audit records of all members. */

@@ -2,6 +2,7 @@
 package io.pawl.app.features.groups.state;
 
 import io.pawl.app.server.state.Rules;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Page;
@@ -85,11 +86,19 @@ public final class GroupTable {
 
   /** Reads a rule that only operators can change, so that nobody else can invalidate a guard. */
   public static boolean grantsRoot(State state, String id) {
-    return state.get(ROOTS.concat(Bytes.utf8(id))).isPresent();
+    return mayHaveOperators(state) && state.get(ROOTS.concat(Bytes.utf8(id))).isPresent();
   }
 
   static boolean admitsOperators(State state, long mountId) {
-    return state.counter(OPERATORS.concat(Rows.u64(mountId))) > 0;
+    return mayHaveOperators(state) && state.counter(OPERATORS.concat(Rows.u64(mountId))) > 0;
+  }
+
+  /**
+   * Before cluster version 3, these rules must not even be looked up. A lookup adds the key to the
+   * request's guard, which a member of an older release could not decode.
+   */
+  private static boolean mayHaveOperators(State state) {
+    return state.clusterVersion().isAtLeast(ClusterVersion.V3);
   }
 
   private static void countOperators(Transaction tx, Group group, int delta) {
