@@ -3,6 +3,7 @@ package io.pawl.app.client;
 
 import static com.google.common.base.Preconditions.checkState;
 
+import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
 import io.pawl.app.api.Api;
 import io.pawl.app.api.Problems;
@@ -209,6 +210,7 @@ final class HttpTransport implements AutoCloseable {
 
   private HttpResponse<byte[]> sendWithRetries(Call call, boolean isRead) {
     long deadline = System.nanoTime() + settings.timeout().toNanos();
+    long lastRetry = deadline;
     boolean mayHaveCommitted = false;
     int permanentFailures = 0;
     // The last error that a member reported, which says more than the final attempt's timeout.
@@ -233,6 +235,10 @@ final class HttpTransport implements AutoCloseable {
                 ? Problems.fromResponse(response)
                 : LogError.NO_LEADER.fault("%s now belongs to a different cluster.", member);
         reported = Optional.of(failure);
+        if (response.statusCode() == 429 && attempt + 1 >= endpoints.count()) {
+          // The member holds its next refusal back. A timeout would hide that it had no effect.
+          lastRetry = deadline - retryAfter(response).toNanos();
+        }
       } catch (IOException e) {
         failure =
             observed == null && Failures.serverRequiresTls(member, e)
@@ -244,13 +250,18 @@ final class HttpTransport implements AutoCloseable {
               && !Failures.isPermanent(failure)
               && !NO_EFFECT.contains(failure.sentinel().kind());
       permanentFailures = Failures.isPermanent(failure) ? permanentFailures + 1 : 0;
-      if (permanentFailures == endpoints.count() || !backOff(attempt, deadline)) {
+      if (permanentFailures == endpoints.count() || !backOff(attempt, lastRetry)) {
         throw mayHaveCommitted
             ? new Fault(CoreError.OUTCOME_UNKNOWN, reported.orElse(failure).detail(), failure)
             : failure;
       }
       endpoints.failOver(member);
     }
+  }
+
+  private static Duration retryAfter(HttpResponse<?> response) {
+    int seconds = response.headers().firstValue("Retry-After").map(Ints::tryParse).orElse(0);
+    return Duration.ofSeconds(Math.max(0, seconds));
   }
 
   /** Sends a request with the token. If a login's token is rejected, logs in and retries once. */

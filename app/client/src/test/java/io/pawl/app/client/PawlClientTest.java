@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import org.assertj.core.api.AbstractThrowableAssert;
@@ -125,6 +126,23 @@ class PawlClientTest {
                 request -> ScriptedMember.problem(request, 401, AccessError.TOKEN_UNKNOWN));
         PawlClient pawl = PawlClient.connect(killed.address() + "," + other.address())) {
       assertFault(() -> pawl.put(PATH, "a")).hasMessageStartingWith("OUTCOME_UNKNOWN");
+    }
+  }
+
+  @Test
+  void a_throttled_write_is_not_retried_if_the_refusal_could_arrive_after_the_timeout() {
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    try (ScriptedMember member =
+            ScriptedMember.start(
+                request -> {
+                  // Like a real member, it holds further refusals back until Retry-After.
+                  if (isFirst.getAndSet(false)) {
+                    request.getResponseHeaders().set("Retry-After", "60");
+                    ScriptedMember.problem(request, 429, RequestError.AUDIT_THROTTLED);
+                  }
+                });
+        PawlClient pawl = PawlClient.connect(member.address())) {
+      assertFault(() -> pawl.put(PATH, "a")).hasMessageStartingWith("AUDIT_THROTTLED");
     }
   }
 
