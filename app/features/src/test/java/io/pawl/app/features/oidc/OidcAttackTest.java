@@ -80,6 +80,16 @@ class OidcAttackTest extends ProviderFixture {
   }
 
   @Test
+  void a_console_on_localhost_has_a_redirect_uri_for_each_method() {
+    String console = "http://localhost:8200/ui/vault/auth/%s/oidc/callback";
+    enable("oidc", corporate, console.formatted("oidc"));
+    enable("partner", partner, console.formatted("partner"), console.formatted("oidc"));
+
+    proxy.get(callback("partner", partner, console.formatted("partner"))).expect(200);
+    proxy.get(callback("partner", partner, console.formatted("oidc"))).expect(400, "auth/oidc/");
+  }
+
+  @Test
   void callbacks_that_cannot_reach_the_provider_do_not_block_logins_from_their_address() {
     enable("oidc", corporate, CLI);
     String used = callback("oidc", corporate, CLI);

@@ -29,8 +29,10 @@ final class RedirectOwners {
       Comparator.comparing((Mount method) -> !method.path().equals(Mount.AUTH + "oidc/"))
           .thenComparingLong(Mount::id);
 
+  /** Excludes the console, which has a path for each method, and checks it. */
   private static final Pattern LOOPBACK =
-      Pattern.compile("https?://(?:localhost|127(?:\\.\\d+){3}|\\[::1])((?::\\d+)?)(?:/.*)?");
+      Pattern.compile(
+          "https?://(?:localhost|127(?:\\.\\d+){3}|\\[::1])((?::\\d+)?)(?:/(?!ui/).*)?");
 
   private RedirectOwners() {}
 
