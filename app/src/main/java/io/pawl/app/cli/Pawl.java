@@ -196,6 +196,11 @@ public final class Pawl extends PawlCommand {
 
   /** Converts every failure to an exit code, except {@code OUTPUT_FAILED}, which it throws. */
   private static int execute(Console console, String... args) {
+    // The JVM puts U+FFFD in place of what it cannot decode, which would alter a secret or a path.
+    if (Stream.of(args).anyMatch(argument -> argument.contains("\uFFFD"))) {
+      console.warn("An argument is not text in this locale. For UTF-8, set LC_ALL=C.UTF-8.");
+      return ExitCode.USAGE.code();
+    }
     boolean json = false;
     try {
       List<CommandLine> parsed = commandLine(args).parseArgs(args).asCommandLineList();

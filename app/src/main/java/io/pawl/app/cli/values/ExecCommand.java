@@ -15,6 +15,7 @@ import io.pawl.app.cli.command.Console;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -170,9 +171,21 @@ public final class ExecCommand extends ClusterCommand {
     if (text.indexOf('\0') >= 0) {
       throw INPUT_MALFORMED.fault("The variable %s would contain a NUL character.", variable);
     }
+    // ProcessBuilder would silently replace the characters with question marks.
+    if (!environmentCharset().newEncoder().canEncode(text)) {
+      throw INPUT_MALFORMED.fault(
+          "This locale cannot represent the value of %s. Set LC_ALL=C.UTF-8.", variable);
+    }
     if (variables.put(variable, text) != null) {
       throw INPUT_MALFORMED.fault("More than one value maps to the variable %s.", variable);
     }
+  }
+
+  /** The encoding in which the JDK passes variables to a child process. */
+  private static Charset environmentCharset() {
+    return Runtime.version().feature() < 18
+        ? Charset.defaultCharset()
+        : Charset.forName(System.getProperty("sun.jnu.encoding"));
   }
 
   private static String text(String name, Bytes content) {
