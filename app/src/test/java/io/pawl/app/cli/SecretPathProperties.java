@@ -151,6 +151,8 @@ final class SecretPathProperties {
     assertSuggestsTheDefaultMount(exec("--env=A=app/db", "true"));
     assertSuggestsTheDefaultMount(fromBackup(backUp(), "list", "app/db"));
     assertThat(run("", "list", "team/a").err()).contains("Did you mean team/a/?");
+    assertSuggestsTheDefaultMount(run("", "get", "/secret/app/db"));
+    assertSuggestsTheDefaultMount(run("", "get", "/app/db"));
   }
 
   private static void assertSuggestsTheDefaultMount(Output output) {

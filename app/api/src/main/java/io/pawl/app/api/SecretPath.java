@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.api;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.collect.Iterables;
 import java.util.Collection;
 import java.util.Optional;
@@ -23,7 +24,7 @@ public record SecretPath(String text) {
     return text.contains("/") ? text.substring(root().length()) : "";
   }
 
-  /** The one of these mounts that the path starts with. */
+  /** Returns the mount that the path starts with, if it is one of these. */
   public Optional<String> mountAmong(Collection<String> mounts) {
     return mounts.stream().filter((root() + rest())::startsWith).findFirst();
   }
@@ -40,6 +41,13 @@ public record SecretPath(String text) {
   }
 
   private Optional<String> correction(Collection<String> mounts) {
+    if (text.startsWith("/")) {
+      SecretPath relative = new SecretPath(CharMatcher.is('/').trimLeadingFrom(text));
+      return relative
+          .mountAmong(mounts)
+          .map(mount -> relative.text)
+          .or(() -> relative.correction(mounts));
+    }
     if (mounts.contains(text + "/")) {
       return Optional.of(text + "/");
     }

@@ -69,7 +69,7 @@ public enum RequestError implements Sentinel {
   NAME_MALFORMED(
       Kind.INVALID,
       "The name is invalid.",
-      "Use 1 to 512 bytes of UTF-8 without control characters, such as app/db/password.");
+      "After the mount, use 1 to 512 bytes of UTF-8 without control characters.");
 
   private final Definition definition;
 
