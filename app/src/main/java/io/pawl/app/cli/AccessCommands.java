@@ -34,20 +34,28 @@ import picocli.CommandLine.Parameters;
 final class AccessCommands {
   private AccessCommands() {}
 
+  /** Only warns, because a secret may have such a path. */
+  private static void warnIfFromPolicy(String path, String advice, Console console) {
+    if (path.matches(".*/(data|metadata)/.*") || path.endsWith("*")) {
+      console.warn(
+          "Warning: %s is taken literally, as a path of secrets. %s".formatted(path, advice));
+    }
+  }
+
   /** A command that changes the rules of a single principal. */
   abstract static class PrincipalCommand extends ClusterCommand {
     @Parameters(
         paramLabel = "PRINCIPAL",
         description =
-            "Name in a client certificate or token, role, or person. principal:NAME is never a person.")
+            "Name of a client certificate or a token, a role, or a person. principal:NAME never means a person.")
     String principal = "";
 
-    /** Prints the warnings about a change, and returns whom it concerns. */
+    /** Prints the warnings about a change, and returns the principal that the name resolved to. */
     final String report(AccessApi.Changed change, Console console) {
       change.warnings().orElse(List.of()).forEach(console::warn);
       if (change.principal().isEmpty()) {
         console.warn(
-            "This member runs an older release, which knows no people, and does not list the tokens that a denial leaves working.");
+            "This member runs an older release, which does not tell people apart, or list the tokens that a denial leaves working.");
       }
       return change.principal().orElse(principal);
     }
@@ -82,7 +90,7 @@ final class AccessCommands {
       public String toString() {
         String who = AccessApi.describe(principal, person);
         return level == null
-            ? who + " is no longer denied"
+            ? who + " is not denied"
             : "%s may %s %s".formatted(who, level, prefix);
       }
     }
@@ -97,6 +105,7 @@ final class AccessCommands {
             "Missing PREFIX. Specify which values %s may %s.".formatted(principal, level));
       } else {
         change = pawl.access().allow(principal, level, prefix);
+        warnIfFromPolicy(prefix, "Unlike a policy, a prefix needs no data/ and no *.", console);
       }
       return Stream.of(new Allowed(report(change, console), change.person(), level, prefix));
     }
@@ -252,13 +261,12 @@ final class AccessCommands {
     @Option(
         names = "--policy-path",
         description =
-            "Take PATH as policies have it, such as transit/encrypt/orders or secret/destroy/db.")
+            "PATH is a path in a policy, such as transit/encrypt/orders or secret/destroy/db.")
     private boolean isPolicyPath;
 
     private record Explained(String path, AccessApi.Explanation access) {
       @Override
       public String toString() {
-
         return "%s has the policies %s.\n%s"
             .formatted(
                 AccessApi.describe(access.principal(), access.person()),
@@ -323,10 +331,8 @@ final class AccessCommands {
           isPolicyPath
               ? pawl.access().explainPolicyPath(principal, path)
               : pawl.access().explain(principal, path);
-      if (!isPolicyPath && path.matches(".*/(data|metadata)/.*")) {
-        console.warn(
-            "Warning: %s is taken as the path of a secret. If it is from a policy, add --policy-path."
-                .formatted(path));
+      if (!isPolicyPath) {
+        warnIfFromPolicy(path, "If it is from a policy, add --policy-path.", console);
       }
       boolean isToken = Token.isAccessor(principal.replaceFirst("^auth/token/", ""));
       if (!isToken && !access.denied() && access.person().isEmpty()) {

@@ -184,10 +184,22 @@ These rules also match, but do not count:
     assertThat(pawl("deny", "alice", "secret/app/").err()).startsWith("RULE_UNKNOWN: ");
     pawl("deny", "alice");
     assertThat(pawl("access", "list", "alice").out()).isEqualTo("alice  denied\n");
-    assertThat(pawl("allow", "alice").out()).isEqualTo("alice is no longer denied\n");
+    assertThat(pawl("allow", "alcie").err()).contains("Nothing has changed");
+    assertThat(pawl("allow", "alice")).isEqualTo(new Output(0, "alice is not denied\n", ""));
     assertThat(pawl("access", "list").out()).isEmpty();
     assertThat(pawl("access", "list", "alice").out()).isEqualTo("alice  no rules\n");
     assertThat(pawl("allow", "alice", "read").err()).contains("Missing PREFIX.");
+  }
+
+  @Test
+  void a_prefix_in_the_syntax_of_a_policy_gets_a_warning() {
+    for (String prefix : List.of("secret/app/*", "secret/data/app/", "secret/metadata/app/")) {
+      assertThat(pawl("allow", "bob", "read", prefix).err())
+          .contains(prefix + " is taken literally");
+      pawl("deny", "bob", prefix);
+    }
+    assertThat(pawl("allow", "bob", "read", "secret/database/").err()).isEmpty();
+    pawl("deny", "bob", "secret/database/");
   }
 
   @Test

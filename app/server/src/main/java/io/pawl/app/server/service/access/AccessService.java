@@ -211,7 +211,7 @@ public final class AccessService {
                             done,
                             principal,
                             List.of(),
-                            warnings(principal, context.unguardedState()))));
+                            warnings(principal, isGrant, context.unguardedState()))));
   }
 
   private static void requireGrantee(NamedPrincipal principal, Context context) {
@@ -223,8 +223,16 @@ public final class AccessService {
         "This principal has no policy of its own. Change the policies of its role or token instead.");
   }
 
-  private static List<String> warnings(NamedPrincipal principal, State state) {
-    return !principal.isKnown() && principal.looksLikeDisplayName(state)
+  private static List<String> warnings(NamedPrincipal principal, boolean isGrant, State state) {
+    if (principal.isKnown()) {
+      return List.of();
+    }
+    if (!isGrant) {
+      return List.of(
+          "Nothing has changed, because no rule, token or role has the principal %s. `pawl access list` shows who is denied."
+              .formatted(principal));
+    }
+    return principal.looksLikeDisplayName(state)
         ? List.of(
             "No person with a token or a rule is called %s, so this concerns only a certificate or a token of that name. Name a person by their principal, auth/METHOD/sub:SUBJECT."
                 .formatted(principal))
