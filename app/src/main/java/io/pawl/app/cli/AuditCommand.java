@@ -115,6 +115,9 @@ final class AuditCommand extends PawlCommand {
           "No record has the path %s. A path starts with its mount: try --name %s"
               .formatted(name, meant.get()));
     }
+    if (entries.isEmpty()) {
+      console.warn("No record matches.");
+    }
     return entries.stream().sorted(Comparator.comparing(AuditRecord::time));
   }
 
@@ -159,7 +162,9 @@ final class AuditCommand extends PawlCommand {
         "Cannot read all of %s: %s. Copy it again, or leave it out.".formatted(file, cause));
   }
 
-  /** Also adds the entry's principal to those that answer to the name. */
+  /**
+   * Whether the caller made a request. Collects in {@code callers} every principal that matches.
+   */
   private static boolean isFrom(
       String caller, AuditRecord entry, Map<String, Optional<String>> callers) {
     if (Person.answersTo(caller, entry.principal(), entry.displayName())) {

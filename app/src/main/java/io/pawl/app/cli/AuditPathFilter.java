@@ -12,9 +12,10 @@ import java.util.Optional;
 final class AuditPathFilter {
   private final String prefix;
 
-  /** Whether a request has reached a mount through a path with the prefix's first segment. */
+  /** Whether a record shows that the prefix starts with a mount. */
   private boolean hasSeenMount;
 
+  /** The prefix behind a mount, once a record has it in the middle of a path. */
   private Optional<String> withMount = Optional.empty();
 
   AuditPathFilter(String prefix) {
@@ -57,7 +58,7 @@ final class AuditPathFilter {
     return false;
   }
 
-  /** The prefix with its mount, if the records have it only in the middle of their paths. */
+  /** What the user probably meant, if the prefix seems to lack its mount. */
   Optional<String> suggestion() {
     return hasSeenMount ? Optional.empty() : withMount;
   }

@@ -132,7 +132,7 @@ final class AuditCommandTest {
         .hasLineCount(1)
         .contains("team/kv/app/db");
     assertThat(Output.of("audit", file, "--name", "secret/unused"))
-        .isEqualTo(new Output(0, "", ""));
+        .isEqualTo(new Output(0, "", "No record matches.\n"));
     assertThat(Output.of("audit", file, "--name", "app/"))
         .matches(output -> output.code() == 2 && output.err().contains("try --name secret/app/."));
   }
