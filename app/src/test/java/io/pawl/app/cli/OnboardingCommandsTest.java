@@ -268,6 +268,12 @@ final class OnboardingCommandsTest {
   }
 
   @Test
+  void the_api_command_prints_a_token_that_it_creates() {
+    assertThat(operator("api post auth/token/create", "{\"policies\": [\"default\"]}"))
+        .contains("\"client_token\":\"pawl_");
+  }
+
+  @Test
   void a_certificate_name_can_be_denied_by_force() {
     assertThat(user("deny ivan").err()).containsOnlyOnce("force");
 

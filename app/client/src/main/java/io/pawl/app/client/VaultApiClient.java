@@ -109,15 +109,15 @@ public final class VaultApiClient {
     return get(target(path) + "?list=true").orElse(Data.EMPTY).strings("keys");
   }
 
-  /** Writes to a path, and returns the response's {@code data}, which is usually empty. */
+  /** Writes to a path. Returns the response's {@code auth}, if any, or else its {@code data}. */
   @CanIgnoreReturnValue
   public Data write(String path, Map<?, ?> fields) {
-    return dataOf(transport.send(Call.vaultPost(path, fields)));
+    return resultOf(transport.send(Call.vaultPost(path, fields)));
   }
 
   /** Like {@link #write}, for an endpoint that changes nothing, such as {@code oidc/auth_url}. */
   public Data query(String path, Map<?, ?> fields) {
-    return dataOf(transport.sendQuery(Call.vaultPost(path, fields)));
+    return resultOf(transport.sendQuery(Call.vaultPost(path, fields)));
   }
 
   public void delete(String path) {
@@ -126,7 +126,7 @@ public final class VaultApiClient {
 
   /** Logs in once, and returns the response's {@code auth}. This client does not use the token. */
   public Data logIn(Login login) {
-    return reported(transport.sendQuery(login.request())).auth().map(Data::of).orElse(Data.EMPTY);
+    return resultOf(transport.sendQuery(login.request()));
   }
 
   /**
@@ -141,10 +141,7 @@ public final class VaultApiClient {
         parameters.entrySet().stream()
             .map(it -> Call.encodeQuery(it.getKey()) + "=" + Call.encodeQuery(it.getValue()))
             .collect(joining("&", "?", ""));
-    return reported(transport.sendOnce(Call.vault("GET", target(path) + query, Bytes.EMPTY)))
-        .auth()
-        .map(Data::of)
-        .orElse(Data.EMPTY);
+    return resultOf(transport.sendOnce(Call.vault("GET", target(path) + query, Bytes.EMPTY)));
   }
 
   private static String target(String path) {
@@ -160,15 +157,12 @@ public final class VaultApiClient {
     return bodyOf(response).data().map(Data::of);
   }
 
-  private Data dataOf(HttpResponse<byte[]> response) {
-    return reported(response).data().map(Data::of).orElse(Data.EMPTY);
-  }
-
-  private Body reported(HttpResponse<byte[]> response) {
+  /** Reports a response's warnings, and returns its token, if it has one, or else its data. */
+  private Data resultOf(HttpResponse<byte[]> response) {
     requireSuccess(response);
     Body body = bodyOf(response);
     body.warnings().orElse(List.of()).forEach(warnings);
-    return body;
+    return body.auth().or(body::data).map(Data::of).orElse(Data.EMPTY);
   }
 
   static Data authOf(HttpResponse<byte[]> response) {
