@@ -19,6 +19,7 @@ import io.pawl.app.server.ScriptedFollower;
 import io.pawl.app.server.Server;
 import io.pawl.app.server.pipeline.MemoryBudget.Lease;
 import io.pawl.app.server.ports.AuditRecord;
+import io.pawl.app.server.service.access.TokenListing;
 import io.pawl.app.server.service.access.TokenRef;
 import io.pawl.app.server.service.cluster.MembershipService;
 import io.pawl.app.server.state.policy.Capability;
@@ -250,7 +251,7 @@ final class PipelineTest {
             .secret();
 
     assertThat(follower.run(token(secret), put("second"))).isInstanceOf(Outcome.Success.class);
-    assertThat(follower.succeed(member.tokens.list(Bytes.EMPTY)).tokens()).hasSize(2);
+    assertThat(follower.succeed(TokenListing.page(Bytes.EMPTY)).tokens()).hasSize(2);
   }
 
   @Test
@@ -288,7 +289,7 @@ final class PipelineTest {
           resultOf(follower.run(caller, KEY, 0, () -> member.tokens.revoke(new TokenRef.Self())));
     }
 
-    assertThat(follower.succeed(member.tokens.list(Bytes.EMPTY)).tokens()).isEmpty();
+    assertThat(follower.succeed(TokenListing.page(Bytes.EMPTY)).tokens()).isEmpty();
   }
 
   @Test

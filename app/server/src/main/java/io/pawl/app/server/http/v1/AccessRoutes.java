@@ -13,6 +13,7 @@ import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.AccessService;
+import io.pawl.app.server.service.access.TokenListing;
 import io.pawl.app.server.service.access.TokenRef;
 import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.state.policy.Identity;
@@ -56,7 +57,7 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
   private Operation<Response> listTokens(Call call) {
     String after = call.parameter("after").orElse("");
     checkArgument(after.matches("([0-9a-f]{64})?"), "?after must be the next field of a page.");
-    return tokens.list(Bytes.ofHex(after)).map(AccessRoutes::tokenList);
+    return TokenListing.page(Bytes.ofHex(after)).map(AccessRoutes::tokenList);
   }
 
   private Operation<Response> createToken(Call call) {
@@ -115,7 +116,7 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
     return items.isEmpty() ? Optional.empty() : Optional.of(items);
   }
 
-  private static Response tokenList(TokenService.Listing page) {
+  private static Response tokenList(TokenListing page) {
     return Response.json(
         new AccessApi.TokenList(
             Lists.transform(page.tokens(), AccessRoutes::token), page.next().map(Bytes::toHex)));

@@ -8,6 +8,7 @@ import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
 import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.service.access.TokenListing;
 import io.pawl.app.server.service.access.TokenRef;
 import io.pawl.app.server.service.access.TokenRequest;
 import io.pawl.app.server.service.access.TokenService;
@@ -103,7 +104,7 @@ public record TokenRoutes(TokenService tokens) {
     routes.add(
         "LIST",
         PATH + "accessors",
-        call -> tokens.accessors().map(keys -> VaultResponse.data(Map.of("keys", keys))));
+        call -> TokenListing.accessors().map(keys -> VaultResponse.data(Map.of("keys", keys))));
     for (String suffix : List.of("", "-accessor", "-self")) {
       routes.post(PATH + "renew" + suffix, this::renew);
       routes.post(PATH + "revoke" + suffix, this::revoke);

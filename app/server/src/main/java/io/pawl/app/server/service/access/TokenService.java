@@ -6,7 +6,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.io.BaseEncoding;
 import io.pawl.app.api.error.AccessError;
-import io.pawl.app.api.error.RequestError;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.mount.TokenMount;
@@ -24,7 +23,6 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.Page;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Entropy;
 import java.time.Duration;
@@ -32,13 +30,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
-/** Issues, renews, lists and revokes tokens. The cluster stores only their digests. */
+/** Issues, renews and revokes tokens. The cluster stores only their digests. */
 public record TokenService(Entropy entropy) {
-  /** Vault's listing is not paginated, so it is refused beyond this many stored tokens. */
-  public static final int MAX_LISTED_ACCESSORS = 5000;
-
   static final String PATH = "auth/token/";
   private static final String SECRET_PREFIX = "pawl_";
   private static final int SECRET_BYTES = 24;
@@ -53,7 +47,7 @@ public record TokenService(Entropy entropy) {
    */
   public record Lease(
       Token token, SortedSet<PolicyName> groupPolicies, long now, List<String> warnings) {
-    private static Lease of(Token token, long now, Context context) {
+    static Lease of(Token token, long now, Context context) {
       return new Lease(
           token, token.identity().groupPolicies(context.unguardedState()), now, List.of());
     }
@@ -87,13 +81,6 @@ public record TokenService(Entropy entropy) {
       return token().toString();
     }
   }
-
-  /**
-   * A part of the list of valid tokens.
-   *
-   * @param next the digest after which the listing continues
-   */
-  public record Listing(List<Lease> tokens, Optional<Bytes> next) {}
 
   /** Issues a token to a named principal. It has no parent. */
   public Operation<Issued> create(TokenSpec spec) {
@@ -373,48 +360,5 @@ public record TokenService(Entropy entropy) {
 
   static <T> Operation<T> withAccessor(TokenRef ref, Operation<T> operation) {
     return ref.resource().map(operation::withResources).orElse(operation);
-  }
-
-  /** Lists the valid tokens whose digests follow {@code after}. */
-  public Operation<Listing> list(Bytes after) {
-    return listing(context -> list(after, context.now(), context));
-  }
-
-  /** Lists the accessors of all valid tokens. */
-  public Operation<List<String>> accessors() {
-    return listing(context -> accessors(context.state(), context.now()));
-  }
-
-  private static <T> Operation<T> listing(Function<Context, T> scan) {
-    String path = PATH + "accessors/";
-    return Operation.read(
-            "token.list",
-            Permission.on(path, Capability.LIST),
-            context -> context.blocking(() -> scan.apply(context)))
-        .requiring(Permission.on(path, Capability.SUDO))
-        .evenIfAuditFails();
-  }
-
-  private static List<String> accessors(State state, long now) {
-    List<Optional<String>> stored =
-        TokenTable.all(state)
-            .limit(MAX_LISTED_ACCESSORS + 1)
-            .map(token -> Optional.of(token.accessor()).filter(id -> isUsable(token, state, now)))
-            .toList();
-    if (stored.size() > MAX_LISTED_ACCESSORS) {
-      throw RequestError.DIRECTORY_TOO_LARGE.fault(
-          "There are more than %s tokens.", MAX_LISTED_ACCESSORS);
-    }
-    return stored.stream().flatMap(Optional::stream).toList();
-  }
-
-  private static Listing list(Bytes after, long now, Context context) {
-    Page<Token> page = TokenTable.list(context.state(), after, Page.MAX_ITEMS);
-    return new Listing(
-        page.items().stream()
-            .filter(token -> isUsable(token, context.state(), now))
-            .map(token -> Lease.of(token, now, context))
-            .toList(),
-        page.next(Token::digest));
   }
 }

@@ -7,7 +7,7 @@ import io.pawl.app.server.AccessFixtures;
 import io.pawl.app.server.http.InMemoryApi;
 import io.pawl.app.server.http.InMemoryApi.Client;
 import io.pawl.app.server.http.InMemoryApi.Reply;
-import io.pawl.app.server.service.access.TokenService;
+import io.pawl.app.server.service.access.TokenListing;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Rule;
 import io.pawl.app.server.state.token.Token;
@@ -301,9 +301,9 @@ final class TokenApiTest {
   @Test
   @Tag("faults")
   void the_list_of_accessors_is_complete_or_refused() {
-    addTokens(0, TokenService.MAX_LISTED_ACCESSORS);
+    addTokens(0, TokenListing.MAX_LISTED_ACCESSORS);
     assertThat((List<?>) operator.send("LIST", "auth/token/accessors", "").field("data.keys"))
-        .hasSize(TokenService.MAX_LISTED_ACCESSORS);
+        .hasSize(TokenListing.MAX_LISTED_ACCESSORS);
 
     addTokens(-1, 0);
     operator.send("LIST", "auth/token/accessors", "").expect(422, "pawl token list");

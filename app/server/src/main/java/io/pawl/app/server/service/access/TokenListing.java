@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.service.access;
+
+import static io.pawl.app.server.service.access.TokenService.isUsable;
+
+import io.pawl.app.api.error.RequestError;
+import io.pawl.app.server.pipeline.Context;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.service.access.TokenService.Lease;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Permission;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.app.server.state.token.TokenTable;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.row.Page;
+import io.pawl.domain.wire.Bytes;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * A page of the valid tokens.
+ *
+ * @param next the digest after which the listing continues
+ */
+public record TokenListing(List<Lease> tokens, Optional<Bytes> next) {
+  /** Vault's listing is not paginated, so it is refused beyond this many stored tokens. */
+  public static final int MAX_LISTED_ACCESSORS = 5000;
+
+  /** Lists the valid tokens whose digests follow {@code after}. */
+  public static Operation<TokenListing> page(Bytes after) {
+    return listing(context -> page(after, context.now(), context));
+  }
+
+  /** Lists the accessors of all valid tokens. */
+  public static Operation<List<String>> accessors() {
+    return listing(context -> accessors(context.state(), context.now()));
+  }
+
+  private static <T> Operation<T> listing(Function<Context, T> scan) {
+    String path = TokenService.PATH + "accessors/";
+    return Operation.read(
+            "token.list",
+            Permission.on(path, Capability.LIST),
+            context -> context.blocking(() -> scan.apply(context)))
+        .requiring(Permission.on(path, Capability.SUDO))
+        .evenIfAuditFails();
+  }
+
+  private static List<String> accessors(State state, long now) {
+    List<Optional<String>> stored =
+        TokenTable.all(state)
+            .limit(MAX_LISTED_ACCESSORS + 1)
+            .map(token -> Optional.of(token.accessor()).filter(id -> isUsable(token, state, now)))
+            .toList();
+    if (stored.size() > MAX_LISTED_ACCESSORS) {
+      throw RequestError.DIRECTORY_TOO_LARGE.fault(
+          "There are more than %s tokens.", MAX_LISTED_ACCESSORS);
+    }
+    return stored.stream().flatMap(Optional::stream).toList();
+  }
+
+  private static TokenListing page(Bytes after, long now, Context context) {
+    Page<Token> page = TokenTable.list(context.state(), after, Page.MAX_ITEMS);
+    return new TokenListing(
+        page.items().stream()
+            .filter(token -> isUsable(token, context.state(), now))
+            .map(token -> Lease.of(token, now, context))
+            .toList(),
+        page.next(Token::digest));
+  }
+}
