@@ -309,7 +309,7 @@ public final class Pawl extends PawlCommand {
     return ExitCode.of(sentinel).code();
   }
 
-  /** Returns whether the reader closed the pipe early, as in {@code pawl list | head -1}. */
+  /** Returns whether the reader closed the pipe early, as in {@code pawl help | head -1}. */
   private static boolean isClosedPipe(Fault outputFailure) {
     // Java has no exception type for EPIPE, so match the C library's message.
     return Ascii.toLowerCase(outputFailure.detail()).contains("broken pipe");

@@ -147,7 +147,7 @@ public final class AccessControl {
         principal, KvMountTable.read(transport).policyPath(new SecretPath(path)));
   }
 
-  /** Like {@link #explain}, for any path as policies have it, such as {@code transit/encrypt/k}. */
+  /** Like {@link #explain}, for a path in a policy, such as {@code transit/encrypt/k}. */
   public AccessApi.Explanation explainPolicyPath(String principal, String path) {
     return transport.read(
         AccessApi.Explanation.class,

@@ -83,7 +83,7 @@ record KvMountTable(ImmutableSortedMap<String, String> versions) {
     return mount + (isVersioned(mount) ? section : "") + name;
   }
 
-  /** Finds the grants among a principal's rules. */
+  /** Translates a principal's rules back into the grants of {@link AccessControl#allow}. */
   AccessControl.Grants grantsOf(AccessApi.PrincipalRules principal) {
     List<AccessApi.Grant> grants = new ArrayList<>();
     List<PathRule> others = new ArrayList<>(principal.rules());

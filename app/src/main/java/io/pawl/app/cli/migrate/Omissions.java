@@ -20,7 +20,7 @@ public record Omissions(Pass pass, String mount) {
   public void run() {
     forEachMount("sys/mounts", this::reportEngine);
     forEachMount("sys/auth", (path, type) -> reportLoginMethod("auth/" + path, type));
-    reportEntries("identity/group/name/", "Groups are not copied. Recreate it.");
+    reportEntries("identity/group/name/", "Groups are not copied. Recreate this one.");
   }
 
   private void reportEngine(String path, String type) {
@@ -39,7 +39,7 @@ public record Omissions(Pass pass, String mount) {
       reportEntries(path + "roles/", "Pawl has no token roles.");
     } else {
       pass.report(Status.SKIPPED, path, "A login method of type %s is not copied.".formatted(type));
-      reportEntries(path + "role/", "Roles are not copied. Recreate it.");
+      reportEntries(path + "role/", "Roles are not copied. Recreate this one.");
     }
   }
 

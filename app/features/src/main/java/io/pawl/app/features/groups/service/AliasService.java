@@ -2,7 +2,7 @@
 package io.pawl.app.features.groups.service;
 
 import static com.google.common.base.Preconditions.checkArgument;
-import static io.pawl.app.features.groups.service.GroupService.controlled;
+import static io.pawl.app.features.groups.service.GroupService.requireControlOf;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.features.groups.state.Group;
@@ -74,9 +74,9 @@ public record AliasService(GroupService groups) {
       Group.Alias alias, Optional<Group> from, Group to, Context.Write context) {
     // This lookup guards the proposal, so that a disabled method cannot gain an alias.
     checkArgument(alias.mount(context.state()).isPresent(), "The login method has been disabled.");
-    Group owner = controlled(to, context).with(alias);
+    Group owner = requireControlOf(to, context).with(alias);
     List<Group> changed =
-        from.map(it -> List.of(controlled(it, context).withoutAlias(), owner))
+        from.map(it -> List.of(requireControlOf(it, context).withoutAlias(), owner))
             .orElse(List.of(owner));
     return context
         .propose(new GroupChange.Put(changed))
@@ -126,7 +126,7 @@ public record AliasService(GroupService groups) {
             context ->
                 completedFuture(
                     ref.find(context.unguardedState())
-                        .flatMap(group -> controlled(group, context).alias())
+                        .flatMap(group -> requireControlOf(group, context).alias())
                         .map(alias -> new GroupChange.DeleteAlias(alias.id()))))
         .withResources(ref.path())
         .evenIfAuditFails();

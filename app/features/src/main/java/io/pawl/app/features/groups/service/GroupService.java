@@ -106,7 +106,8 @@ public record GroupService(Entropy entropy) {
                   ref.selector() == GroupTable.Selector.NAME
                       ? ref.find(context.state()).orElseGet(() -> create(newId, ref.value(), edit))
                       : ref.existing(context.state());
-              Group edited = controlled(edit.applyTo(controlled(current, context)), context);
+              Group edited =
+                  requireControlOf(edit.applyTo(requireControlOf(current, context)), context);
               // Someone else may have prepared the group, with an alias that admits them.
               checkArgument(
                   current.grantsRoot() || !edited.grantsRoot() || current.alias().isEmpty(),
@@ -140,13 +141,15 @@ public record GroupService(Entropy entropy) {
             context ->
                 completedFuture(
                     ref.find(context.unguardedState())
-                        .map(group -> new GroupChange.Delete(controlled(group, context).id()))))
+                        .map(
+                            group ->
+                                new GroupChange.Delete(requireControlOf(group, context).id()))))
         .withResources(ref.path())
         .evenIfAuditFails();
   }
 
-  /** Returns a group that the caller may change. Only operators may change one of operators. */
-  static Group controlled(Group group, Context.Read context) {
+  /** Returns the group, or fails if it grants {@code root} and the caller is not an operator. */
+  static Group requireControlOf(Group group, Context.Read context) {
     if (group.grantsRoot() || GroupTable.grantsRoot(context.state(), group.id())) {
       context.require(Permission.OPERATOR);
     }

@@ -25,7 +25,6 @@ public final class ValueGrants {
   /** Adds the rules for a level of access to the values under a prefix. */
   public Operation<AccessService.Changed> allow(
       String principal, Level level, Mount mount, String prefix) {
-
     List<Rule> added = rules(level, mount, prefix);
     return AccessService.editOwnPolicy(
             "access.allow",

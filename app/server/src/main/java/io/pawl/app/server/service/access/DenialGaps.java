@@ -81,7 +81,6 @@ record DenialGaps(String given, NamedPrincipal denied, State state, long now) {
     if (person.isPresent() && Person.methodOf(denied.name()).isPresent()) {
       return false;
     }
-
     String label = person.map(Person::displayName).orElse(token.spec().displayName());
     return Stream.of(given, denied.person().orElse(denied.name()))
         .anyMatch(name -> standsFor(name, label, token.identity().name()));

@@ -40,7 +40,9 @@ public record NamedPrincipal(String name, Optional<String> person, boolean isKno
   enum Unknown {
     /** It may be a person's display name, with or without the prefix of the login method. */
     MAY_BE_PERSON,
-    /** Only a whole display name selects a person, who could else attract a certificate's grant. */
+    /**
+     * Requires the prefix, so that a person's choice of name cannot divert a certificate's grant.
+     */
     MAY_BE_GRANTEE,
     IS_PRINCIPAL
   }
