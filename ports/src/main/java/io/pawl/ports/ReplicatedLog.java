@@ -67,7 +67,8 @@ public interface ReplicatedLog extends AutoCloseable {
    *     {@code RELEASE_TOO_OLD} if the cluster is beyond it, or is being upgraded beyond it
    * @param wasMember whether the node has been a member before. If so, and it has since been
    *     removed, it is refused with {@code MEMBER_REMOVED} instead of being added again
-   * @return the index of the last entry that the node has acknowledged
+   * @return the index of the last committed entry that the node has acknowledged. Unlike a later
+   *     entry, it cannot have been truncated since
    */
   CompletableFuture<Long> join(Member node, ClusterVersion supported, boolean wasMember);
 

@@ -98,7 +98,7 @@ final class MembershipChanges {
   /**
    * Advances the process of adding a node by one step.
    *
-   * @return the last index that the node has acknowledged, once it is a member
+   * @return the last committed index that the node has acknowledged, once it is a member
    * @throws Fault if the change is still in progress or was refused
    */
   synchronized long join(Member node, ClusterVersion supported, boolean wasMember) {
@@ -112,7 +112,8 @@ final class MembershipChanges {
         if (!hasSameAddresses(existing, joining)) {
           throw startChange(current, withAddresses(current, joining));
         }
-        return confirmation.matchIndex(existing.getId());
+        long committed = division.getRaftLog().getLastCommittedIndex();
+        return Math.min(committed, confirmation.matchIndex(existing.getId()));
       }
     }
     if (wasMember) {

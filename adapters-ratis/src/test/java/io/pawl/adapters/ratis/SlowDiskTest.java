@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.ports.Member;
 import io.pawl.ports.MemberRole;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -60,6 +63,38 @@ final class SlowDiskTest {
       cluster.append(2);
       await(() -> logs.stream().allMatch(log -> log.problem().isEmpty()));
     }
+  }
+
+  /** A later leader may truncate the others, and the member would seem to have lost them. */
+  @Test
+  void a_member_is_held_only_to_the_committed_entries_that_it_acknowledged() {
+    try (TestCluster cluster = TestCluster.startedWithUniqueIds(directory, 4)) {
+      cluster.append(1);
+      RatisLog leader = cluster.log(cluster.awaitLeader());
+      List<Member> followers = cluster.awaitFollowers().stream().map(cluster::member).toList();
+      try (SlowSyncs syncs = new SlowSyncs(Deadline.TIMEOUT)) {
+        followers.stream().skip(1).forEach(syncs::add);
+        var unused = leader.propose(proposal(2));
+
+        await(
+            () -> {
+              long acknowledged =
+                  Deadline.join(
+                      leader
+                          .join(followers.get(0), ClusterVersion.INITIAL, /* wasMember= */ true)
+                          .exceptionally(refused -> 0L));
+              assertThat(acknowledged).isLessThanOrEqualTo(highestCommit(cluster));
+              return leader.problem().isPresent() || leader.status().role() != MemberRole.LEADER;
+            });
+      }
+    }
+  }
+
+  private static long highestCommit(TestCluster cluster) {
+    return Stream.of("n1", "n2", "n3", "n4")
+        .mapToLong(name -> cluster.log(name).status().committed())
+        .max()
+        .orElseThrow();
   }
 
   @Test
