@@ -25,7 +25,7 @@ public final class AuditTarget implements FuzzTarget {
 
   public AuditTarget(Path scratch) {
     file = scratch.resolve("audit.log");
-    new CommandLine(command).parseArgs(file.toString(), "--name", "app/");
+    new CommandLine(command).parseArgs(file.toString(), "--name", "secret/app/");
   }
 
   @Override
@@ -53,7 +53,13 @@ public final class AuditTarget implements FuzzTarget {
     Files.write(file, Bytes.utf8("\n").concat(input).toArray());
     OutputStream discarded = OutputStream.nullOutputStream();
     Console console = new Console(InputStream.nullInputStream(), discarded, discarded);
-    for (AuditRecord record : command.run(console).toList()) {
+    List<AuditRecord> found;
+    try {
+      found = command.run(console).toList();
+    } catch (CommandLine.ParameterException suggestion) {
+      return; // The log has the path only under another mount.
+    }
+    for (AuditRecord record : found) {
       assertThat(record.toString()).doesNotContainPattern("[\\x00-\\x1f\\x7f-\\x9f]");
       assertThat(Json.read(Json.write(record), AuditRecord.class)).isEqualTo(record);
     }
