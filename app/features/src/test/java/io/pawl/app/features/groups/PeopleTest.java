@@ -192,6 +192,58 @@ final class PeopleTest {
     assertThat(denied.body()).doesNotContain(alice.text("id"), unrelated);
   }
 
+  private static Reply createOperator(Client creator, String name) {
+    return creator.post("tokens", "name", name, "operator", true);
+  }
+
+  @Test
+  void a_denial_lists_what_was_created_through_a_credential_that_is_gone() {
+    Client alice = api.withToken(createOperator(operator, "alice").text("token"));
+    Reply first = createOperator(alice, "first");
+    Reply second = createOperator(api.withToken(first.text("token")), "second");
+    alice.send("DELETE", "tokens/" + first.text("id"), "").expect(200);
+
+    company.deny("alice").expect(200, second.text("id"));
+    company.deny("first?force=true").expect(200, second.text("id"));
+  }
+
+  @Test
+  void a_denial_lists_the_token_that_a_spent_secret_id_has_obtained() {
+    operator.post("sys/auth/approle", "type", "approle").expect(204);
+    operator.post("auth/approle/role/web", "secret_id_num_uses", 1).expect(204);
+    String roleId = operator.get("auth/approle/role/web/role-id").text("data.role_id");
+    String secretId =
+        company.signIn("1", "dana").post("auth/approle/role/web/secret-id").text("data.secret_id");
+    Reply login =
+        api.anonymous("10.0.0.9")
+            .post("auth/approle/login", "role_id", roleId, "secret_id", secretId);
+
+    company.deny("dana").expect(200, login.text("auth.accessor"));
+  }
+
+  @Test
+  void a_long_chain_of_creators_is_refused_instead_of_forgotten() {
+    Client last = operator;
+    for (int i = 0; i < 16; i++) {
+      last = api.withToken(createOperator(last, "op" + i).expect(200).text("token"));
+    }
+
+    createOperator(last, "op16").expect(400, "certificate");
+    createOperator(last, "op15").expect(200);
+  }
+
+  @Test
+  void a_denial_lists_the_tokens_of_the_same_subject_at_another_method() {
+    company.enable("other");
+    company.signIn("1", "dana");
+    Reply same = company.login("other", "people", "1", "dana");
+    Reply namesake = company.login("other", "people", "2", "dana");
+
+    Reply denied = company.deny("sso-dana").expect(200, same.text("auth.accessor"));
+
+    assertThat(denied.body()).doesNotContain(namesake.text("auth.accessor"));
+  }
+
   @Test
   void tokens_from_before_the_upgrade_keep_working_and_a_denial_lists_them() {
     Company old = new Company(ClusterVersion.V2);

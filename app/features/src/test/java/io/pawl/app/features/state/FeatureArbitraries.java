@@ -90,9 +90,9 @@ public class FeatureArbitraries extends DomainArbitraries {
             Arbitraries.maps(strings(), strings()).ofMaxSize(2),
             choice(new TokenSpec.Login("auth/approle/", 3, "web")).optional(0.2),
             choice(new Person("oidc-é", "auth/oidc/people", true, false)).optional(0.2),
-            strings().optional(0.2))
+            strings().list().ofMaxSize(2))
         .as(
-            (name, lifetime, maxUses, displayName, metadata, login, person, creator) ->
+            (name, lifetime, maxUses, displayName, metadata, login, person, creators) ->
                 new TokenSpec(
                     new Identity(
                         name, Identity.named(name, false).policies(), Optional.empty(), person),
@@ -101,7 +101,7 @@ public class FeatureArbitraries extends DomainArbitraries {
                     displayName,
                     new TreeMap<>(metadata),
                     login,
-                    creator))
+                    creators))
         .ignoreException(IllegalArgumentException.class);
   }
 

@@ -20,7 +20,10 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -127,10 +130,17 @@ public abstract class Context implements Threads {
       return execution.authorization().identity();
     }
 
-    /** What a new credential records of who created it. Empty before cluster version 3. */
-    public Optional<String> creator() {
-      return Optional.of(principal().name())
-          .filter(name -> state().clusterVersion().isAtLeast(ClusterVersion.V3));
+    /**
+     * The creators of a new credential: the caller, and those of its token, so that revoking that
+     * token hides nothing from a denial. Empty before cluster version 3.
+     */
+    public List<String> creators() {
+      if (ClusterVersion.V3.isAfter(state().clusterVersion())) {
+        return List.of();
+      }
+      Set<String> creators = new TreeSet<>(Set.of(principal().name()));
+      token().ifPresent(own -> creators.addAll(own.spec().creators()));
+      return List.copyOf(creators);
     }
 
     /** The identity that this member gives to a client certificate. */

@@ -115,7 +115,7 @@ public record AppRoleService(LoginService logins, Entropy entropy) {
                   "approle",
                   metadata,
                   List.of(),
-                  token -> new SecretIdChange.Redeem(digest, token));
+                  token -> new SecretIdChange.Redeem(digest, token.createdBy(secretId.creators())));
             });
   }
 
@@ -160,7 +160,7 @@ public record AppRoleService(LoginService logins, Entropy entropy) {
                       within("ttl", request.ttl(), role.secretIdTtl()),
                       within("num_uses", request.uses(), role.secretIdUses()),
                       request.metadata(),
-                      context.creator());
+                      context.creators());
               return context
                   .propose(new SecretIdChange.Create(mount.id(), name, secretId))
                   .thenApply(Result::orThrow)

@@ -60,7 +60,7 @@ public final class AppRoleSlice extends LoginMethod implements Sweepable, Creden
         .flatMap(
             role ->
                 SecretIdTable.all(state, mount.id(), new RoleName(role))
-                    .filter(it -> it.isValidAt(now) && it.creator().equals(Optional.of(principal)))
+                    .filter(it -> it.isValidAt(now) && it.creators().contains(principal))
                     .map(it -> "%s of %s%s".formatted(it, mount.path(), role)));
   }
 }

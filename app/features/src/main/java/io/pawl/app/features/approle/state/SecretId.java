@@ -9,6 +9,7 @@ import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -20,7 +21,7 @@ import java.util.SortedMap;
  * @param ttl in milliseconds, or 0 if it does not expire
  * @param usesLeft how many more logins it serves, or 0 for any number. The last use removes it
  * @param metadata labels that its tokens inherit
- * @param creator the principal that created it, from cluster version 3
+ * @param creators as in a {@link TokenSpec}. Its tokens inherit them
  */
 public record SecretId(
     Bytes digest,
@@ -28,7 +29,7 @@ public record SecretId(
     long ttl,
     long usesLeft,
     SortedMap<String, String> metadata,
-    Optional<String> creator) {
+    List<String> creators) {
   /** Leaves room for the labels that a login adds. */
   private static final int MAX_METADATA_BYTES = TokenSpec.MAX_LABEL_BYTES / 2;
 
@@ -38,6 +39,7 @@ public record SecretId(
     checkArgument(createdAt >= 0 && createdAt < Long.MAX_VALUE / 2, "Invalid time %s.", createdAt);
     checkArgument(usesLeft >= 0, "The number of uses must not be negative.");
     metadata = ImmutableSortedMap.copyOf(metadata);
+    creators = TokenSpec.checkCreators(creators);
     checkArgument(
         new ByteWriter().strings(metadata).toBytes().length() <= MAX_METADATA_BYTES,
         "A secret ID's metadata must not exceed %s bytes.",
@@ -46,7 +48,7 @@ public record SecretId(
 
   public SecretId(
       Bytes digest, long createdAt, long ttl, long usesLeft, SortedMap<String, String> metadata) {
-    this(digest, createdAt, ttl, usesLeft, metadata, Optional.empty());
+    this(digest, createdAt, ttl, usesLeft, metadata, List.of());
   }
 
   public String accessor() {
@@ -66,7 +68,7 @@ public record SecretId(
     return usesLeft == 1
         ? Optional.empty()
         : Optional.of(
-            new SecretId(digest, createdAt, ttl, Math.max(0, usesLeft - 1), metadata, creator));
+            new SecretId(digest, createdAt, ttl, Math.max(0, usesLeft - 1), metadata, creators));
   }
 
   /** Omits the metadata, as a token does. */

@@ -68,7 +68,7 @@ public sealed interface SecretIdChange extends Command {
 
     @Override
     public ClusterVersion since() {
-      return secretId.creator().isPresent() ? ClusterVersion.V3 : ClusterVersion.INITIAL;
+      return secretId.creators().isEmpty() ? ClusterVersion.INITIAL : ClusterVersion.V3;
     }
   }
 
@@ -110,6 +110,11 @@ public sealed interface SecretIdChange extends Command {
     public void writeTo(ByteWriter out) {
       CommandHeader.write(out, OPCODE).u8(2).bytes(digest);
       TokenCodec.write(out.bytes(token.digest()), token);
+    }
+
+    @Override
+    public ClusterVersion since() {
+      return token.spec().since();
     }
   }
 

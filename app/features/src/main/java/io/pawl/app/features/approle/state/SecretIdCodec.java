@@ -8,7 +8,7 @@ import io.pawl.app.server.state.token.TokenCodec;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
-import java.util.Optional;
+import java.util.List;
 
 /**
  * Encodes secret IDs, for both rows and {@link SecretIdChange} commands.
@@ -21,7 +21,7 @@ import java.util.Optional;
  *            sweep 4    at_ms u64 | keys
  * key        group u64 | digest 32
  * secret_id  created_at_ms u64 | ttl_ms u64 | uses_left u64 | count u16 | each: key | value
- *            | [creator, from cluster version 3]
+ *            | [count u16 | creators, from cluster version 3]
  * strings    length u16 | UTF-8
  * </pre>
  */
@@ -40,7 +40,8 @@ public final class SecretIdCodec {
   public static ByteWriter write(ByteWriter out, SecretId secretId) {
     out.u64(secretId.createdAt()).u64(secretId.ttl()).u64(secretId.usesLeft());
     out.strings(secretId.metadata());
-    return secretId.creator().map(out::string).orElse(out);
+    TokenCodec.writeCreators(out, secretId.creators());
+    return out;
   }
 
   static SecretId readSecretId(Bytes digest, ByteReader in) {
@@ -50,6 +51,6 @@ public final class SecretIdCodec {
         in.u64("ttl_ms"),
         in.u64("uses_left"),
         in.strings("metadata"),
-        in.remaining() == 0 ? Optional.empty() : Optional.of(in.string("creator")));
+        in.remaining() == 0 ? List.of() : TokenCodec.readCreators(in));
   }
 }

@@ -72,18 +72,25 @@ record DenialGaps(String given, NamedPrincipal denied, State state, long now) {
   }
 
   private boolean isCreatedByIt(Token token) {
-    return token.spec().creator().filter(denied.name()::equals).isPresent();
+    return token.spec().creators().contains(denied.name());
   }
 
-  /** A person's namesake is somebody else, but any other token with that label may be theirs. */
+  /**
+   * A person's namesake is somebody else, unless the subject is the same too: two login methods may
+   * have one provider. Any other token with that label may be theirs.
+   */
   private boolean hasItsName(Token token) {
     Optional<Person> person = token.identity().person();
     if (person.isPresent() && Person.methodOf(denied.name()).isPresent()) {
-      return false;
+      return subjectOf(token.identity().name()).equals(subjectOf(denied.name()));
     }
     String label = person.map(Person::displayName).orElse(token.spec().displayName());
     return Stream.of(given, denied.person().orElse(denied.name()))
         .anyMatch(name -> standsFor(name, label, token.identity().name()));
+  }
+
+  private static String subjectOf(String person) {
+    return person.substring(person.lastIndexOf('/') + 1);
   }
 
   private static boolean standsFor(String name, String label, String principal) {
@@ -109,7 +116,7 @@ record DenialGaps(String given, NamedPrincipal denied, State state, long now) {
   /** Only operators issue tokens under other names, and never under that of a role or a person. */
   private static boolean lacksCreator(Token token) {
     String principal = token.identity().name();
-    return token.spec().creator().isEmpty()
+    return token.spec().creators().isEmpty()
         && (!principal.startsWith(Principal.ASSIGNED) || principal.startsWith(TokenService.PATH));
   }
 

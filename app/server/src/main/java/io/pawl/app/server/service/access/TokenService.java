@@ -226,7 +226,7 @@ public record TokenService(Entropy entropy) {
 
   private static CompletableFuture<Issued> issue(
       String secret, TokenSpec spec, Optional<Bytes> parent, Context.Write context) {
-    TokenSpec attributed = spec.createdBy(creatorOf(spec, context));
+    TokenSpec attributed = spec.createdBy(creatorsOf(spec, context));
     Token token = Token.issue(Token.digestOf(secret), attributed, parent, context.now());
     return context
         .propose(new TokenChange.Create(token))
@@ -235,12 +235,12 @@ public record TokenService(Entropy entropy) {
   }
 
   /** Inherited by a token for the caller itself, so that creating an orphan hides nothing. */
-  private static Optional<String> creatorOf(TokenSpec spec, Context.Read context) {
+  private static List<String> creatorsOf(TokenSpec spec, Context.Read context) {
     return context
         .token()
         .filter(own -> own.identity().name().equals(spec.identity().name()))
-        .map(own -> own.spec().creator())
-        .orElseGet(context::creator);
+        .map(own -> own.spec().creators())
+        .orElseGet(context::creators);
   }
 
   /**

@@ -35,7 +35,7 @@ public record Principal(String name, Kind kind) {
     return new Principal(name, isOperator ? Kind.OPERATOR : Kind.CLIENT);
   }
 
-  static boolean isValidName(String name) {
+  public static boolean isValidName(String name) {
     return !name.isEmpty() && Utf8.encodedLength(name) <= MAX_NAME_BYTES;
   }
 

@@ -8,6 +8,7 @@ import com.google.common.io.BaseEncoding;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.domain.wire.Bytes;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -69,6 +70,10 @@ public record Token(
 
   public String accessor() {
     return accessorOf(digest);
+  }
+
+  public Token createdBy(List<String> creators) {
+    return new Token(digest, spec.createdBy(creators), parent, createdAt, expiresAt, uses);
   }
 
   public Identity identity() {

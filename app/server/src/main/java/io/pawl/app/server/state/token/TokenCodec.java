@@ -29,11 +29,11 @@ import java.util.SortedSet;
  *           sweep 5   at_ms u64 | digests
  * token     spec | has_parent u8 | [digest 32] | created_at_ms u64 | expires_at_ms u64 | uses u64
  * spec      principal | count u8 | policies | lifetime | max_uses u64 | display_name
- *           | count u16 | each: key | value | parts u8 | [login] | [groups] | [person] | [creator]
+ *           | count u16 | each: key | value | parts u8 | [login] | [groups] | [person] | [creators]
  * login     if parts has bit 0: mount_path | mount_id u64 | role
  * groups    if parts has bit 1, from cluster version 2: mount_id u64 | count u16 | aliases
  * person    if parts has bit 2, from cluster version 3, see {@link Person}
- * creator   if parts has bit 3, from cluster version 3: principal
+ * creators  if parts has bit 3, from cluster version 3: count u16 | principals
  * lifetime  ttl_ms u64 | max_ttl_ms u64 | explicit_max_ttl_ms u64 | period_ms u64 | renewable u8
  * strings   length u16 | UTF-8. Policies, keys and aliases are in ascending order
  * </pre>
@@ -42,7 +42,7 @@ public final class TokenCodec {
   private static final int HAS_LOGIN = 1;
   private static final int HAS_GROUPS = 2;
   private static final int HAS_PERSON = 4;
-  private static final int HAS_CREATOR = 8;
+  private static final int HAS_CREATORS = 8;
 
   private TokenCodec() {}
 
@@ -77,13 +77,26 @@ public final class TokenCodec {
         (spec.login().isPresent() ? HAS_LOGIN : 0)
             | (groups.isPresent() ? HAS_GROUPS : 0)
             | (person.isPresent() ? HAS_PERSON : 0)
-            | (spec.creator().isPresent() ? HAS_CREATOR : 0));
+            | (spec.creators().isEmpty() ? 0 : HAS_CREATORS));
     spec.login()
         .ifPresent(
             login -> out.string(login.mountPath()).u64(login.mountId()).string(login.role()));
     groups.ifPresent(memberships -> memberships.writeTo(out));
     person.ifPresent(it -> it.writeTo(out));
-    spec.creator().ifPresent(out::string);
+    writeCreators(out, spec.creators());
+  }
+
+  /** Writes nothing if there are none, as before cluster version 3. */
+  public static void writeCreators(ByteWriter out, List<String> creators) {
+    if (!creators.isEmpty()) {
+      out.stringList(creators);
+    }
+  }
+
+  public static List<String> readCreators(ByteReader in) {
+    List<String> creators = in.stringList("creators");
+    in.require(!creators.isEmpty(), "The list of creators is empty.");
+    return creators;
   }
 
   private static TokenSpec readSpec(ByteReader in) {
@@ -94,17 +107,16 @@ public final class TokenCodec {
     String displayName = in.string("display_name");
     SortedMap<String, String> metadata = in.strings("metadata");
     int parts = in.u8("parts");
-    in.require(parts < 2 * HAS_CREATOR, "Unknown parts %02x of a token.", parts);
+    in.require(parts < 2 * HAS_CREATORS, "Unknown parts %02x of a token.", parts);
     Optional<TokenSpec.Login> login =
         (parts & HAS_LOGIN) == 0 ? Optional.empty() : Optional.of(readLogin(in));
     Optional<Memberships> groups =
         (parts & HAS_GROUPS) == 0 ? Optional.empty() : Optional.of(Memberships.read(in));
     Optional<Person> person =
         (parts & HAS_PERSON) == 0 ? Optional.empty() : Optional.of(Person.read(in));
-    Optional<String> creator =
-        (parts & HAS_CREATOR) == 0 ? Optional.empty() : Optional.of(in.string("creator"));
+    List<String> creators = (parts & HAS_CREATORS) == 0 ? List.of() : readCreators(in);
     Identity identity = new Identity(principal, policies, groups, person);
-    return new TokenSpec(identity, lifetime, maxUses, displayName, metadata, login, creator);
+    return new TokenSpec(identity, lifetime, maxUses, displayName, metadata, login, creators);
   }
 
   private static TokenSpec.Login readLogin(ByteReader in) {

@@ -7,7 +7,9 @@ import com.google.common.base.Utf8;
 import com.google.common.collect.ImmutableSortedMap;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.app.server.state.policy.Principal;
 import io.pawl.domain.log.ClusterVersion;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -18,8 +20,8 @@ import java.util.SortedMap;
  * @param displayName a label for people. It never selects a policy
  * @param maxUses how many requests the token serves, or 0 for any number
  * @param login the role that issued it, if it came from a login method
- * @param creator who issued it. A token that acts for its creator has the creator of that one's
- *     token. Empty for a login and what derives from it, and before cluster version 3
+ * @param creators the principals that may hold it because they created it, or a credential that it
+ *     descends from. Empty before cluster version 3, and if it descends only from a login
  */
 public record TokenSpec(
     Identity identity,
@@ -28,10 +30,12 @@ public record TokenSpec(
     String displayName,
     SortedMap<String, String> metadata,
     Optional<Login> login,
-    Optional<String> creator) {
+    List<String> creators) {
 
   /** The limit for the display name and the metadata together. */
   public static final int MAX_LABEL_BYTES = 2 << 10;
+
+  private static final int MAX_CREATORS = 16;
 
   /**
    * A role of a login method. Disabling the method revokes its tokens.
@@ -47,6 +51,7 @@ public record TokenSpec(
 
   public TokenSpec {
     metadata = ImmutableSortedMap.copyOf(metadata);
+    creators = checkCreators(creators);
     checkArgument(maxUses >= 0, "The number of uses must not be negative.");
     long labelBytes = sizeOf(displayName);
     for (Map.Entry<String, String> entry : metadata.entrySet()) {
@@ -68,16 +73,28 @@ public record TokenSpec(
       String displayName,
       SortedMap<String, String> metadata,
       Optional<Login> login) {
-    this(identity, lifetime, maxUses, displayName, metadata, login, Optional.empty());
+    this(identity, lifetime, maxUses, displayName, metadata, login, List.of());
   }
 
-  public TokenSpec createdBy(Optional<String> principal) {
-    return new TokenSpec(identity, lifetime, maxUses, displayName, metadata, login, principal);
+  /** Returns an immutable copy. Too many are refused, because any that is dropped could hide. */
+  public static List<String> checkCreators(List<String> creators) {
+    checkArgument(
+        creators.size() <= MAX_CREATORS,
+        "A credential can descend from at most %s principals. Create it with a certificate, or after a person's login.",
+        MAX_CREATORS);
+    checkArgument(
+        creators.stream().allMatch(name -> name.isEmpty() || Principal.isValidName(name)),
+        "A creator must be a principal.");
+    return List.copyOf(creators);
+  }
+
+  public TokenSpec createdBy(List<String> principals) {
+    return new TokenSpec(identity, lifetime, maxUses, displayName, metadata, login, principals);
   }
 
   /** The first cluster version that can store it. */
   public ClusterVersion since() {
-    if (creator.isPresent() || identity.person().isPresent()) {
+    if (!creators.isEmpty() || identity.person().isPresent()) {
       return ClusterVersion.V3;
     }
     return identity.memberships().isPresent() ? ClusterVersion.V2 : ClusterVersion.INITIAL;
