@@ -164,6 +164,15 @@ final class PeopleTest {
   }
 
   @Test
+  void a_new_method_inherits_no_grants_if_the_removal_overtakes_it() {
+    allow(DANA).expect(200);
+
+    api.beforeNextProposal(() -> operator.send("DELETE", "sys/auth/sso", "").expect(204));
+
+    operator.post("sys/auth/sso", "type", "jwt").expect(400, DANA);
+  }
+
+  @Test
   void listings_show_the_person_and_the_policies_of_their_groups() {
     company.signIn("1", "dana");
 

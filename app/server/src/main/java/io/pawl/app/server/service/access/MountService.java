@@ -235,7 +235,8 @@ public final class MountService {
    */
   private static CompletableFuture<Void> requireNoGrants(Mount mount, Context context) {
     State state = context.unguardedState();
-    if (!mount.type().isLoginMethod() || MountTable.get(state, mount.path()).isPresent()) {
+    if (!mount.type().isLoginMethod()
+        || MountTable.get(context.state(), mount.path()).isPresent()) {
       return completedFuture(null);
     }
     return context
