@@ -49,6 +49,7 @@ final class RestoreTest {
       pawl.put("secret/app/db", "s3cret");
       AccessApi.CreateTokenResponse token =
           pawl.access().createToken("fired", true, Optional.empty());
+      original.http().send("POST", "/v1/sys/auth/oidc", "{\"type\": \"oidc\"}");
       var unused = pawl.cluster().backup(backup);
       pawl.access().revokeToken(token.id());
       revoked = token.token();
@@ -103,12 +104,14 @@ final class RestoreTest {
   }
 
   @Test
-  void a_restore_suspends_principals_on_request() {
+  void a_restore_suspends_principals_on_request_but_refuses_a_display_name() {
     String address = "--addr=" + node.http().url();
 
+    Output refused = Output.of("init", "--from=" + backup, "--deny=oidc-dana", address);
     Output restored =
         Output.of("init", "--from=" + backup, "--keep-tokens", "--deny=fired", address);
 
+    assertThat(refused.err()).contains("oidc-dana may be a display name");
     assertThat(readWith(revoked)).as(restored.err()).isEqualTo(403);
   }
 

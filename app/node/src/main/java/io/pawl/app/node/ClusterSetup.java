@@ -32,8 +32,8 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
   }
 
   @Override
-  public ClusterId restore(boolean keepTokens, List<Command> amendments) {
-    return initialize(Optional.of(new Platform.Backup(keepTokens, amendments)));
+  public ClusterId restore(boolean keepTokens, List<Command> amendments, Consumer<State> check) {
+    return initialize(Optional.of(new Platform.Backup(keepTokens, amendments, check)));
   }
 
   private ClusterId initialize(Optional<Platform.Backup> backup) {

@@ -70,7 +70,7 @@ record FirstMembers(NodeResources node) {
   /** Implements {@link Platform#replay}. */
   MemberIdentity fromMember(MemberIdentity stopped, boolean force, Consumer<State> authorization) {
     writeBackup(stopped, force, authorization);
-    return fromBackup(new Platform.Backup(/* keepTokens= */ true, List.of()));
+    return fromBackup(new Platform.Backup(/* keepTokens= */ true, List.of(), state -> {}));
   }
 
   private MemberIdentity allocate() {
@@ -122,6 +122,7 @@ record FirstMembers(NodeResources node) {
           options.keepTokens(),
           options.amendments(),
           () -> node.keyGenerator(keys).bootstrap(state));
+      options.check().accept(state);
       keys.load(KeyTable.ring(state).orElseThrow());
       var unused = applier.writeSnapshot(file);
     } finally {

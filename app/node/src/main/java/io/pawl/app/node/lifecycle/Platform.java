@@ -22,8 +22,9 @@ public interface Platform {
    * How to restore the backup that was uploaded.
    *
    * @param amendments are applied before the cluster serves, such as denials
+   * @param check must accept the restored state
    */
-  record Backup(boolean keepTokens, List<Command> amendments) {}
+  record Backup(boolean keepTokens, List<Command> amendments, Consumer<State> check) {}
 
   /** Creates the files of a member that will join a cluster. */
   MemberIdentity allocate(ClusterId cluster);

@@ -74,6 +74,22 @@ public record NamedPrincipal(String name, Optional<String> person, boolean isKno
             });
   }
 
+  /**
+   * Refuses a name that seems to be a person's. A backup may be older than their first login, so it
+   * cannot tell who is meant. Scans the store.
+   *
+   * @throws Fault {@code PRINCIPAL_AMBIGUOUS}
+   */
+  public static void requireNoDisplayName(String given, State backup) {
+    if (Person.mayBeDisplayName(given)
+        && (new NamedPrincipal(given, Optional.empty(), false).looksLikeDisplayName(backup)
+            || people(backup).anyMatch(it -> Person.answersTo(given, it.name, it.person)))) {
+      throw AccessError.PRINCIPAL_AMBIGUOUS.fault(
+          "%s may be a display name. Name a person as auth/METHOD/sub:SUBJECT, which the audit log shows, and a certificate or a token as %s%s.",
+          given, PolicyName.OWN, given);
+    }
+  }
+
   private static boolean isKnown(String principal, Context.Read context) {
     State state = context.unguardedState();
     if (TokenTable.hasAny(state, principal)

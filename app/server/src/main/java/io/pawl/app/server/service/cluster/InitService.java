@@ -6,6 +6,7 @@ import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.AccessService;
+import io.pawl.app.server.service.access.NamedPrincipal;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.succession.SuccessionSlice;
 import io.pawl.domain.key.ClusterId;
@@ -36,8 +37,9 @@ public record InitService(Initializer node) {
      * Starts a cluster from the backup that was received, with or without its tokens.
      *
      * @param amendments take effect before the cluster serves
+     * @param check must accept the restored state
      */
-    ClusterId restore(boolean keepTokens, List<Command> amendments);
+    ClusterId restore(boolean keepTokens, List<Command> amendments, Consumer<State> check);
 
     /**
      * Starts a cluster from this node's own data, unless its cluster can still elect a leader.
@@ -71,7 +73,11 @@ public record InitService(Initializer node) {
             "cluster.restore",
             context -> {
               denied.forEach(principal -> AccessService.requireOther(principal, context));
-              return node.restore(keepTokens, denials);
+              return node.restore(
+                  keepTokens,
+                  denials,
+                  state ->
+                      denied.forEach(name -> NamedPrincipal.requireNoDisplayName(name, state)));
             })
         .withResources(
             Stream.concat(Stream.of(keepTokens ? "with tokens" : "without tokens"), denied.stream())
