@@ -193,15 +193,19 @@ final class AccessViewTest extends ConsoleTest {
     signIn("access?tab=roles");
     browser.click("Explain auth/approle/invoices");
 
-    browser.type("Path", "secret/data/billing/db", Keys.ENTER);
+    browser.type("Path", "secret/billing/db", Keys.ENTER);
     browser.awaitText("Allowed: read, update");
 
-    browser.type("Path", "secret/data/billing/private/key", Keys.ENTER);
+    browser.type("Path", "secret/billing/private/key", Keys.ENTER);
     browser.awaitText("Denied", "private/* deny billing decides", "update billing overridden");
     browser.review("access-explain");
 
-    browser.type("Path", "secret/data/other", Keys.ENTER);
+    browser.type("Path", "secret/other", Keys.ENTER);
     browser.awaitText("No rule matches");
+
+    browser.toggle("Path from a policy");
+    browser.type("Path", "secret/data/billing/db", Keys.ENTER);
+    browser.awaitText("Allowed: read, update");
 
     browser.type("Principal", "mallory", Keys.ENTER);
     browser.awaitText("mallory was suspended");

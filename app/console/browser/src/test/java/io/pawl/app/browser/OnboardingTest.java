@@ -130,7 +130,7 @@ final class OnboardingTest extends ConsoleTest {
     browser.forget(api().url());
     signIn("access?tab=tokens&search=dana");
     browser.click("Explain " + onlyAccessor());
-    browser.type("Path", "billing/data/db", Keys.ENTER);
+    browser.type("Path", "billing/db", Keys.ENTER);
     browser.awaitText("Allowed", "Policies from groups", "billing-team billing");
   }
 

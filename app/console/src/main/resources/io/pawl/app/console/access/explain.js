@@ -15,6 +15,7 @@ import {
   submitButton,
   table,
 } from "../lib/widgets.js";
+import { Entry, findMount } from "../secrets/store.js";
 import { OPERATOR } from "../session/permissions.js";
 
 export function explainLink({ permissions }, principal) {
@@ -25,7 +26,8 @@ export function explainLink({ permissions }, principal) {
   );
 }
 
-export function explainTab({ api }, { principal = "", path = "" }) {
+export function explainTab(session, { principal = "", path = "", policyPath }) {
+  const { api } = session;
   const query = form(
     { class: "body stack" },
     (fields) => navigate(href("access", { tab: "explain", ...fields })),
@@ -40,12 +42,22 @@ export function explainTab({ api }, { principal = "", path = "" }) {
       field(
         "Path",
         input({ name: "path", value: path, required: true, autofocus: principal !== "" }),
-        "As in a policy, such as `secret/data/app/db`. End it with a slash for a listing.",
+        "A secret, such as `secret/app/db`. End it with a slash for a listing.",
       ),
+    ),
+    field(
+      "Path from a policy",
+      h("input", { type: "checkbox", name: "policyPath", checked: Boolean(policyPath) }),
+      "For any other request, such as `transit/encrypt/orders` or `secret/destroy/app/db`.",
     ),
     h("div", {}, submitButton("Explain")),
   );
-  const render = async () => result(await api.get(url`/v1/access/${principal}?path=${path}`));
+  async function render() {
+    const target = policyPath
+      ? path
+      : new Entry(session, await findMount(api, path), path).policyPath;
+    return result(await api.get(url`/v1/access/${principal}?path=${target}`));
+  }
   return [
     card("Explain an access decision", null, query),
     principal !== "" && path !== "" && h("div", { "aria-live": "polite" }, load(render)),

@@ -101,6 +101,11 @@ export class Entry {
     return this.path.endsWith("/");
   }
 
+  /** The path on which policies permit reading this secret, or listing this directory. */
+  get policyPath() {
+    return this.#section(this.isDirectory ? "metadata" : "data") + this.name;
+  }
+
   /**
    * Resolves to the directory that a path without its final slash stands for, or else to this entry.
    * A policy for `app/*` grants nothing on a secret named `app`, so its user can only mean `app/`.
