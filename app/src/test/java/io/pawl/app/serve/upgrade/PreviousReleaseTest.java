@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.hash.HashCode;
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.Condition;
+import io.pawl.app.api.json.Json;
 import io.pawl.app.campaign.check.DataFiles;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient;
@@ -23,6 +24,7 @@ import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,6 +48,11 @@ import org.junit.jupiter.api.io.TempDir;
 final class PreviousReleaseTest {
   private static final int WRITES_PER_STEP = 50;
   private static final String DESCRIPTION = "readable in an unencrypted store";
+  private static final String ADMIN_POLICY =
+      """
+      path "auth/*" { capabilities = ["create", "read", "update"] }
+      path "identity/*" { capabilities = ["create", "read", "update"] }
+      """;
   private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d+)");
 
   /** The processes are too short-lived for the optimizing compiler to pay off. */
@@ -128,6 +135,8 @@ final class PreviousReleaseTest {
         .vaultApi()
         .write("sys/mounts/transit", Map.of("type", "transit", "description", DESCRIPTION));
     operator.vaultApi().write("transit/keys/key", Map.of());
+    operator.vaultApi().write("sys/auth/approle", Map.of("type", "approle"));
+    operator.vaultApi().write("sys/policies/acl/admin", Map.of("policy", ADMIN_POLICY));
     String token = cluster.member(0).createToken("load").token();
     for (int i = 0; i < cluster.size(); i++) {
       load.add(cluster.client(i, token));
@@ -227,7 +236,36 @@ final class PreviousReleaseTest {
             .isEqualTo(plaintext);
       }
     }
+    administerLogins(http);
     load.awaitWrites(WRITES_PER_STEP);
+  }
+
+  /** The proposals of a caller who is not an operator have guards that both releases must read. */
+  private void administerLogins(TestHttpClient member) {
+    String admin =
+        post(member, "auth/token/create", Map.of("policies", List.of("admin")))
+            .object("auth")
+            .string("client_token");
+    String[] asAdmin = {"X-Vault-Token", admin};
+    String name = "team" + issued.size();
+    String role = "auth/approle/role/" + name;
+    var unusedGroup =
+        post(member, "identity/group/name/" + name, Map.of("type", "external"), asAdmin);
+    var unusedRole = post(member, role, Map.of(), asAdmin);
+    var unusedRoleId = post(member, role + "/role-id", Map.of("role_id", name), asAdmin);
+    String secretId =
+        post(member, role + "/secret-id", Map.of(), asAdmin).object("data").string("secret_id");
+    var unusedLogin =
+        post(member, "auth/approle/login", Map.of("role_id", name, "secret_id", secretId));
+  }
+
+  private static VaultApiClient.Data post(
+      TestHttpClient member, String path, Map<String, ?> fields, String... headers) {
+    HttpResponse<String> response = member.send("POST", "/v1/" + path, Json.write(fields), headers);
+    assertThat(response.statusCode()).as(response.body()).isIn(200, 204);
+    return response.body().isEmpty()
+        ? VaultApiClient.Data.EMPTY
+        : new VaultApiClient.Data((Map<?, ?>) Json.read(response.body()));
   }
 
   private void assertRollbackIsRefused(int member) throws IOException {
