@@ -83,6 +83,10 @@ final class TokenCommands extends PawlCommand {
       AccessApi.CreateTokenResponse created =
           pawl.access().createToken(principal, operator, lifetime, policies.toArray(String[]::new));
       created.warnings().orElse(List.of()).forEach(console::warn);
+      if (lifetime.isEmpty() && !policies.isEmpty()) {
+        // In Vault, and in scripts for Pawl 1.x, such a token has a default TTL.
+        console.warn("The token never expires. To create one that does, pass --ttl.");
+      }
       return Stream.of(new CreatedToken(created.token(), created.id(), principal));
     }
   }

@@ -221,7 +221,9 @@ These rules also match, but do not count:
     } finally {
       pawl("allow", "ci");
     }
-    assertThat(created.err()).contains("\"taem\" does not exist").doesNotContain("team");
+    assertThat(created.err())
+        .contains("\"taem\" does not exist", "never expires")
+        .doesNotContain("team");
   }
 
   @Test
