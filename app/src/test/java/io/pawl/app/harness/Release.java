@@ -16,7 +16,7 @@ public record Release(Path home) {
         .isExecutable();
   }
 
-  /** Returns what {@code mvn package} has last built from these sources. */
+  /** Returns what {@code mvn -Prelease package} has last built from these sources. */
   public static Release current() {
     return new Release(Path.of("target/pawl"));
   }
