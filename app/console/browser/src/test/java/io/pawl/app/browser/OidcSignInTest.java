@@ -51,11 +51,11 @@ final class OidcSignInTest extends ConsoleTest {
     assertThat(browser.run("return location.href")).isEqualTo(api().url() + "/ui/#/cluster");
     assertThat(browser.drainRequests())
         .anyMatch(url -> url.matches(".*/v1/auth/.*&iss=.+&client_nonce=\\p{XDigit}{40}"));
-    assertThat(api().get("/v1/tokens").body()).contains("guests");
+    assertThat(api().get("/v1/tokens").body()).contains("sub:dana");
 
     browser.click("Sign out");
     browser.awaitText("Sign in");
-    assertThat(api().get("/v1/tokens").body()).doesNotContain("guests");
+    assertThat(api().get("/v1/tokens").body()).doesNotContain("sub:dana");
   }
 
   @Test
