@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve.upgrade;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -265,7 +266,7 @@ final class PreviousReleaseTest {
     assertThat(response.statusCode()).as(response.body()).isIn(200, 204);
     return response.body().isEmpty()
         ? VaultApiClient.Data.EMPTY
-        : new VaultApiClient.Data((Map<?, ?>) Json.read(response.body()));
+        : new VaultApiClient.Data((Map<?, ?>) requireNonNull(Json.read(response.body())));
   }
 
   private void assertRollbackIsRefused(int member) throws IOException {
