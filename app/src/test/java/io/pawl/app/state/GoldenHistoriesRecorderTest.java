@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -39,6 +40,13 @@ class GoldenHistoriesRecorderTest {
   @StatisticsReport(StatisticsReportMode.OFF)
   void record(@ForAll("chains") ActionChain<ModelRun<Recorder>> chain) {
     ModelRun.check(chain);
+  }
+
+  @Example
+  void record_what_the_model_leaves_out() {
+    try (Recorder recorder = new Recorder()) {
+      new ScriptedHistory(recorder).play();
+    }
   }
 
   @Provide

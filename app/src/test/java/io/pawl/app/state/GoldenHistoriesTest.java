@@ -2,24 +2,35 @@
 package io.pawl.app.state;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableSet;
 import io.pawl.app.Features;
 import io.pawl.app.features.TestFeatures;
 import io.pawl.app.features.state.model.InMemorySystem;
 import io.pawl.app.features.state.model.RowCheck;
 import io.pawl.app.server.Server;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.RecordedSchema;
 import io.pawl.domain.machine.Slice;
+import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +42,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  * cluster version.
  */
 class GoldenHistoriesTest {
+  /** Only Pawl 1.1 proposes these commands, and {@code SuccessionTest} pins their bytes. */
+  private static final ImmutableSet<String> PINNED_ELSEWHERE =
+      ImmutableSet.of("opcode 1a", "!predecessors", "!restore-fence", "!successor");
+
   static IntStream clusterVersions() {
     return GoldenHistories.frozenVersions();
   }
@@ -49,6 +64,16 @@ class GoldenHistoriesTest {
   @ParameterizedTest
   @MethodSource("clusterVersions")
   void every_recorded_history_leads_to_the_recorded_state(int version) throws IOException {
+    Set<String> unreached = replay(version);
+
+    // While a new version is in development, the catalog is ahead of the histories.
+    if (version == ClusterVersion.SUPPORTED.value()) {
+      assertThat(unreached).containsExactlyInAnyOrderElementsOf(PINNED_ELSEWHERE);
+    }
+  }
+
+  /** Returns the opcodes that are never accepted, and the tables that never have a row. */
+  private static Set<String> replay(int version) throws IOException {
     List<String> lines;
     try (InputStream in =
         new GZIPInputStream(Files.newInputStream(GoldenHistories.file(version)))) {
@@ -57,12 +82,22 @@ class GoldenHistoriesTest {
     assertThat(lines).last().asString().startsWith("end ");
 
     Catalog catalog = Server.catalogOf(Features.ALL);
+    Set<Integer> opcodes = new HashSet<>();
+    for (Slice slice : catalog.slices().implementing(Slice.class)) {
+      opcodes.addAll(RecordedSchema.of(slice, catalog.slices()).opcodes());
+    }
+    List<Table> tables = new ArrayList<>(catalog.slices().tables());
     InMemorySystem system = new InMemorySystem();
     for (int i = 0; i < lines.size(); i++) {
       List<String> words = Splitter.on(' ').splitToList(lines.get(i));
       switch (words.get(0)) {
         case "start" -> system = new InMemorySystem();
-        case "entry" -> system.apply(decode(Bytes.ofHex(words.get(1)), catalog));
+        case "entry" -> {
+          List<Proposal> entry = decode(Bytes.ofHex(words.get(1)), catalog);
+          opcodes.removeAll(acceptedOpcodes(entry, system.apply(entry)));
+          State state = catalog.state(system.rows());
+          tables.removeIf(table -> hasRow(state, table));
+        }
         case "restore" ->
             system.restoreFromBackup(
                 (KeyChange.Bootstrap)
@@ -76,6 +111,20 @@ class GoldenHistoriesTest {
         }
       }
     }
+    return Stream.concat(
+            opcodes.stream().map("opcode %02x"::formatted), tables.stream().map(Table::name))
+        .collect(toSet());
+  }
+
+  private static List<Integer> acceptedOpcodes(List<Proposal> entry, List<Result> results) {
+    return IntStream.range(0, entry.size())
+        .filter(i -> !(results.get(i) instanceof Result.Refused))
+        .mapToObj(i -> Byte.toUnsignedInt(entry.get(i).command().encode().toArray()[0]))
+        .toList();
+  }
+
+  private static boolean hasRow(State state, Table table) {
+    return !state.page(table.prefix(), table.prefix(), 1, (key, row) -> key).items().isEmpty();
   }
 
   private static List<Proposal> decode(Bytes entry, Catalog catalog) {

@@ -20,7 +20,7 @@ public record ClusterVersion(int value) {
   /** The version of Pawl 1.1. */
   public static final ClusterVersion V2 = new ClusterVersion(2);
 
-  /** The version of the release after 1.1. */
+  /** The version of Pawl 2.0. */
   public static final ClusterVersion V3 = new ClusterVersion(3);
 
   /** The highest version that this release supports. */

@@ -56,7 +56,9 @@ final class GoldenFilesRecorderTest {
       assertThat(pawl.cluster().takeSnapshot().index()).isPositive();
       node.stop();
 
-      Files.move(TestDirectories.largestFile(node.data, "snapshot\\.\\d+_\\d+"), golden.snapshot());
+      Path snapshot = TestDirectories.largestFile(node.data, "snapshot\\.\\d+_\\d+");
+      Files.move(snapshot, golden.snapshot());
+      Files.deleteIfExists(Path.of(snapshot + ".md5"));
       // It names this machine.
       Files.delete(TestDirectories.largestFile(node.data, "in_use\\.lock"));
       Files.copy(node.kek, golden.kek());
@@ -87,7 +89,7 @@ final class GoldenFilesRecorderTest {
             "groups",
             "allowed_redirect_uris",
             "https://pawl.example/"));
-    vault.write("identity/group/name/team", Map.of("type", "external", "policies", "reader"));
+    vault.write("identity/group/name/team", Map.of("type", "external", "policies", "root"));
     String group = vault.read("identity/group/name/team").orElseThrow().string("id");
     String method = vault.read("sys/auth/oidc").orElseThrow().string("accessor");
     vault.write(
@@ -105,6 +107,7 @@ final class GoldenFilesRecorderTest {
     vault.write(
         "sys/policies/acl/reader", Map.of("policy", "path \"kv/*\" { capabilities = [\"read\"] }"));
     vault.write("sys/mounts/kv", Map.of("type", "kv"));
+    vault.write("sys/auth/token/tune", Map.of("max_lease_ttl", "90d"));
     vault.write("kv/a", Map.of("key", "value"));
     vault.write("sys/mounts/transit", Map.of("type", "transit"));
     vault.write("transit/keys/k", Map.of());
@@ -116,7 +119,7 @@ final class GoldenFilesRecorderTest {
     vault.write("auth/jwt/role/web", Map.of("user_claim", "sub", "bound_subject", "web"));
     vault.write(
         "auth/kubernetes/config",
-        Map.of("kubernetes_host", "https://127.0.0.1", "token_reviewer_jwt", "x"));
+        Map.of("kubernetes_host", "https://127.0.0.1", "token_reviewer_jwt", "x", "issuer", "k8s"));
 
     long old =
         pawl.keys().keys().stream()

@@ -5,11 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.adapters.ratis.OfflineLog;
+import io.pawl.adapters.ratis.stored.SyncMark;
+import io.pawl.adapters.ratis.stored.VoteFile;
 import io.pawl.app.Features;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.GoldenFiles;
 import io.pawl.app.harness.TestNode;
+import io.pawl.app.infra.VersionMarker;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.replica.RaftCipher;
 import io.pawl.app.replica.StoreApplier;
@@ -17,8 +20,10 @@ import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.replica.UnwrappedKeys;
 import io.pawl.app.state.GoldenHistories;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.Kek;
+import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -72,6 +77,28 @@ final class GoldenFilesTest {
         assertThat(GoldenHistories.fingerprint(loaded)).as("%s", file).isEqualTo(expected);
       }
     }
+  }
+
+  static Stream<GoldenFiles> versionsWithEncryptedStores() {
+    return versions().filter(golden -> golden.clusterVersion() >= ClusterVersion.V3.value());
+  }
+
+  /** A node would hide an incompatibility in these files, by repairing them as if corrupt. */
+  @ParameterizedTest
+  @MethodSource("versionsWithEncryptedStores")
+  void the_store_and_the_files_with_checksums_are_intact(GoldenFiles golden) throws IOException {
+    TestNode node = nodeWithKekOf(golden);
+    TestDirectories.copy(golden.data(), node.data);
+
+    try (WriterRegistryStore store = node.openStore(ClusterId.parse(golden.expected().cluster()))) {
+      assertThat(GoldenHistories.fingerprint(store)).isEqualTo(golden.expected().fingerprint());
+      assertThat(new SyncMark(TestDirectories.largestFile(node.data, "sync-mark")).read())
+          .hasValue(Features.CATALOG.state(store).applied().index());
+    }
+    assertThat(new VoteFile(TestDirectories.largestFile(node.data, "raft-meta")).isIntact())
+        .isTrue();
+    assertThat(VersionMarker.open(node.data.resolve("pawl.internal/version")).get().value())
+        .isEqualTo(golden.clusterVersion());
   }
 
   @ParameterizedTest

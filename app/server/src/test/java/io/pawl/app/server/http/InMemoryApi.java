@@ -297,10 +297,10 @@ public final class InMemoryApi {
   public void commit(List<Command> commands) {
     Entropy entropy = new SystemEntropy();
     InMemoryLog log = nodes.get(0).log();
-    List<CompletableFuture<Result>> results =
-        commands.stream()
-            .map(command -> log.propose(new Proposal(entropy.requestId(0), command)))
-            .toList();
+    List<Proposal> batch =
+        commands.stream().map(command -> new Proposal(entropy.requestId(0), command)).toList();
+    proposals.addAll(batch);
+    List<CompletableFuture<Result>> results = batch.stream().map(log::propose).toList();
     results.forEach(result -> time.await(result).orThrow());
   }
 
@@ -376,7 +376,7 @@ public final class InMemoryApi {
     return nodes.stream().map(node -> node.applier().readableState()).toList();
   }
 
-  /** What the members have proposed. */
+  /** Everything that has been proposed, starting with the bootstrap. */
   public List<Proposal> proposals() {
     return List.copyOf(proposals);
   }
