@@ -82,6 +82,10 @@ final class Footprint {
     };
   }
 
+  double auditFilesDeleted() {
+    return metric(node.http().get("/metrics").body(), "pawl_audit_files_deleted_total");
+  }
+
   private static double metric(String metrics, String name) {
     return metrics
         .lines()

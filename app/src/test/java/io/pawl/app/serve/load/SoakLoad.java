@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve.load;
 
+import static java.math.RoundingMode.CEILING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterators;
+import com.google.common.math.LongMath;
 import com.google.common.util.concurrent.RateLimiter;
 import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.Login;
@@ -21,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,9 +38,18 @@ final class SoakLoad implements AutoCloseable {
   private static final int VALUE_LENGTH = 2048;
   private static final int MISSING_NAME_LENGTH = 400;
   private static final int FILLING_THREADS = 64;
-  private static final String ROLE = "auth/approle/role/soak";
+
+  /** Enough requests that leaking 100 bytes with each exceeds a {@link Footprint}'s allowance. */
+  private static final int READS_PER_WRITE = 10;
+
+  /** Enough principals that none exhausts its share of the audit log. */
+  private static final int ROLES = 256;
+
   private static final String POLICY =
       "path \"secret/*\" { capabilities = [\"create\", \"read\", \"update\", \"list\"] }";
+
+  /** Each role on each member. */
+  private final List<ClientSettings> applications = new ArrayList<>();
 
   private final List<CompletableFuture<Void>> clients = new ArrayList<>();
   private final Map<String, String> latest = new ConcurrentHashMap<>();
@@ -46,24 +57,31 @@ final class SoakLoad implements AutoCloseable {
   private volatile boolean closed;
 
   SoakLoad(TestCluster cluster, PawlClient operator) {
-    Login login = createRole(operator.vaultApi());
+    List<Login> roles = createRoles(operator.vaultApi());
     for (int i = 0; i < cluster.size(); i++) {
-      ClientSettings settings =
+      ClientSettings member =
           ClientSettings.of(cluster.member(i).url(), cluster.memberCa().file())
-              .withTimeout(Deadline.TIMEOUT)
-              .withLogin(login);
+              .withTimeout(Deadline.TIMEOUT);
+      List<ClientSettings> ofMember = roles.stream().map(member::withLogin).toList();
+      applications.addAll(ofMember);
       String prefix = "secret/" + cluster.node(i).name + "/";
-      clients.add(Background.run(prefix, () -> run(settings, prefix)));
+      clients.add(Background.run(prefix, () -> run(Iterators.cycle(ofMember), prefix)));
     }
   }
 
-  private static Login createRole(VaultApiClient vault) {
+  private static List<Login> createRoles(VaultApiClient vault) {
     vault.write("sys/policies/acl/soak", Map.of("policy", POLICY));
     vault.write("sys/auth/approle", Map.of("type", "approle"));
-    vault.write(ROLE, Map.of("token_policies", "soak", "token_ttl", "1m"));
+    return IntStream.range(0, ROLES)
+        .mapToObj(i -> createRole(vault, "auth/approle/role/soak-" + i))
+        .toList();
+  }
+
+  private static Login createRole(VaultApiClient vault, String path) {
+    vault.write(path, Map.of("token_policies", "soak", "token_ttl", "1m"));
     return Login.appRole(
-        vault.read(ROLE + "/role-id").orElseThrow().string("role_id"),
-        vault.write(ROLE + "/secret-id", Map.of()).string("secret_id"));
+        vault.read(path + "/role-id").orElseThrow().string("role_id"),
+        vault.write(path + "/secret-id", Map.of()).string("secret_id"));
   }
 
   /**
@@ -71,30 +89,36 @@ final class SoakLoad implements AutoCloseable {
    * then, the state grows by design, which would go on for hours at the normal pace and hide a
    * leak.
    */
-  static void fillHistory(PawlClient client) {
-    AtomicLong remaining = new AtomicLong(StateMachine.RESULT_RETENTION);
+  void fillHistory() {
+    long writes = LongMath.divide(StateMachine.RESULT_RETENTION, applications.size(), CEILING);
     Background.forEach(
-        IntStream.range(0, FILLING_THREADS).mapToObj(i -> "secret/f/" + i).toList(),
-        name -> fill(client, name, remaining));
+        IntStream.range(0, FILLING_THREADS).boxed().toList(),
+        thread -> {
+          for (int i = thread; i < applications.size(); i += FILLING_THREADS) {
+            fill(applications.get(i), "secret/f/" + thread, writes);
+          }
+        });
   }
 
-  private static void fill(PawlClient client, String name, AtomicLong remaining) {
-    while (remaining.getAndDecrement() > 0) {
-      client.put(name, randomText(VALUE_LENGTH));
+  private static void fill(ClientSettings application, String name, long writes) {
+    try (PawlClient client = PawlClient.connect(application)) {
+      for (long i = 0; i < writes; i++) {
+        client.put(name, randomText(VALUE_LENGTH));
+      }
     }
   }
 
-  private void run(ClientSettings settings, String prefix) {
+  private void run(Iterator<ClientSettings> turns, String prefix) {
     RateLimiter pace = RateLimiter.create(WRITES_PER_SECOND_AND_MEMBER);
     while (!closed) {
-      try (PawlClient client = PawlClient.connect(settings);
+      try (PawlClient client = PawlClient.connect(turns.next());
           Stream<PawlClient.Event> watch = client.watch(prefix)) {
         Iterator<PawlClient.Event> events = watch.iterator();
         for (int i = 0; i < VALUES_PER_MEMBER; i++) {
           pace.acquire();
           overwrite(client, prefix + i);
           assertThat(events.next().name()).isEqualTo(prefix + i);
-          // A random name compresses poorly, so the audit log reaches its limit within minutes.
+          // A random name compresses poorly, so the audit log keeps turning over.
           assertThat(client.get("secret/" + randomText(MISSING_NAME_LENGTH))).isEmpty();
         }
       }
@@ -106,7 +130,9 @@ final class SoakLoad implements AutoCloseable {
     String content = randomText(VALUE_LENGTH);
     client.put(name, content);
     latest.put(name, content);
-    assertThat(client.get(name).orElseThrow().text()).isEqualTo(content);
+    for (int i = 0; i < READS_PER_WRITE; i++) {
+      assertThat(client.get(name).orElseThrow().text()).isEqualTo(content);
+    }
   }
 
   private static String randomText(int length) {

@@ -36,8 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(value = LINUX, disabledReason = "Needs /proc and loop devices")
 final class SoakTest {
 
-  /** Large enough that the load is not throttled. */
-  static final int AUDIT_LOG_MIB = 64;
+  /** A fraction of what each member writes, so that it has to delete old files. */
+  static final int AUDIT_LOG_MIB = 8;
 
   private static final Duration DURATION = Duration.ofMinutes(Long.getLong("pawl.minutes", 30));
   private static final int SAMPLES = 90;
@@ -72,7 +72,7 @@ final class SoakTest {
       List<Footprint> footprints = nodes.stream().map(Footprint::new).toList();
       SoakLoad load = new SoakLoad(cluster, operator);
       try (load) {
-        SoakLoad.fillHistory(operator);
+        load.fillHistory();
         Stopwatch running = Stopwatch.createStarted();
         for (int i = 1; i <= SAMPLES; i++) {
           if (i % SAMPLES_PER_ROTATION == 0) {
@@ -88,7 +88,10 @@ final class SoakTest {
 
       SoftAssertions.assertSoftly(
           softly -> {
-            footprints.forEach(footprint -> footprint.assertFlat(softly));
+            for (Footprint footprint : footprints) {
+              footprint.assertFlat(softly);
+              softly.assertThat(footprint.auditFilesDeleted()).as("audit files").isPositive();
+            }
             for (TestNode node : nodes) {
               softly
                   .assertThat(node.output().lines())
