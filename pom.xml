@@ -65,6 +65,7 @@
     <assertj.version>3.27.7</assertj.version>
     <axe-core.version>4.10.1</axe-core.version>
     <jazzer.version>0.30.0</jazzer.version>
+    <jmh.version>1.37</jmh.version>
     <!-- Pinned: see docs/design/adr/0005-pin-jqwik-to-1-9-3.md. -->
     <jqwik.version>1.9.3</jqwik.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
@@ -541,6 +542,7 @@
               <include>*/src/*/java/**/*.java</include>
               <include>adapters-ratis/*/src/*/java/**/*.java</include>
               <include>app/*/src/*/java/**/*.java</include>
+              <include>app/bench/*/src/*/java/**/*.java</include>
               <include>app/console/*/src/*/java/**/*.java</include>
               <include>docs/getting-started/notebook/src/*/java/**/*.java</include>
               <include>docs/how-to/sqlite-engine/src/*/java/**/*.java</include>
@@ -681,7 +683,7 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:CustomInitializerAnnotations=net.jqwik.api.lifecycle.BeforeContainer</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/jmh_generated/.* -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:CustomInitializerAnnotations=net.jqwik.api.lifecycle.BeforeContainer,org.openjdk.jmh.annotations.Setup -XepOpt:NullAway:ExcludedFieldAnnotations=org.openjdk.jmh.annotations.Param</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>
@@ -882,6 +884,14 @@
         <pawl.included.tags>browser</pawl.included.tags>
         <pawl.test.packages>io/pawl/app/browser/**</pawl.test.packages>
       </properties>
+    </profile>
+
+    <!-- Adds the microbenchmarks, and a test that runs each of them once. -->
+    <profile>
+      <id>jmh</id>
+      <modules>
+        <module>app/bench/micro</module>
+      </modules>
     </profile>
 
     <!-- Runs only the tests that measure performance. AES is accelerated only by the optimizing JIT compiler. -->

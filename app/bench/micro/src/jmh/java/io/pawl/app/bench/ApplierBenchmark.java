@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.bench;
+
+import static java.util.concurrent.TimeUnit.MICROSECONDS;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.Features;
+import io.pawl.app.features.kv.state.ValueChange;
+import io.pawl.app.features.kv.state.ValueName;
+import io.pawl.app.features.kv.state.Write;
+import io.pawl.app.infra.Engines;
+import io.pawl.app.replica.CachedStore;
+import io.pawl.app.replica.EncryptedEngine;
+import io.pawl.app.replica.KeyGenerator;
+import io.pawl.app.replica.MonitoredStore;
+import io.pawl.app.replica.StoreApplier;
+import io.pawl.app.replica.UnwrappedKeys;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.Entropy;
+import io.pawl.ports.Kek;
+import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.support.SystemEntropy;
+import io.pawl.ports.testkit.InMemoryKek;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OperationsPerInvocation;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
+import org.openjdk.jmh.annotations.Warmup;
+
+/**
+ * Applies log entries that overwrite random secrets, and reports the time for each write. As on a
+ * member, the store is cached, monitored and encrypted, and commits are not synced. The proposals
+ * have no guards.
+ */
+@State(Scope.Thread)
+@BenchmarkMode(Mode.AverageTime)
+@OutputTimeUnit(MICROSECONDS)
+@Fork(value = 1, jvmArgsPrepend = "-Xmx1g")
+@Warmup(iterations = 3, time = 2)
+@Measurement(iterations = 5, time = 2)
+public class ApplierBenchmark {
+  private static final ClusterId CLUSTER = new ClusterId(1, 2);
+  private static final int VALUE_BYTES = 256;
+  private static final int BATCH = 32;
+
+  /** The name of any engine on the class path. */
+  @Param({"rocksdb", "mvstore"})
+  String engine;
+
+  @Param("200000")
+  int secrets;
+
+  private final SplittableRandom random = new SplittableRandom(1);
+  private Path directory;
+  private WriterRegistryStore store;
+  private StoreApplier applier;
+  private Bytes envelope;
+  private long index;
+
+  @Setup
+  public void setUp() throws IOException {
+    Kek kek = new InMemoryKek(1);
+    Entropy entropy = new SystemEntropy();
+    directory = Files.createTempDirectory("pawl-benchmark");
+    WriterRegistryStore encrypted =
+        new EncryptedEngine(Engines.named(engine), Features.CATALOG, CLUSTER, kek, entropy)
+            .open(directory);
+    store = new CachedStore(new MonitoredStore(encrypted, corruption -> {}, System::nanoTime));
+    applier = new StoreApplier(Features.CATALOG, CLUSTER, store, kek::unwrap);
+
+    UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(CLUSTER));
+    KeyChange.Bootstrap bootstrap =
+        new KeyGenerator(new NodeName("n1"), keys, entropy, System::currentTimeMillis)
+            .bootstrap(applier.readableState());
+    apply(List.of(propose(bootstrap)));
+    // The applier never decrypts a value, so one envelope serves for every write.
+    envelope =
+        Bytes.wrap(
+            Sealers.withRandomKey(bootstrap.storage().id())
+                .seal(new byte[VALUE_BYTES], new byte[0]));
+    for (int first = 0; first < secrets; first += BATCH) {
+      write(IntStream.range(first, Math.min(first + BATCH, secrets)));
+    }
+    store.sync();
+  }
+
+  @TearDown
+  public void tearDown() throws IOException {
+    store.close();
+    MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
+  }
+
+  /** One write in each entry, as from a single client. */
+  @Benchmark
+  public List<Result> single() {
+    return write(random.ints(1, 0, secrets));
+  }
+
+  /** Several writes in each entry, as under load. */
+  @Benchmark
+  @OperationsPerInvocation(BATCH)
+  public List<Result> batched() {
+    return write(random.ints(BATCH, 0, secrets));
+  }
+
+  @CanIgnoreReturnValue
+  private List<Result> write(IntStream numbers) {
+    return apply(numbers.mapToObj(number -> propose(put(number))).toList());
+  }
+
+  private Command put(int number) {
+    ValueName name = new ValueName("app/" + number);
+    return new Write(
+        System.currentTimeMillis(),
+        List.of(new ValueChange.Put(name, ValueChange.Condition.NONE, "text/plain", envelope)));
+  }
+
+  private Proposal propose(Command command) {
+    return new Proposal(
+        new RequestId(applier.revision(), random.nextLong(), random.nextLong()), command);
+  }
+
+  /** Throws if a proposal is refused, which would be faster than a write. */
+  @CanIgnoreReturnValue
+  private List<Result> apply(List<Proposal> entry) {
+    List<Result> results = applier.apply(new LogPosition(1, ++index), entry);
+    results.forEach(Result::orThrow);
+    return results;
+  }
+}
