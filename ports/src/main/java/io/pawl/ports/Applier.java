@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports;
 
+import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Result;
@@ -31,8 +32,13 @@ public interface Applier {
   /** Returns the catalog of the state machine, with which the log decodes entries. */
   Catalog catalog();
 
+  /** Returns the last applied entry, or {@link AppliedEntry#NONE}. */
+  AppliedEntry lastApplied();
+
   /** Returns the position of the last applied entry, or term 0 and index 0 if there is none. */
-  LogPosition applied();
+  default LogPosition applied() {
+    return lastApplied().position();
+  }
 
   /** Returns the cluster version as of the last applied entry. Does not block. */
   ClusterVersion clusterVersion();
@@ -46,10 +52,16 @@ public interface Applier {
    *
    * @param position the position of the entry. Indexes need not be consecutive, because Raft's own
    *     entries are not passed to the applier
+   * @param lineage stored with the position, for {@link #lastApplied} to return
    * @return one result per proposal, in the same order, or an empty list if the entry had already
    *     been applied
    */
-  List<Result> apply(LogPosition position, List<Proposal> proposals);
+  List<Result> apply(LogPosition position, long lineage, List<Proposal> proposals);
+
+  /** Applies an entry that has no lineage. */
+  default List<Result> apply(LogPosition position, List<Proposal> proposals) {
+    return apply(position, 0, proposals);
+  }
 
   /**
    * Writes a consistent, encrypted snapshot of the entire state to a new file, without blocking
@@ -71,6 +83,10 @@ public interface Applier {
    */
   void readSnapshot(Path file);
 
-  /** Verifies a snapshot as {@link #readSnapshot} does, but leaves the state unchanged. */
-  void verifySnapshot(Path file);
+  /**
+   * Verifies a snapshot as {@link #readSnapshot} does, but leaves the state unchanged.
+   *
+   * @return the last entry in the snapshot
+   */
+  AppliedEntry verifySnapshot(Path file);
 }

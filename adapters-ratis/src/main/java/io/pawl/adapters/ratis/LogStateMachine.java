@@ -9,6 +9,8 @@ import io.pawl.adapters.ratis.patched.SyncMarkWriter;
 import io.pawl.adapters.ratis.patched.reflect.FailedUpdater;
 import io.pawl.adapters.ratis.patched.reflect.LogHook;
 import io.pawl.adapters.ratis.patched.reflect.SnapshotReload;
+import io.pawl.adapters.ratis.sealed.Link;
+import io.pawl.adapters.ratis.sealed.LogChain;
 import io.pawl.adapters.ratis.sealed.SealedLog;
 import io.pawl.adapters.ratis.stored.ConfigurationMac;
 import io.pawl.adapters.ratis.stored.StoredLog;
@@ -61,6 +63,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   private final Applier applier;
   private final LogCipher cipher;
   private final SealedLog sealedLog;
+  private final LogChain chain;
   private final Consumer<Fault> halt;
   private final StoredLog storedLog;
   private final SnapshotDirectory snapshotDirectory;
@@ -113,6 +116,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
     this.applier = applier;
     this.cipher = cipher;
     this.sealedLog = new SealedLog(settings.group().getGroupId(), cipher, this::isClosing);
+    this.chain = new LogChain(applier, this::division);
     this.halt = halt;
 
     this.storedLog = new StoredLog(settings.groupDirectory());
@@ -124,6 +128,11 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
 
   Snapshotter snapshotter() {
     return snapshotter;
+  }
+
+  @Override
+  public LogChain chain() {
+    return chain;
   }
 
   @Override
@@ -297,9 +306,12 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   }
 
   @Override
-  public TransactionContext preAppendTransaction(TransactionContext transaction) {
+  public TransactionContext preAppendTransaction(TransactionContext transaction)
+      throws IOException {
     Protection protection = (Protection) transaction.getStateMachineContext();
-    return sealedLog.sealing(transaction, protection.seal());
+    Link link = chain.next();
+    // The leader applies its own entries from memory, where they have no link.
+    return sealedLog.sealing(transaction.setStateMachineContext(link), link, protection.seal());
   }
 
   @Override
@@ -325,7 +337,8 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
     try {
       // Not under the lock, because this may wait for a key.
       ByteString data = decrypt(transaction);
-      return CompletableFuture.completedFuture(new Results(apply(position, data)));
+      Link link = transaction.getStateMachineContext() instanceof Link own ? own : Link.of(entry);
+      return CompletableFuture.completedFuture(new Results(apply(position, link, data)));
     } catch (RuntimeException | Error failure) {
       halt.accept(applyFailure(position, failure));
       FailedUpdater.allowExit(division());
@@ -342,11 +355,12 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
     }
   }
 
-  private List<Result> apply(LogPosition position, ByteString entry) {
+  private List<Result> apply(LogPosition position, Link link, ByteString entry) {
     applyLock.lock();
     try {
       snapshotter.onEntryApplied(entry.size());
-      List<Result> results = applier.apply(position, decode(entry));
+      link.checkApplicable(position, applier.lastApplied());
+      List<Result> results = applier.apply(position, link.lineage(), decode(entry));
       notifyTermIndexUpdated(position.term(), position.index());
       return results;
     } finally {

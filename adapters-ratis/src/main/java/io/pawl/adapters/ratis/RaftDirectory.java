@@ -10,6 +10,7 @@ import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.adapters.ratis.stored.VoteFile;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Applier;
@@ -94,9 +95,12 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
   private static void apply(StoredEntry entry, LogAuthenticator authenticator, Applier applier) {
     Optional<Bytes> content = authenticator.open(entry);
     if (content.isPresent()) {
+      LogPosition position = new LogPosition(entry.term(), entry.index());
+      entry.link().checkApplicable(position, applier.lastApplied());
       var unused =
           applier.apply(
-              new LogPosition(entry.term(), entry.index()),
+              position,
+              entry.link().lineage(),
               applier.catalog().decodeEntry(content.get()).orElseThrow());
     }
   }
@@ -125,9 +129,9 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
    * then repairs what a crash or a faulty disk may have left behind, so that Ratis can start.
    *
    * @throws Fault {@code LOG_DAMAGED} if a synced entry or the configuration is in neither the log,
-   *     the snapshot nor the store, {@code LOG_ENTRY_ALTERED} if any entry is not authentic, {@code
-   *     VOTE_LOST} if only the term and vote are missing, or {@code LOG_FAILED} if a file cannot be
-   *     read or written
+   *     the snapshot nor the store, {@code LOG_ENTRY_ALTERED} if any entry is not authentic or is
+   *     from another history, {@code VOTE_LOST} if only the term and vote are missing, or {@code
+   *     LOG_FAILED} if a file cannot be read or written
    */
   AuthenticatedHistory prepare(Snapshotter snapshotter, Applier applier, LogCipher cipher) {
     try {
@@ -142,6 +146,10 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
       LogInspection inspection = LogInspection.of(log(), held, authenticator::open);
       inspection.requireComplete(snapshotIndex);
       AuthenticatedHistory history = authenticator.finish();
+      if (history.contradicts(applier.lastApplied())) {
+        throw LogError.LOG_ENTRY_ALTERED.fault(
+            "The log and the state at entry %s are from different histories.", held);
+      }
       prepareVote();
       prepareConfiguration(history, held);
       if (inspection.first() > snapshotIndex + 1) {
@@ -149,9 +157,10 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
             "Writing a snapshot, because none covers the entries before {}.", inspection.first());
         var unused = snapshotter.write();
       } else if (isSnapshotUnread) {
-        replaceSnapshotIfCorrupt(snapshotter, applier);
+        replaceSnapshotIfUnusable(snapshotter, applier, history);
       }
       inspection.repair();
+      history.startAt(inspection.first());
       return history;
     } catch (IOException | UncheckedIOException e) {
       throw LogError.LOG_FAILED.fault(
@@ -190,10 +199,17 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
     vote.write(RaftStorageMetadata.getDefault());
   }
 
-  private void replaceSnapshotIfCorrupt(Snapshotter snapshotter, Applier applier)
-      throws IOException {
+  /** A leader would send the snapshot to others, so it must be of the same history as the store. */
+  private void replaceSnapshotIfUnusable(
+      Snapshotter snapshotter, Applier applier, AuthenticatedHistory history) throws IOException {
     try {
-      applier.verifySnapshot(new SnapshotDirectory(directory).newest().orElseThrow());
+      AppliedEntry snapshot =
+          applier.verifySnapshot(new SnapshotDirectory(directory).newest().orElseThrow());
+      if (snapshot.position().index() != snapshotIndex
+          || history.contradicts(snapshot)
+          || (snapshotIndex == held(applier) && !snapshot.equals(applier.lastApplied()))) {
+        throw LogError.SNAPSHOT_MALFORMED.fault("It was renamed, or is from another history.");
+      }
     } catch (Fault unusable) {
       LOG.warn("Replacing the snapshot with a new one from the store. {}", unusable.detail());
       var unused = snapshotter.write();

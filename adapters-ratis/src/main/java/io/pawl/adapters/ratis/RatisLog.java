@@ -103,6 +103,7 @@ public final class RatisLog implements ReplicatedLog {
     history =
         RaftDirectory.of(settings.directory(), settings.cluster())
             .prepare(stateMachine.snapshotter(), applier, cipher);
+    history.configurations().forEach(stateMachine.chain()::addConfiguration);
     // Ratis falls back on this group whenever it has no configuration entry.
     RaftGroup group =
         history.isEmpty() && isInitial(applier)
@@ -133,7 +134,7 @@ public final class RatisLog implements ReplicatedLog {
             division,
             log ->
                 history.checkLoaded(
-                    log.getLastEntryTermIndex(),
+                    log,
                     division.getRaftConf().equals(fallback) ? null : division.getRaftConf(),
                     applier.applied().term()));
     local = new LocalLeader(division, confirmation, cipher, settings.admission(), applier);
@@ -161,7 +162,7 @@ public final class RatisLog implements ReplicatedLog {
         Math.max(status().last().term(), stateMachine.getLastAppliedTermIndex().getTerm());
     return SoloTerms.isSolo(lastTerm) && history.termOf(members) > lastTerm
         ? Optional.of("Its last entry is from a single member, and older than its configuration.")
-        : history.notReadyReason(members);
+        : history.notReadyReason(members).or(stateMachine.chain()::notReadyReason);
   }
 
   private LocalLeader localLeader() {
@@ -323,7 +324,7 @@ public final class RatisLog implements ReplicatedLog {
 
   @Override
   public Optional<String> problem() {
-    return ownProblem().or(health::quorumProblem);
+    return ownProblem().or(stateMachine.chain()::problem).or(health::quorumProblem);
   }
 
   private Optional<String> ownProblem() {

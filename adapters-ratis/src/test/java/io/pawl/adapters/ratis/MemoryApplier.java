@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import com.google.common.base.Splitter;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Result;
@@ -38,7 +40,7 @@ final class MemoryApplier implements Applier {
   /** Applying the proposal with this number throws. */
   private final long poison;
 
-  private record Applied(LogPosition position, List<Long> proposals) {}
+  private record Applied(LogPosition position, long lineage, List<Long> proposals) {}
 
   MemoryApplier() {
     this(-1);
@@ -54,8 +56,20 @@ final class MemoryApplier implements Applier {
   }
 
   @Override
-  public synchronized LogPosition applied() {
-    return entries.isEmpty() ? NOTHING : entries.get(entries.size() - 1).position();
+  public synchronized AppliedEntry lastApplied() {
+    return lastOf(entries);
+  }
+
+  /** The digest is the sum of the numbers in the last entry. */
+  private static AppliedEntry lastOf(List<Applied> entries) {
+    if (entries.isEmpty()) {
+      return AppliedEntry.NONE;
+    }
+    Applied last = entries.get(entries.size() - 1);
+    return new AppliedEntry(
+        last.position(),
+        last.proposals().stream().mapToLong(Long::longValue).sum(),
+        last.lineage());
   }
 
   @Override
@@ -78,12 +92,13 @@ final class MemoryApplier implements Applier {
   }
 
   @Override
-  public List<Result> apply(LogPosition position, List<Proposal> proposals) {
+  public List<Result> apply(LogPosition position, long lineage, List<Proposal> proposals) {
     Deadline.join(gate);
-    return applyNow(position, proposals);
+    return applyNow(position, lineage, proposals);
   }
 
-  private synchronized List<Result> applyNow(LogPosition position, List<Proposal> proposals) {
+  private synchronized List<Result> applyNow(
+      LogPosition position, long lineage, List<Proposal> proposals) {
     if (!position.isAfter(applied())) {
       return List.of();
     }
@@ -91,7 +106,7 @@ final class MemoryApplier implements Applier {
     if (numbers.contains(poison)) {
       throw new Fault(StoreError.STORE_UNAVAILABLE, "The disk is full.");
     }
-    entries.add(new Applied(position, numbers));
+    entries.add(new Applied(position, lineage, numbers));
     for (Proposal proposal : proposals) {
       if (proposal.command() instanceof Command.Upgrade upgrade) {
         version = version.max(upgrade.target());
@@ -124,7 +139,7 @@ final class MemoryApplier implements Applier {
   public synchronized LogPosition writeSnapshot(Path file) {
     List<String> lines = new ArrayList<>();
     for (Applied entry : entries) {
-      lines.add(entry.position().term() + " " + entry.position().index());
+      lines.add(entry.position().term() + " " + entry.position().index() + " " + entry.lineage());
       entry.proposals().forEach(number -> lines.add(number.toString()));
     }
     try {
@@ -137,7 +152,9 @@ final class MemoryApplier implements Applier {
   }
 
   @Override
-  public void verifySnapshot(Path file) {}
+  public AppliedEntry verifySnapshot(Path file) {
+    return lastOf(parse(file));
+  }
 
   @Override
   public void readSnapshot(Path file) {
@@ -148,22 +165,26 @@ final class MemoryApplier implements Applier {
   private synchronized void readNow(Path file) {
     snapshotsRead++;
     entries.clear();
+    entries.addAll(parse(file));
+    synced = applied();
+  }
+
+  private static List<Applied> parse(Path file) {
+    List<Applied> entries = new ArrayList<>();
     try {
       for (String line : Files.readAllLines(file)) {
-        int space = line.indexOf(' ');
-        if (space < 0) {
-          entries.get(entries.size() - 1).proposals().add(Long.parseLong(line));
+        long[] fields = Splitter.on(' ').splitToStream(line).mapToLong(Long::parseLong).toArray();
+        if (fields.length == 1) {
+          entries.get(entries.size() - 1).proposals().add(fields[0]);
         } else {
-          LogPosition position =
-              new LogPosition(
-                  Long.parseLong(line.substring(0, space)),
-                  Long.parseLong(line.substring(space + 1)));
-          entries.add(new Applied(position, new ArrayList<>()));
+          long lineage = fields.length > 2 ? fields[2] : 0;
+          entries.add(
+              new Applied(new LogPosition(fields[0], fields[1]), lineage, new ArrayList<>()));
         }
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    synced = applied();
+    return entries;
   }
 }

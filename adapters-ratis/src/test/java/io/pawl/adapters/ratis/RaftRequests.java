@@ -3,6 +3,7 @@ package io.pawl.adapters.ratis;
 
 import io.pawl.ports.Member;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -54,6 +55,13 @@ final class RaftRequests {
     return append.build();
   }
 
+  static AppendEntriesRequestProto append(
+      long term, Optional<TermIndex> previous, List<LogEntryProto> entries, long committed) {
+    AppendEntriesRequestProto.Builder append = emptyAppend(term).addAllEntries(entries);
+    previous.map(TermIndex::toProto).ifPresent(append::setPreviousLog);
+    return append.setLeaderCommit(committed).build();
+  }
+
   private static AppendEntriesRequestProto.Builder append(long term, long first, long last) {
     return emptyAppend(term)
         .addAllEntries(
@@ -96,8 +104,15 @@ final class RaftRequests {
 
   /** A new transfer of a snapshot that a {@link MemoryApplier} can load, one byte at a time. */
   static List<InstallSnapshotRequestProto> snapshotChunks(long leaderTerm, TermIndex last) {
+    return snapshotChunks(leaderTerm, last, 0);
+  }
+
+  static List<InstallSnapshotRequestProto> snapshotChunks(
+      long leaderTerm, TermIndex last, long lineage) {
     String transfer = UUID.randomUUID().toString();
-    ByteString content = ByteString.copyFromUtf8(last.getTerm() + " " + last.getIndex());
+    String position = last.getTerm() + " " + last.getIndex();
+    ByteString content =
+        ByteString.copyFromUtf8(lineage == 0 ? position : position + " " + lineage);
     return IntStream.range(0, content.size())
         .mapToObj(
             index ->
@@ -176,7 +191,7 @@ final class RaftRequests {
     return withPrevious(emptyAppend(OLD_TERM).addEntries(entry), OLD_TERM, index);
   }
 
-  private static RaftPeerProto peer(String id) {
+  static RaftPeerProto peer(String id) {
     return RatisSettings.peer(new Member(id, TestCluster.HOST + ":1", "http")).getRaftPeerProto();
   }
 

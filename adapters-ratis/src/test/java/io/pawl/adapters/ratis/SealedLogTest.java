@@ -4,6 +4,7 @@ package io.pawl.adapters.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.adapters.ratis.sealed.Link;
 import io.pawl.adapters.ratis.sealed.SealedLog;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -36,7 +37,8 @@ final class SealedLogTest {
                   .build())
           .setLogData(SECRET)
           .build();
-  private final LogEntryProto stored = log.sealing(proposed, cipher::seal).initLogEntry(3, 5);
+  private final LogEntryProto stored =
+      log.sealing(proposed, Link.NONE, cipher::seal).initLogEntry(3, 5);
 
   private static TransactionContext replicated(LogEntryProto entry) {
     return TransactionContext.newBuilder()
@@ -54,7 +56,7 @@ final class SealedLogTest {
 
   @Test
   void the_log_cannot_read_the_plaintext_from_the_transaction() {
-    assertThatThrownBy(log.sealing(proposed, cipher::seal)::getLogEntry)
+    assertThatThrownBy(log.sealing(proposed, Link.NONE, cipher::seal)::getLogEntry)
         .hasMessageContaining("could expose plaintext");
   }
 
@@ -71,6 +73,14 @@ final class SealedLogTest {
       assertThatThrownBy(() -> log.open(replicated(altered.build())))
           .hasMessageStartingWith("LOG_ENTRY_ALTERED");
     }
+  }
+
+  @Test
+  void a_link_is_stored_as_documented() {
+    LogEntryProto linked = new Link(1, new Link.Parent(2, 3, 4, 5)).addTo(stored);
+
+    assertThat(linked.getUnknownFields().getField(20_547).getLengthDelimitedList())
+        .containsExactly(ByteString.fromHex("%016x".repeat(5).formatted(1, 2, 3, 4, 5)));
   }
 
   @Test

@@ -135,7 +135,7 @@ final class TestCluster implements AutoCloseable {
   private boolean isMember(String name) {
     try {
       return leader()
-          .map(leader -> outcome(log(leader).join(member(name), ClusterVersion.INITIAL, false)))
+          .map(leader -> outcome(log(leader).join(member(name), ClusterVersion.SUPPORTED, false)))
           .isPresent();
     } catch (Fault notYet) {
       return false;

@@ -66,6 +66,17 @@ public final class LogFiles {
         entries.subList(closed, entries.size()));
   }
 
+  /** Replaces the only log below a directory with one segment, which may start at any index. */
+  public static void write(Path directory, List<LogEntryProto> entries) throws IOException {
+    List<Path> old = segments(directory);
+    for (Path segment : old) {
+      Files.delete(segment);
+    }
+    writeSegment(
+        old.get(0).resolveSibling("log_inprogress_" + entries.get(0).getIndex()),
+        entries.stream().map(LogEntryProto::toByteArray).toList());
+  }
+
   private static void writeSegment(Path file, List<byte[]> entries) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     out.write(HEADER);

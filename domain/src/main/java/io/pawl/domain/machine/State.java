@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
+import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.row.OrderedBytes;
@@ -24,7 +25,7 @@ import java.util.function.Predicate;
  * <p>Three rows belong to the state machine itself:
  *
  * <pre>
- * "!applied"          term u64 | index u64 | digest u64, of the last applied log entry
+ * "!applied"          term u64 | index u64 | digest u64 | [lineage u64], of the last applied entry
  * "!cluster-version"  u16; absent while it is 1
  * "!revision"         u64, the current revision
  * </pre>
@@ -38,7 +39,6 @@ public sealed class State implements OrderedBytes permits Transaction {
   public static final Bytes CLUSTER_VERSION = Bytes.utf8("!cluster-version");
 
   public static final Bytes REVISION = Bytes.utf8("!revision");
-  private static final int DIGEST_OFFSET = 2 * Long.BYTES;
 
   private final OrderedBytes rows;
   private final Slices slices;
@@ -69,18 +69,36 @@ public sealed class State implements OrderedBytes permits Transaction {
 
   /** The position of the last applied entry, or (0, 0) if there is none. */
   public LogPosition applied() {
-    return get(APPLIED).map(State::readApplied).orElse(new LogPosition(0, 0));
+    return lastApplied().position();
   }
 
-  /** Decodes the position in the {@link #APPLIED} row. */
+  public AppliedEntry lastApplied() {
+    return get(APPLIED).map(State::readLastApplied).orElse(AppliedEntry.NONE);
+  }
+
+  /** Decodes the position at the start of the {@link #APPLIED} row, and ignores the rest. */
   public static LogPosition readApplied(Bytes row) {
     return Rows.parse(
-        row.prefix(DIGEST_OFFSET), in -> new LogPosition(in.u64("term"), in.u64("index")));
+        row.prefix(2 * Long.BYTES), in -> new LogPosition(in.u64("term"), in.u64("index")));
+  }
+
+  /** Decodes the {@link #APPLIED} row. */
+  public static AppliedEntry readLastApplied(Bytes row) {
+    return Rows.parse(
+        row,
+        in -> {
+          LogPosition position = new LogPosition(in.u64("term"), in.u64("index"));
+          long digest = in.u64("digest");
+          boolean hasLineage = in.remaining() > 0;
+          long lineage = hasLineage ? in.u64("lineage") : 0;
+          in.require(hasLineage == (lineage != 0), "A stored lineage must not be 0.");
+          return new AppliedEntry(position, digest, lineage);
+        });
   }
 
   /** The {@link StateDigest} as of the last applied entry. */
   public long digest() {
-    return get(APPLIED).map(row -> Rows.number(row.suffix(DIGEST_OFFSET))).orElse(0L);
+    return lastApplied().digest();
   }
 
   @Override

@@ -2,6 +2,7 @@
 package io.pawl.domain.machine;
 
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Refusal;
@@ -57,17 +58,23 @@ public final class StateMachine {
     return Collections.unmodifiableMap(pending.writes());
   }
 
+  /** Applies a log entry that has no lineage. */
+  public List<Result> apply(LogPosition position, List<Proposal> entry) {
+    return apply(position, 0, entry);
+  }
+
   /**
    * Applies a log entry. Each proposal sees the effects of those before it.
    *
+   * @param lineage is only recorded: see {@link AppliedEntry}
    * @return one result per proposal
    */
-  public List<Result> apply(LogPosition position, List<Proposal> entry) {
+  public List<Result> apply(LogPosition position, long lineage, List<Proposal> entry) {
     List<Result> results = new ArrayList<>();
     for (Proposal proposal : entry) {
       results.add(apply(proposal));
     }
-    putApplied(position);
+    putApplied(position, lineage);
     return results;
   }
 
@@ -95,7 +102,7 @@ public final class StateMachine {
         .forEach(table -> tx.removeCommitted(table.prefix()));
     slices().forEach(slice -> slice.restore(tx));
     tx.put(State.REVISION, Rows.u64(revision));
-    putApplied(new LogPosition(1, 1));
+    putApplied(new LogPosition(1, 1), 0);
   }
 
   /**
@@ -204,10 +211,13 @@ public final class StateMachine {
   }
 
   /** Records the position and digest. Call it last, so that the digest covers all other writes. */
-  private void putApplied(LogPosition position) {
+  private void putApplied(LogPosition position, long lineage) {
     long digest = StateDigest.after(state.digest(), position, pending.writes());
-    Bytes row = new ByteWriter().u64(position.term()).u64(position.index()).u64(digest).toBytes();
-    pending.writes().put(State.APPLIED, Optional.of(row));
+    ByteWriter row = new ByteWriter().u64(position.term()).u64(position.index()).u64(digest);
+    if (lineage != 0) {
+      row.u64(lineage);
+    }
+    pending.writes().put(State.APPLIED, Optional.of(row.toBytes()));
   }
 
   private List<Slice> slices() {

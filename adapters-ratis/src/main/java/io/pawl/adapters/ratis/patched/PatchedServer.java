@@ -6,12 +6,16 @@ import io.pawl.adapters.ratis.internals.Interceptor.Handler;
 import io.pawl.adapters.ratis.internals.Interceptor.Invocation;
 import io.pawl.adapters.ratis.internals.RatisMethod;
 import io.pawl.adapters.ratis.patched.FollowerAcks.RatisCall;
+import io.pawl.adapters.ratis.patched.reflect.LogHook;
 import io.pawl.adapters.ratis.patched.reflect.ReplyExecutor;
+import io.pawl.adapters.ratis.sealed.LogChain;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -35,6 +39,7 @@ import org.apache.ratis.util.ProtoUtils;
  *       anyone who can connect could delete the log. An allowlist covers RPCs that future versions
  *       add.
  *   <li>It delays acknowledgements until the entries are durable: see {@link FollowerAcks}.
+ *   <li>It refuses entries from another history: see {@link LogChain}.
  *   <li>It takes part in elections whatever its configuration: see {@link Elections}.
  *   <li>It syncs incoming snapshots and deletes partial ones: see {@link SnapshotReceiver}.
  * </ul>
@@ -105,10 +110,19 @@ final class PatchedServer {
     var request = invocation.firstArgument(AppendEntriesRequestProto.class);
     Group group = group(request.getServerRequest());
     try {
-      return group.acks().append(request, () -> ReplyExecutor.append(server, request));
+      return group.acks().append(request, () -> append(group.division(), request));
     } finally {
       group.elections().followConfiguration();
     }
+  }
+
+  private CompletableFuture<AppendEntriesReplyProto> append(
+      RaftServer.Division division, AppendEntriesRequestProto request) throws IOException {
+    Optional<LogChain> chain = LogHook.chain(division);
+    if (chain.isPresent()) {
+      chain.get().checkAppend(request);
+    }
+    return ReplyExecutor.append(server, request);
   }
 
   private Object requestVote(Invocation invocation) throws IOException {

@@ -10,6 +10,7 @@ import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
@@ -112,7 +113,7 @@ final class SnapshotSender implements AutoCloseable {
     }
   }
 
-  private InstallSnapshotRequestProto request(SnapshotChunkProto chunk) {
+  private InstallSnapshotRequestProto request(SnapshotChunkProto chunk) throws IOException {
     InstallSnapshotRequestProto.Builder request =
         InstallSnapshotRequestProto.newBuilder()
             .setServerRequest(
@@ -127,9 +128,10 @@ final class SnapshotSender implements AutoCloseable {
     // stores it only after a chunk, and needs it before the snapshot replaces the log.
     if (chunk.getRequestIndex() == 0 || chunk.getDone()) {
       RaftConfiguration members = server.getRaftConf();
+      LogEntryProto entry =
+          LogProtoUtils.toLogEntryProto(members, term, members.getLogEntryIndex());
       request.setLastRaftConfigurationLogEntryProto(
-          LogHook.withMac(
-              server, LogProtoUtils.toLogEntryProto(members, term, members.getLogEntryIndex())));
+          LogHook.withMac(server, LogHook.chain(server).orElseThrow().tip().addTo(entry)));
     }
     return request.build();
   }

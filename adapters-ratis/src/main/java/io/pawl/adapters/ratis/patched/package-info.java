@@ -13,6 +13,8 @@
  * <ul>
  *   <li>{@link LogHook} authenticates configuration entries: {@code ForgedConfigurationTest}
  *   <li>{@code SoloTerms} restricts elections without a vote: {@code SoloTermsTest}
+ *   <li>{@code SnapshotConfiguration} discards a log that a snapshot contradicts: {@code
+ *       LogChainTest}
  *   <li>{@link SyncMarkWriter} records how far the log is synced: {@code TornLogTest}
  *   <li>{@link ReplicationSource} stops resending a corrupt file: {@code CorruptionTest}
  *   <li>{@code AppendWindow} keeps a slow link from stopping replication: {@code SlowLinkTest}

@@ -19,8 +19,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
  * The format of an encrypted entry. Its {@code logData} holds an envelope, and a protobuf field
  * unknown to Ratis marks it as encrypted.
  *
- * <p>The associated data is {@code group 16 | term u64 | index u64 | call_id u64 | type u8 |
- * client_id}, so decryption fails if the entry is moved or one of these fields is modified.
+ * <p>The associated data is {@code link | group 16 | term u64 | index u64 | call_id u64 | type u8 |
+ * client_id}, so decryption fails if the entry is moved or one of these fields is modified. The
+ * {@link Link} is empty if there is none.
  */
 public final class SealedEntry {
   /** Well above Ratis' own field numbers. It is part of the on-disk format, so never change it. */
@@ -82,7 +83,9 @@ public final class SealedEntry {
   private static byte[] context(LogEntryProto entry, RaftGroupId group) {
     StateMachineLogEntryProto body = entry.getStateMachineLogEntry();
     ByteString client = body.getClientId();
-    return ByteBuffer.allocate(FIXED_CONTEXT_LENGTH + client.size())
+    byte[] link = Link.of(entry).encode();
+    return ByteBuffer.allocate(link.length + FIXED_CONTEXT_LENGTH + client.size())
+        .put(link)
         .put(group.toByteString().asReadOnlyByteBuffer())
         .putLong(entry.getTerm())
         .putLong(entry.getIndex())

@@ -43,9 +43,12 @@ public record SealedLog(RaftGroupId group, LogCipher cipher, BooleanSupplier isC
    *
    * @param seal takes the entry's data and its context, and returns what to store
    */
-  public TransactionContext sealing(TransactionContext transaction, BinaryOperator<byte[]> seal) {
+  public TransactionContext sealing(
+      TransactionContext transaction, Link link, BinaryOperator<byte[]> seal) {
     Handler initLogEntry =
-        call -> SealedEntry.seal((LogEntryProto) requireNonNull(call.proceed()), group, seal);
+        call ->
+            SealedEntry.seal(
+                link.addTo((LogEntryProto) requireNonNull(call.proceed())), group, seal);
     return new Interceptor<>(
             TransactionContext.class,
             Map.of(RatisMethod.INIT_LOG_ENTRY, initLogEntry),

@@ -4,6 +4,7 @@ package io.pawl.adapters.ratis.stored;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.common.primitives.Bytes;
+import io.pawl.adapters.ratis.sealed.Link;
 import io.pawl.ports.LogCipher;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -12,7 +13,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 
 /**
  * The MAC of a configuration entry in Pawl's own log, stored in a protobuf field unknown to Ratis.
- * It covers the group and the whole entry: its term, its index and its members.
+ * It covers the group and the whole entry: its term, its index, its members and its {@link Link}.
  */
 public final class ConfigurationMac {
   private static final int FIELD = 20_546;
@@ -24,7 +25,7 @@ public final class ConfigurationMac {
   public static LogEntryProto add(LogEntryProto entry, RaftGroupId group, LogCipher cipher) {
     ByteString mac = ByteString.copyFrom(cipher.macConfiguration(context(entry, group)));
     return entry.toBuilder()
-        .setUnknownFields(
+        .mergeUnknownFields(
             UnknownFieldSet.newBuilder().mergeLengthDelimitedField(FIELD, mac).build())
         .build();
   }
@@ -41,8 +42,9 @@ public final class ConfigurationMac {
   }
 
   private static byte[] context(LogEntryProto entry, RaftGroupId group) {
-    LogEntryProto withoutMac =
+    LogEntryProto known =
         entry.toBuilder().setUnknownFields(UnknownFieldSet.getDefaultInstance()).build();
-    return Bytes.concat(LABEL, group.toByteString().toByteArray(), withoutMac.toByteArray());
+    return Bytes.concat(
+        Link.of(entry).encode(), LABEL, group.toByteString().toByteArray(), known.toByteArray());
   }
 }

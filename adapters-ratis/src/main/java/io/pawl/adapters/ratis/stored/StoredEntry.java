@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.stored;
 
+import io.pawl.adapters.ratis.sealed.Link;
 import io.pawl.adapters.ratis.sealed.SealedEntry;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
@@ -43,6 +44,10 @@ public final class StoredEntry {
 
   LogEntryProto proto() {
     return entry;
+  }
+
+  public Link link() {
+    return Link.of(entry);
   }
 
   /** The members of the group, if this is a configuration entry. */

@@ -7,6 +7,7 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
+import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.machine.State;
@@ -55,6 +56,7 @@ public final class SnapshotFile {
   private final SnapshotHeader header;
   private final StreamingCipher cipher;
   private ClusterVersion clusterVersion = ClusterVersion.INITIAL;
+  private AppliedEntry lastApplied = AppliedEntry.NONE;
 
   private SnapshotFile(Path file, SnapshotHeader header, StreamingCipher cipher) {
     this.file = file;
@@ -80,6 +82,8 @@ public final class SnapshotFile {
         (key, row) -> {
           if (key.equals(State.CLUSTER_VERSION)) {
             snapshot.clusterVersion = State.readClusterVersion(row);
+          } else if (key.equals(State.APPLIED)) {
+            snapshot.lastApplied = State.readLastApplied(row);
           }
         },
         progress);
@@ -107,6 +111,10 @@ public final class SnapshotFile {
 
   ClusterVersion clusterVersion() {
     return clusterVersion;
+  }
+
+  AppliedEntry lastApplied() {
+    return lastApplied;
   }
 
   /** The raft key that the snapshot is encrypted under. */

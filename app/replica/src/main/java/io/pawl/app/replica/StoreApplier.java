@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Result;
@@ -130,8 +131,8 @@ public final class StoreApplier implements Applier {
   }
 
   @Override
-  public LogPosition applied() {
-    return stored.applied();
+  public AppliedEntry lastApplied() {
+    return stored.lastApplied();
   }
 
   @Override
@@ -149,12 +150,12 @@ public final class StoreApplier implements Applier {
   }
 
   @Override
-  public List<Result> apply(LogPosition position, List<Proposal> proposals) {
+  public List<Result> apply(LogPosition position, long lineage, List<Proposal> proposals) {
     if (!position.isAfter(stored.applied())) {
       return List.of();
     }
     StateMachine machine = new StateMachine(stored);
-    List<Result> results = machine.apply(position, proposals);
+    List<Result> results = machine.apply(position, lineage, proposals);
     if (machine.pendingWrites().containsKey(State.CLUSTER_VERSION)) {
       adopt(machine.state().clusterVersion());
     }
@@ -191,8 +192,8 @@ public final class StoreApplier implements Applier {
   }
 
   @Override
-  public void verifySnapshot(Path file) {
-    var unused = verified(file);
+  public AppliedEntry verifySnapshot(Path file) {
+    return verified(file).lastApplied();
   }
 
   private SnapshotFile verified(Path file) {

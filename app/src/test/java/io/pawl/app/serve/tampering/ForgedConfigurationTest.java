@@ -374,7 +374,7 @@ final class ForgedConfigurationTest {
   }
 
   /** Rewinds the first member to when it was the only one, in a term that outranks the others. */
-  private static void rewindToBootstrap(TestNode first) throws IOException {
+  static void rewindToBootstrap(TestNode first) throws IOException {
     List<LogEntryProto> upToBootstrap = LogFiles.read(first.data).subList(0, 2);
     LogFiles.write(first.data, upToBootstrap.stream().map(LogEntryProto::toByteArray).toList(), 0);
     TestDirectories.delete(first.memberDirectory().resolve("store-mvstore"));
@@ -438,11 +438,11 @@ final class ForgedConfigurationTest {
     setTerm(node, entry.getTerm());
   }
 
-  private static void setTerm(TestNode node, long term) throws IOException {
+  static void setTerm(TestNode node, long term) throws IOException {
     Files.writeString(logOf(node).resolve("raft-meta"), "term=%s\nvotedFor=\n".formatted(term));
   }
 
-  private static Path logOf(TestNode node) throws IOException {
+  static Path logOf(TestNode node) throws IOException {
     try (Stream<Path> files = Files.walk(node.memberDirectory().resolve("log"), 2)) {
       return files.filter(file -> file.endsWith("current")).findAny().orElseThrow();
     }

@@ -4,6 +4,7 @@ package io.pawl.ports.testkit;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Maps;
+import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Result;
@@ -104,8 +105,8 @@ final class InMemoryLogTest extends ReplicatedLogContract {
     }
 
     @Override
-    public LogPosition applied() {
-      return applied;
+    public AppliedEntry lastApplied() {
+      return new AppliedEntry(applied, 0, 0);
     }
 
     @Override
@@ -114,7 +115,7 @@ final class InMemoryLogTest extends ReplicatedLogContract {
     }
 
     @Override
-    public List<Result> apply(LogPosition at, List<Proposal> proposals) {
+    public List<Result> apply(LogPosition at, long lineage, List<Proposal> proposals) {
       applied = at;
       for (Proposal proposal : proposals) {
         if (proposal.command() instanceof Command.Upgrade upgrade) {
@@ -132,7 +133,9 @@ final class InMemoryLogTest extends ReplicatedLogContract {
     }
 
     @Override
-    public void verifySnapshot(Path file) {}
+    public AppliedEntry verifySnapshot(Path file) {
+      throw new UnsupportedOperationException();
+    }
 
     @Override
     public void readSnapshot(Path file) {

@@ -2,12 +2,14 @@
 package io.pawl.adapters.ratis.patched.reflect;
 
 import io.pawl.adapters.ratis.internals.RatisField;
+import io.pawl.adapters.ratis.sealed.LogChain;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -59,6 +61,8 @@ public final class LogHook {
   public interface Authenticator {
     /** Returns the entry with a MAC. Called under the server's lock. */
     LogEntryProto withMac(LogEntryProto configuration);
+
+    LogChain chain();
   }
 
   /**
@@ -147,18 +151,30 @@ public final class LogHook {
   }
 
   /**
-   * Appends a configuration with its MAC. Ratis holds the server's lock, so no other entry can take
-   * the index.
+   * Appends a configuration with its link and its MAC. Ratis holds the server's lock, so no other
+   * entry can take the index.
    */
   private long appendConfiguration(RaftLog log, long term, RaftConfiguration configuration) {
     LogEntryProto entry = LogProtoUtils.toLogEntryProto(configuration, term, log.getNextIndex());
-    var unused = log.appendEntry(withMac(division, entry));
+    try {
+      var unused = log.appendEntry(withMac(division, chain(division).orElseThrow().link(entry)));
+    } catch (IOException e) {
+      division.getStateMachine().event().notifyLogFailed(e, null);
+      throw new UncheckedIOException(e);
+    }
     return entry.getIndex();
   }
 
   /** Authenticates a configuration entry, for the log or to accompany a snapshot. */
   public static LogEntryProto withMac(RaftServer.Division division, LogEntryProto entry) {
     return ((Authenticator) division.getStateMachine()).withMac(entry);
+  }
+
+  /** Returns the chain of a division's log, or empty if its state machine links no entries. */
+  public static Optional<LogChain> chain(RaftServer.Division division) {
+    return division.getStateMachine() instanceof Authenticator machine
+        ? Optional.of(machine.chain())
+        : Optional.empty();
   }
 
   private final class HookedLog extends ForwardingLog {
@@ -181,6 +197,11 @@ public final class LogHook {
     @Override
     public CompletableFuture<Long> onSnapshotInstalled(long index) {
       return writing(() -> log.onSnapshotInstalled(index));
+    }
+
+    @Override
+    public CompletableFuture<Long> truncate(long index) {
+      return writing(() -> log.truncate(index));
     }
 
     @Override

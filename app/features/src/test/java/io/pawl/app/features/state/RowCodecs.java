@@ -16,7 +16,6 @@ import io.pawl.app.features.login.state.Role;
 import io.pawl.app.features.transit.state.TransitCodec;
 import io.pawl.app.features.transit.state.TransitKey;
 import io.pawl.app.features.transit.state.TransitVersion;
-import io.pawl.app.server.state.TestState;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountCodec;
 import io.pawl.app.server.state.policy.Policy;
@@ -26,10 +25,12 @@ import io.pawl.app.server.state.token.TokenCodec;
 import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
+import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.RecordedSchema;
 import io.pawl.domain.machine.Slice;
+import io.pawl.domain.machine.State;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteWriter;
@@ -73,10 +74,10 @@ public final class RowCodecs {
       case "!transit-version" -> TransitCodec.encode((TransitVersion) decoded);
       case "!result" -> StoredResult.decode(row, codes()).orElseThrow().encode();
       case "!applied" -> {
-        TestState state = new TestState(CATALOG);
-        state.putRow(key, row);
         LogPosition position = (LogPosition) decoded;
-        yield out.u64(position.term()).u64(position.index()).u64(state.view().digest()).toBytes();
+        AppliedEntry entry = State.readLastApplied(row);
+        out.u64(position.term()).u64(position.index()).u64(entry.digest());
+        yield (entry.lineage() == 0 ? out : out.u64(entry.lineage())).toBytes();
       }
       default -> decoded instanceof Long number ? Rows.u64(number) : row;
     };

@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.sealed;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.log.AppliedEntry;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.ports.Applier;
+import io.pawl.ports.error.LogError;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.server.raftlog.RaftLog;
+
+/**
+ * Keeps the state and the log of a running member in one history (ADR 0087). It chooses each {@link
+ * Link} on the leader, and checks them on a follower. Thread-safe.
+ */
+public final class LogChain {
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  private final Applier applier;
+  private final Supplier<RaftServer.Division> division;
+
+  /** The lineage of each configuration that this member has found on its disk, or received. */
+  private final Map<Members, Long> lineages = new ConcurrentHashMap<>();
+
+  private volatile Optional<String> problem = Optional.empty();
+
+  /** Leaves out the previous members, because {@code SoloTerms} may drop them. */
+  private record Members(long index, Set<RaftPeer> current) {
+    static Members of(RaftConfiguration members) {
+      return new Members(members.getLogEntryIndex(), Set.copyOf(members.getCurrentPeers()));
+    }
+  }
+
+  public LogChain(Applier applier, Supplier<RaftServer.Division> division) {
+    this.applier = applier;
+    this.division = division;
+  }
+
+  /** Returns the link that the next entry inherits. */
+  public Link tip() throws IOException {
+    LogEntryProto last = log().get(log().getNextIndex() - 1);
+    return last == null ? Link.after(applier.lastApplied()) : Link.after(last);
+  }
+
+  /** Returns the link for the next entry with proposals. The caller holds the server's lock. */
+  public Link next() throws IOException {
+    Link tip = tip();
+    if (!tip.isAbsent() || ClusterVersion.V3.isAfter(applier.clusterVersion())) {
+      return tip;
+    }
+    // The first link has the digest of the state, so it waits until no proposal is in flight.
+    AppliedEntry state = applier.lastApplied();
+    for (long index = log().getNextIndex() - 1; index > state.position().index(); index--) {
+      LogEntryProto entry = log().get(index);
+      if (entry == null || !entry.hasConfigurationEntry()) {
+        return Link.NONE;
+      }
+    }
+    return withNewLineage(Link.after(state));
+  }
+
+  /** Adds its link to the next entry, a configuration. The caller holds the server's lock. */
+  public LogEntryProto link(LogEntryProto configuration) throws IOException {
+    Link next = next();
+    boolean isNew = !next.isAbsent() && Link.startsLineage(configuration);
+    return (isNew ? withNewLineage(next) : next).addTo(configuration);
+  }
+
+  private static Link withNewLineage(Link link) {
+    return new Link(RANDOM.nextLong() | 1, link.parent());
+  }
+
+  /**
+   * Refuses a leader's entries if they would join two histories. Ratis compares only terms and
+   * indexes, which a fork can repeat. No other request may change the log meanwhile.
+   */
+  public void checkAppend(AppendEntriesRequestProto request) throws IOException {
+    if (request.getEntriesCount() == 0 || isDeclinedByRatis(request)) {
+      return;
+    }
+    // Ratis keeps its own entry wherever the term and index match.
+    LogEntryProto previous = log().get(request.getEntries(0).getIndex() - 1);
+    for (LogEntryProto entry : request.getEntriesList()) {
+      if (previous == null ? contradictsState(entry) : !Link.follows(entry, previous)) {
+        throw refuse(entry.getIndex());
+      }
+      LogEntryProto own = overwrites(TermIndex.valueOf(entry)) ? null : log().get(entry.getIndex());
+      previous = requireNonNullElse(own, entry);
+    }
+    request.getEntriesList().stream()
+        .filter(LogEntryProto::hasConfigurationEntry)
+        .forEach(this::addConfiguration);
+    problem = Optional.empty();
+  }
+
+  /** Returns whether a request is stale, or its leader has yet to find where the logs differ. */
+  private boolean isDeclinedByRatis(AppendEntriesRequestProto request) {
+    return request.getLeaderTerm() < division.get().getInfo().getCurrentTerm()
+        || request.getEntries(0).getIndex() <= log().getLastCommittedIndex()
+        || (request.hasPreviousLog() && conflicts(TermIndex.valueOf(request.getPreviousLog())));
+  }
+
+  /** Returns false if there is nothing to compare, as while a snapshot is being loaded. */
+  private boolean contradictsState(LogEntryProto entry) {
+    AppliedEntry state = applier.lastApplied();
+    return state.position().index() == entry.getIndex() - 1 && !Link.of(entry).continues(state);
+  }
+
+  /**
+   * Refuses a leader's snapshot if it contradicts an applied entry.
+   *
+   * @return whether it contradicts an uncommitted one
+   */
+  public boolean checkSnapshot(TermIndex last) throws IOException {
+    problem = Optional.empty();
+    return overwrites(last);
+  }
+
+  /** Throws if the overwritten entry has been applied, which Ratis forgets in a restart. */
+  private boolean overwrites(TermIndex position) throws IOException {
+    boolean conflicts = conflicts(position);
+    if (conflicts && position.getIndex() <= applier.applied().index()) {
+      throw refuse(position.getIndex());
+    }
+    return conflicts;
+  }
+
+  private boolean conflicts(TermIndex position) {
+    TermIndex own = log().getTermIndex(position.getIndex());
+    return own != null && !own.equals(position);
+  }
+
+  /**
+   * Keeps this member's files, because the leader may be the one with the fork. Only a member that
+   * believes itself alone is known to have it, and steps aside.
+   */
+  private IOException refuse(long index) {
+    String finding =
+        "The leader's entry %s and this member's files are from different histories."
+            .formatted(index);
+    if (division.get().getRaftConf().getAllPeers().size() == 1) {
+      Fault fault = LogError.LOG_ENTRY_ALTERED.fault(finding);
+      division.get().getStateMachine().event().notifyLogFailed(fault, null);
+    }
+    problem =
+        Optional.of(
+            finding
+                + " Keep its data directory for analysis. If a majority is ready, start the node"
+                + " with an empty one.");
+    return new IOException(finding);
+  }
+
+  /** Returns why this member has refused the leader's latest entries, if it has. */
+  public Optional<String> problem() {
+    return problem;
+  }
+
+  /** Records a configuration that this member may adopt. */
+  public void addConfiguration(LogEntryProto entry) {
+    lineages.put(Members.of(LogProtoUtils.toRaftConfiguration(entry)), Link.of(entry).lineage());
+  }
+
+  /** Returns why this member must not request votes, if it would ask another history's members. */
+  public Optional<String> notReadyReason() {
+    long lineage = lineages.getOrDefault(Members.of(division.get().getRaftConf()), 0L);
+    try {
+      return lineage == 0 || lineage == tip().lineage()
+          ? Optional.empty()
+          : Optional.of("Its configuration and its last entry are from different lineages.");
+    } catch (IOException e) {
+      return Optional.of("Its last entry cannot be read. " + e.getMessage());
+    }
+  }
+
+  private RaftLog log() {
+    return division.get().getRaftLog();
+  }
+}
