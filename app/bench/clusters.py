@@ -2,11 +2,10 @@
 
 import base64
 import contextlib
+import http.client
 import json
 import os
-import random
 import re
-import shutil
 import socket
 import ssl
 import subprocess
@@ -15,44 +14,22 @@ import tempfile
 import time
 from pathlib import Path
 
-import clients
-from clients import HOST, Failure, Sample
+import load
+from load import HOST, MEMBERS_CA, NAME, Failure, grpc_template, http_template, run
 
 MEMBERS = ("n1", "n2", "n3")
-MEMBERS_CA = "certs/members-ca.pem"
 VALUE = base64.b64encode(os.urandom(192)).decode()  # 256 bytes that need no escaping.
-KEYS = 4096
 LOGIN_PATH = "/v1/auth/approle/login"
-WAIT_SECONDS = 120
+WAIT_SECONDS = 300
+POLL_SECONDS = 0.05
 
-# Requests are built in advance, because the load generator shares the CPUs with the servers.
-WRK_SCRIPT = """
-local requests = {}
-function init()
-  math.randomseed(os.time())
-  for i = 1, %(keys)d do
-    requests[i] = wrk.format("%(method)s", "%(path)s" .. i, {%(headers)s}, %(body)s)
-  end
-end
-function request() return requests[math.random(#requests)] end
-function done(summary, latency)
-  local e = summary.errors
-  print("RESULT", summary.requests, summary.duration, latency:percentile(99),
-        e.status + e.connect + e.read + e.write + e.timeout)
-end
-"""
+# Each client has a token, whose policy grants it the directory of its team.
+CLIENTS = 1000
+TEAMS = 100
 
 
 def progress(message):
     print(message, file=sys.stderr, flush=True)
-
-
-def run(*command):
-    """Runs a command to completion, and returns its standard output."""
-    done = subprocess.run([str(word) for word in command], capture_output=True, text=True)
-    if done.returncode != 0:
-        raise Failure(f"{command[0]} exited with {done.returncode}:\n{done.stdout}{done.stderr}")
-    return done.stdout
 
 
 def free_ports(count):
@@ -65,52 +42,72 @@ def url(port):
     return f"https://{HOST}:{port}"
 
 
-class Cluster:
-    """Three server processes.
+def team_of(client):
+    return f"team-{client % TEAMS}"
 
-    Subclasses implement start(), is_leader(), connect(), next_request() and load().
-    """
+
+class Cluster:
+    """Three server processes. Subclasses implement start(), is_leader() and template()."""
 
     name = ""
+    protocol = "http"
 
     def __init__(self):
         ports = free_ports(2 * len(MEMBERS))
         self.ports = dict(zip(MEMBERS, ports))
         self.peer_ports = dict(zip(MEMBERS, ports[len(MEMBERS) :]))
-        self.directory = Path(tempfile.mkdtemp(prefix=self.name, dir=Path.cwd()))
+        self.directory = Path(tempfile.mkdtemp(prefix="cluster-", dir=Path.cwd()))
         self.headers = {}
         self.processes = {}
+        self.secrets = 0
         self.tls = ssl.create_default_context(cafile=MEMBERS_CA)
 
     def path(self, member, suffix=""):
         return self.directory / f"{member}{suffix}"
 
     def spawn(self, member, *command):
-        with self.path(member, ".out").open("w") as output:
+        with self.path(member, ".out").open("a") as output:
             self.processes[member] = subprocess.Popen(command, stdout=output, stderr=output)
 
-    def close(self):
-        for process in self.processes.values():
+    def stop(self):
+        while self.processes:
+            _, process = self.processes.popitem()
             process.kill()
             process.wait()
-        shutil.rmtree(self.directory)
 
     def launch(self):
-        """Initializes the cluster, and returns the seconds until every member has served a read."""
+        """Initializes the cluster, with its clients and one secret."""
         progress(f"Starting {self.name}")
-        began = time.monotonic()
         self.start()
-        for member in MEMBERS:
-            self.wait_for(member, lambda: self.read_once(member))
-        return time.monotonic() - began
+        self.add_clients()
+        self.wait_for("the first write", lambda: self.fill(1))
 
-    def restart(self, member):
+    def add_clients(self):
+        """Only etcd has no tokens."""
+
+    def fill(self, secrets):
+        """Adds secrets until there are this many."""
+        if secrets > self.secrets:
+            progress(f"Filling {self.name} to {secrets:,} secrets")
+            leader = self.member_with_role("leader")
+            self.load(leader, ["write"], 64, names=self.secrets, count=secrets - self.secrets)
+            self.secrets = secrets
+        return True
+
+    def load(self, member, mix, connections, **schedule):
+        """Generates load, in which each client repeats one of the operations in the mix."""
+        templates = [self.template(mix[client % len(mix)], client) for client in range(CLIENTS)]
+        requests = load.generate(self.ports[member], self.protocol, templates, connections, **schedule)
+        self.check_running()
+        return requests
+
+    def restart(self, member, *options):
         """Restarts a member, and returns the seconds from its launch until it has served a read."""
         process = self.processes[member]
         process.terminate()
         process.wait(WAIT_SECONDS)
         began = time.monotonic()
-        self.spawn(member, *process.args)
+        self.spawn(member, *process.args, *options)
         self.unseal(member)
         self.wait_for(member, lambda: self.read_once(member))
         return time.monotonic() - began
@@ -119,10 +116,10 @@ class Cluster:
         """Only Vault needs this step after a restart."""
 
     def read_once(self, member):
-        """Reads over a new connection, with a full TLS handshake."""
-        with contextlib.closing(self.connect(member)) as connection:
-            connection.call(*self.next_request("read"))
-        return True
+        # Starting the generator would take CPU time from a member that is not even listening.
+        socket.create_connection((HOST, self.ports[member])).close()
+        templates = [self.template("read", client=0)]
+        return load.generate(self.ports[member], self.protocol, templates, 1, names=0, count=1)
 
     def check_running(self):
         for member, process in self.processes.items():
@@ -141,141 +138,108 @@ class Cluster:
                     return result
             except (Failure, OSError) as error:
                 last_error = error
-            time.sleep(0.2)
+            time.sleep(POLL_SECONDS)
         raise Failure(f"{self.name}: timed out waiting for {what}. {last_error}")
 
     def call(self, member, method, path, body=None):
         """Returns the response body. Fails unless the status is 2xx."""
-        connection = clients.HttpConnection(self.ports[member], self.tls, self.headers)
+        port = self.ports[member]
+        connection = http.client.HTTPSConnection(HOST, port, timeout=WAIT_SECONDS, context=self.tls)
         with contextlib.closing(connection):
-            return connection.call(method, path, body)
+            try:
+                connection.request(method, path, body, self.headers)
+                response = connection.getresponse()
+                content = response.read().decode()
+            except http.client.HTTPException as error:
+                raise Failure(f"{method} {path} failed: {error!r}") from error
+        if response.status // 100 != 2:
+            raise Failure(f"{method} {path} returned {response.status}: {content}")
+        return content
 
     def member_with_role(self, role):
         leader = self.wait_for("a leader", lambda: next(filter(self.is_leader, MEMBERS), None))
         return leader if role == "leader" else next(each for each in MEMBERS if each != leader)
 
-    def measure(self, case, seconds):
-        member = self.member_with_role(case.role)
-        if case.operation == "connect and read":
-            sample = clients.concurrent_load(
-                lambda: self.read_once(member), case.connections, seconds
-            )
-        else:
-            sample = self.load(member, case.operation, case.connections, seconds)
-        self.check_running()
-        return sample
-
     def resident_mb(self, member):
         status = Path(f"/proc/{self.processes[member].pid}/status").read_text()
         return int(re.search(r"VmRSS:\s+(\d+)", status)[1]) / 1024
 
-    def cpu_seconds(self, member):
-        stat = Path(f"/proc/{self.processes[member].pid}/stat").read_text()
-        user, system = stat.rpartition(")")[2].split()[11:13]
-        return (int(user) + int(system)) / os.sysconf("SC_CLK_TCK")
+    def cpu_seconds(self):
+        """Returns the CPU time that the running members have used."""
+        ticks = 0
+        for process in self.processes.values():
+            stat = Path(f"/proc/{process.pid}/stat").read_text()
+            ticks += sum(map(int, stat.rpartition(")")[2].split()[11:13]))
+        return ticks / os.sysconf("SC_CLK_TCK")
 
 
-class HttpCluster(Cluster):
-    """A cluster that wrk can load. The path of a key is key_path followed by a number."""
+class VaultApiCluster(Cluster):
+    """A cluster with Vault's API for tokens, policies, logins and transit."""
 
-    key_path = ""
+    secret_prefix = ""
     write_body = ""
 
-    def connect(self, member):
-        return clients.HttpConnection(self.ports[member], self.tls, self.headers)
+    def post(self, member, path, **fields):
+        return json.loads(self.call(member, "POST", f"/v1/{path}", json.dumps(fields)) or "{}")
 
-    def next_request(self, operation):
-        method, path, keys, body = self.request(operation)
-        return method, f"{path}{random.randint(1, keys)}", body
-
-    def write_first_key(self, member):
-        self.call(member, "PUT", f"{self.key_path}1", self.write_body)
-        return True
+    def add_clients(self):
+        leader = self.member_with_role("leader")
+        for team in map(team_of, range(TEAMS)):
+            policy = f"""
+                path "secret/data/{team}/*" {{ capabilities = ["create", "read", "update"] }}
+                path "secret/metadata/{team}/*" {{ capabilities = ["list", "read"] }}
+                path "transit/+/shared" {{ capabilities = ["update"] }}"""
+            self.post(leader, f"sys/policies/acl/{team}", policy=policy)
+        created = [
+            self.post(leader, "auth/token/create", policies=[team_of(client)], ttl="24h")
+            for client in range(CLIENTS)
+        ]
+        self.tokens = [each["auth"]["client_token"] for each in created]
 
     def enable_logins(self):
         """Creates two roles: "login" for the measurements, and "lasting" for the live tokens."""
         leader = self.member_with_role("leader")
-        self.call(leader, "POST", "/v1/sys/auth/approle", json.dumps({"type": "approle"}))
+        self.post(leader, "sys/auth/approle", type="approle")
         self.credentials = {}
-        self.live_tokens = 0
         for name, ttl in (("login", "1s"), ("lasting", "24h")):
-            role = f"/v1/auth/approle/role/{name}"
-            self.call(leader, "POST", role, json.dumps({"role_id": name, "token_ttl": ttl}))
-            created = json.loads(self.call(leader, "POST", f"{role}/secret-id"))
-            secret_id = created["data"]["secret_id"]
+            role = f"auth/approle/role/{name}"
+            self.post(leader, role, role_id=name, token_ttl=ttl)
+            secret_id = self.post(leader, f"{role}/secret-id")["data"]["secret_id"]
             self.credentials[name] = json.dumps({"role_id": name, "secret_id": secret_id})
 
+    def add_tokens(self, count):
+        progress(f"Adding {count:,} tokens to {self.name}")
+        self.load(self.member_with_role("leader"), ["lasting"], 64, count=count)
+
     def enable_transit(self):
-        """Creates the key k1, and a request body for each operation."""
+        """Creates the key "shared", and a request body for each operation."""
         leader = self.member_with_role("leader")
-        self.call(leader, "POST", "/v1/sys/mounts/transit", json.dumps({"type": "transit"}))
-        encrypt = json.dumps({"plaintext": base64.b64encode(VALUE.encode()).decode()})
-        encrypted = json.loads(self.call(leader, "POST", "/v1/transit/encrypt/k1", encrypt))
-        decrypt = json.dumps({"ciphertext": encrypted["data"]["ciphertext"]})
-        self.transit_bodies = {"encrypt": encrypt, "decrypt": decrypt}
+        self.post(leader, "sys/mounts/transit", type="transit")
+        encrypt = {"plaintext": base64.b64encode(VALUE.encode()).decode()}
+        ciphertext = self.post(leader, "transit/encrypt/shared", **encrypt)["data"]["ciphertext"]
+        self.transit_bodies = {"encrypt": encrypt, "decrypt": {"ciphertext": ciphertext}}
 
-    def add_tokens(self, total):
-        """Logs in until this many tokens are live."""
-        missing = total - self.live_tokens
-        progress(f"Adding {missing:,} tokens to {self.name}")
-        Path("login.json").write_text(self.credentials["lasting"])
-        output = run(
-            "h2load",
-            "--h1",
-            f"--requests={missing}",
-            f"--clients={min(missing, 64)}",
-            "--data=login.json",
-            url(self.ports[self.member_with_role("leader")]) + LOGIN_PATH,
-        )
-        if f"status codes: {missing} 2xx" not in output:
-            raise Failure(f"{self.name}: logins failed:\n{output}")
-        self.live_tokens = total
-
-    def request(self, operation):
-        """Returns the method, the paths as a prefix and a count, and the body."""
-        if operation == "login":
-            return "POST", f"{LOGIN_PATH}?n=", 1, self.credentials["login"]
-        if operation in ("encrypt", "decrypt"):
-            return "POST", f"/v1/transit/{operation}/k", 1, self.transit_bodies[operation]
+    def template(self, operation, client):
+        token, secret = self.tokens[client], f"{self.secret_prefix}{team_of(client)}/{NAME}"
+        if operation == "read":
+            return http_template("GET", secret, token=token)
         if operation == "write":
-            return "PUT", self.key_path, KEYS, self.write_body
-        return "GET", self.key_path, 1, None
-
-    def load(self, member, operation, connections, seconds):
-        method, path, keys, body = self.request(operation)
-        # wrk counts a redirect as a success, so check first that this member serves the request.
-        self.call(member, method, f"{path}1", body)
-        script = WRK_SCRIPT % {
-            "keys": keys,
-            "method": method,
-            "path": path,
-            "headers": ", ".join(f'["{name}"] = "{value}"' for name, value in self.headers.items()),
-            "body": json.dumps(body) if body else "nil",
-        }
-        Path("load.lua").write_text(script)
-        output = run(
-            "wrk",
-            "--threads=1",
-            f"--connections={connections}",
-            f"--duration={seconds}s",
-            "--timeout=30s",
-            "--script=load.lua",
-            url(self.ports[member]),
-        )
-        requests, micros, p99_micros, errors = map(float, output.split("RESULT")[1].split())
-        if errors:
-            raise Failure(f"{self.name}: {errors:.0f} {operation}s failed:\n{output}")
-        return Sample(requests / micros * 1e6, p99_micros / 1000)
+            return http_template("PUT", secret, self.write_body, token)
+        if operation in ("encrypt", "decrypt"):
+            body = json.dumps(self.transit_bodies[operation])
+            return http_template("POST", f"/v1/transit/{operation}/shared", body, token)
+        return http_template("POST", LOGIN_PATH, self.credentials[operation])
 
 
-class Pawl(HttpCluster):
-    name = "Pawl"
-    key_path = "/v1/values/bench/k"
+class Pawl(VaultApiCluster):
+    secret_prefix = "/v1/values/"
     write_body = VALUE
 
-    def __init__(self, executable):
+    def __init__(self, executable, name="Pawl", options=()):
         super().__init__()
         self.executable = executable
+        self.name = name
+        self.options = options
 
     def start(self):
         first = MEMBERS[0]
@@ -298,6 +262,7 @@ class Pawl(HttpCluster):
                 f"--members-ca={MEMBERS_CA}",
                 "--operators=admin",
                 f"--audit-log={self.path(member, '.audit')}",
+                *self.options,
             )
         self.wait_for("the API", lambda: self.call(first, "GET", "/healthz") is not None)
         output = run(
@@ -309,24 +274,36 @@ class Pawl(HttpCluster):
             "--tls-key=certs/admin.key",
             f"--tls-ca={MEMBERS_CA}",
         )
-        self.headers = {"Authorization": "Bearer " + re.search(r"pawl_[\w-]+", output)[0]}
+        self.headers = {"X-Vault-Token": re.search(r"pawl_[\w-]+", output)[0]}
         for member in MEMBERS:
             self.wait_for(member, lambda: self.call(member, "GET", "/readyz") is not None)
-        self.wait_for("the first write", lambda: self.write_first_key(first))
+
+    def status(self, member):
+        return json.loads(self.call(member, "GET", "/v1/status"))
 
     def is_leader(self, member):
-        return json.loads(self.call(member, "GET", "/v1/status"))["role"] == "leader"
+        return self.status(member)["role"] == "leader"
+
+    def take_snapshot(self, member):
+        self.call(member, "POST", "/v1/snapshot")
+
+    def await_scrub(self, member):
+        """Waits for a scrub to finish. It may have started before this call."""
+
+        def scrubs():
+            return self.path(member, ".out").read_text().count("All are intact.")
+
+        before = scrubs()
+        self.wait_for("a scrub", lambda: scrubs() > before)
+
+    def store_mb(self, member):
+        files = self.path(member).glob("*/store-*/*")
+        return sum(file.stat().st_size for file in files) / 2**20
 
 
-class Baseline(Pawl):
-    """An earlier build of Pawl, or the same one with fewer tokens."""
-
-    name = "Baseline"
-
-
-class Vault(HttpCluster):
+class Vault(VaultApiCluster):
     name = "Vault"
-    key_path = "/v1/secret/data/bench/k"
+    secret_prefix = "/v1/secret/data/"
     write_body = json.dumps({"data": {"value": VALUE}})
 
     def start(self):
@@ -358,7 +335,6 @@ class Vault(HttpCluster):
         audit_log = str(self.path("all", ".audit"))
         self.system(first, "PUT", "audit/file", type="file", options={"file_path": audit_log})
         self.system(first, "PUT", "mounts/secret", type="kv", options={"version": "2"})
-        self.wait_for("the first write", lambda: self.write_first_key(first))
 
     def unseal(self, member):
         self.wait_for("unsealing", lambda: self.system(member, "PUT", "unseal", key=self.unseal_key))
@@ -393,17 +369,7 @@ class Vault(HttpCluster):
 
 class Etcd(Cluster):
     name = "etcd"
-    READ_PATH = "/etcdserverpb.KV/Range"
-    READ = clients.grpc_request(READ_PATH, "bench/k1")
-    WRITES = [
-        clients.grpc_request("/etcdserverpb.KV/Put", f"bench/k{number}", VALUE)
-        for number in range(1, KEYS + 1)
-    ]
-
-    def __init__(self):
-        super().__init__()
-        self.grpc_tls = ssl.create_default_context(cafile=MEMBERS_CA)
-        self.grpc_tls.set_alpn_protocols(["h2"])
+    protocol = "grpc"
 
     def start(self):
         peers = ",".join(f"{member}={url(port)}" for member, port in self.peer_ports.items())
@@ -427,50 +393,12 @@ class Etcd(Cluster):
             )
         for member in MEMBERS:
             self.wait_for(member, lambda: self.call(member, "GET", "/health"))
-        with contextlib.closing(self.connect(MEMBERS[0])) as connection:
-            connection.call(*self.WRITES[0])  # Creates the key that is read.
 
-    def connect(self, member):
-        return clients.GrpcConnection(self.ports[member], self.grpc_tls)
-
-    def next_request(self, operation):
-        return random.choice(self.WRITES) if operation == "write" else self.READ
+    def template(self, operation, client):
+        key = f"{team_of(client)}/{NAME}"
+        if operation == "read":
+            return grpc_template("/etcdserverpb.KV/Range", key)
+        return grpc_template("/etcdserverpb.KV/Put", key, VALUE)
 
     def is_leader(self, member):
         return "\netcd_server_is_leader 1\n" in self.call(member, "GET", "/metrics")
-
-    def successes(self, member, method):
-        counter = rf'grpc_server_handled_total{{grpc_code="OK",grpc_method="{method}",.*}} (\S+)'
-        return float(re.search(counter, self.call(member, "GET", "/metrics"))[1])
-
-    def load(self, member, operation, connections, seconds):
-        if operation == "read":
-            return self.read_load(member, connections, seconds)
-        with contextlib.closing(self.connect(member)) as connection:
-            return clients.multiplexed_load(
-                connection, lambda: self.next_request(operation), connections, seconds
-            )
-
-    def read_load(self, member, connections, seconds):
-        _, message = self.READ
-        Path("request.grpc").write_bytes(message)
-        log = Path("latencies.tsv")
-        log.unlink(missing_ok=True)
-        before = self.successes(member, "Range")
-        output = run(
-            "h2load",
-            "--clients=1",
-            f"--max-concurrent-streams={connections}",
-            f"--duration={seconds}",
-            "--data=request.grpc",
-            "--header=content-type: application/grpc",
-            "--header=te: trailers",
-            f"--log-file={log}",
-            url(self.ports[member]) + self.READ_PATH,
-        )
-        succeeded, failed = map(int, re.search(r"(\d+) succeeded, (\d+) failed", output).groups())
-        # A gRPC error has HTTP status 200, so only etcd's own counter can reveal it.
-        if failed or not succeeded or self.successes(member, "Range") - before < succeeded:
-            raise Failure(f"etcd: reads failed with HTTP or gRPC errors:\n{output}")
-        micros = sorted(int(line.split()[2]) for line in log.read_text().splitlines())
-        return Sample(succeeded / seconds, micros[len(micros) * 99 // 100] / 1000)
