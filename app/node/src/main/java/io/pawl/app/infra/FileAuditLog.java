@@ -107,10 +107,10 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
 
   @Override
   public CompletableFuture<Void> appendBatched(
-      AuditRecord record, Principal principal, Executor eventLoop) {
+      AuditRecord record, Principal principal, Executor executor) {
     CompletableFuture<Void> written = addToBatch(charged(lineOf(record), Account.of(principal)));
     try {
-      eventLoop.execute(this::flush);
+      executor.execute(this::flush);
     } catch (RejectedExecutionException stopping) {
       flush();
     }

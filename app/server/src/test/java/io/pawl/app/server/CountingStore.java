@@ -7,12 +7,16 @@ import io.pawl.ports.testkit.InMemoryStore;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 
 /** An in-memory store that counts the work that readers cause. */
 public final class CountingStore implements WriterRegistryStore {
   public int gets;
   public int scans;
   public int rowsScanned;
+
+  /** Receives the key of each lookup, and may block it. */
+  public volatile Consumer<Bytes> beforeGet = key -> {};
 
   private final InMemoryStore store = new InMemoryStore();
 
@@ -25,6 +29,7 @@ public final class CountingStore implements WriterRegistryStore {
   @Override
   public Optional<Bytes> get(Bytes key) {
     gets++;
+    beforeGet.accept(key);
     return store.get(key);
   }
 

@@ -28,9 +28,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -104,8 +102,7 @@ final class Exchange {
    * that nobody can make a health probe fail. A connection carries only one at a time.
    */
   private void reserveHead(HttpRequest head, int headBytes) {
-    long fields = head.headers().size();
-    long decodedBytes = 2L * headBytes + RequestDecoder.BYTES_PER_FIELD * fields;
+    long decodedBytes = RequestDecoder.footprintOf(head, headBytes);
     boolean hasBody =
         HttpUtil.getContentLength(head, 0L) > 0 || HttpUtil.isTransferEncodingChunked(head);
     if (hasBody || decodedBytes > SMALL_HEAD_BYTES) {
@@ -132,16 +129,12 @@ final class Exchange {
       incoming = null;
       connection.enter(Phase.PROCESSING);
       Call call = call(request.head(), request.body().toBytes());
-      whenReady(() -> serve(call), this::respond);
+      whenReady(() -> router.get().serve(call, caller, this::runStep), this::respond);
     }
   }
 
-  private CompletableFuture<Response> serve(Call call) {
-    Executor steps = step -> connection.executorFor(lease).execute(step);
-    Supplier<CompletableFuture<Response>> start = () -> router.get().serve(call, caller, steps);
-    return connection.executorFor(lease).equals(channel.eventLoop())
-        ? start.get()
-        : CompletableFuture.supplyAsync(start, steps).thenCompose(Function.identity());
+  private void runStep(Runnable step) {
+    connection.executorFor(lease).execute(step);
   }
 
   private Call call(HttpRequest head, Bytes body) {
@@ -265,24 +258,19 @@ final class Exchange {
     return written.addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
   }
 
-  /** Continues on the event loop, or closes the connection if the work fails in any way. */
+  /**
+   * Starts the work as a step, and continues on the event loop. Closes the connection if the work
+   * fails in any way.
+   */
   private <T> void whenReady(Supplier<CompletableFuture<T>> work, Consumer<T> action) {
     CompletableFuture.completedFuture(work)
-        .thenCompose(Supplier::get)
-        .thenAcceptAsync(action, this::runOnEventLoop)
+        .thenComposeAsync(Supplier::get, this::runStep)
+        .thenAcceptAsync(action, channel.eventLoop())
         .exceptionally(
             failure -> {
               lease.release();
               channel.close();
               return null;
             });
-  }
-
-  private void runOnEventLoop(Runnable task) {
-    if (channel.eventLoop().inEventLoop()) {
-      task.run();
-    } else {
-      channel.eventLoop().execute(task);
-    }
   }
 }

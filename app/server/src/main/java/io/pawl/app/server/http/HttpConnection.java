@@ -10,14 +10,18 @@ import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseEncoder;
+import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.concurrent.Future;
 import io.pawl.app.server.http.ConnectionLimiter.Phase;
 import io.pawl.app.server.http.ConnectionLimiter.Tracked;
+import io.pawl.app.server.pipeline.Account;
 import io.pawl.app.server.pipeline.Caller;
 import io.pawl.app.server.pipeline.Caller.Certificate;
 import io.pawl.app.server.pipeline.MemoryBudget.Lease;
+import io.pawl.app.server.pipeline.Pipeline;
 import io.pawl.app.server.state.token.Token;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -29,17 +33,23 @@ import org.jspecify.annotations.Nullable;
  * when to read from it. Confined to the connection's event loop.
  */
 final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
-  private static final long MAX_EVENT_LOOP_BYTES = 256 << 10;
+  private static final long MAX_SMALL_REQUEST_BYTES = 256 << 10;
 
   private final Channel channel;
   private final Tracked tracked;
   private final Transport transport;
-  private final Executor largeRequests;
+  private final Executors executors;
   private final Supplier<Router> router;
   private final RequestDecoder decoder = new RequestDecoder();
 
   private @Nullable Exchange exchange;
   private boolean isThrottled;
+
+  /** The head of a request whose account is being looked up. */
+  private @Nullable HttpRequest unidentified;
+
+  /** Whether that request has no body, and so has been read completely. */
+  private boolean hasUnidentifiedEnded;
 
   /** Completes when the latest refusal permits a retry. */
   private @Nullable Future<?> backoff;
@@ -54,16 +64,23 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   record Transport(
       String address, Supplier<Optional<Certificate>> certificate, LongSupplier footprint) {}
 
+  /**
+   * Where the steps of requests run. None runs on the event loop, because any may read the store.
+   *
+   * @param large for large requests, which would delay many small ones
+   */
+  record Executors(Executor small, Executor large) {}
+
   HttpConnection(
       Channel channel,
       Tracked tracked,
       Transport transport,
-      Executor largeRequests,
+      Executors executors,
       Supplier<Router> router) {
     this.channel = channel;
     this.tracked = tracked;
     this.transport = transport;
-    this.largeRequests = largeRequests;
+    this.executors = executors;
     this.router = router;
   }
 
@@ -79,8 +96,56 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
     tracked.decoded();
     if (part instanceof HttpRequest head) {
-      exchange = newExchange(head);
+      identify(head);
+    } else if (unidentified != null) {
+      hasUnidentifiedEnded = true;
+    } else {
+      deliver(part);
     }
+  }
+
+  /** Finds out whom to charge for a request. If that needs the store, its body has to wait. */
+  private void identify(HttpRequest head) {
+    Caller caller =
+        new Caller(
+            transport.address(),
+            transport.certificate().get(),
+            Call.presentedToken(head.headers()).map(Token::digestOf));
+    Pipeline pipeline = router.get().pipeline();
+    Optional<Account> known = pipeline.knownAccountOf(caller);
+    if (known.isPresent()) {
+      begin(head, caller, known.get());
+      return;
+    }
+    unidentified = head;
+    hasUnidentifiedEnded = false;
+    decoder.hold();
+    CompletableFuture.supplyAsync(() -> pipeline.accountOf(caller), executors.small())
+        .thenAcceptAsync(account -> identified(head, caller, account), channel.eventLoop())
+        .exceptionally(
+            failure -> {
+              channel.close();
+              return null;
+            });
+  }
+
+  private void identified(HttpRequest head, Caller caller, Account account) {
+    unidentified = null;
+    if (channel.isOpen()) {
+      begin(head, caller, account);
+      if (hasUnidentifiedEnded) {
+        deliver(LastHttpContent.EMPTY_LAST_CONTENT);
+      }
+      continueDecoding(decoder::release);
+    }
+  }
+
+  private void begin(HttpRequest head, Caller caller, Account account) {
+    exchange = new Exchange(this, channel, router, head, caller, tracked.beginRequest(account));
+    deliver(head);
+  }
+
+  private void deliver(HttpObject part) {
     Exchange current = requireNonNull(exchange);
     if (part.decoderResult().isFailure()) {
       // Refuse a partly decoded request, which may be half a value without its conditions.
@@ -92,22 +157,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
   }
 
-  private Exchange newExchange(HttpRequest head) {
-    Caller caller =
-        new Caller(
-            transport.address(),
-            transport.certificate().get(),
-            Call.presentedToken(head.headers()).map(Token::digestOf));
-    Lease lease = tracked.beginRequest(router.get().pipeline().accountOf(caller));
-    return new Exchange(this, channel, router, head, caller, lease);
-  }
-
-  /**
-   * Selects where the next step of a request runs. Large requests leave the event loop, because
-   * they would delay all its other connections. Any thread may call this.
-   */
+  /** Selects where the next step of a request runs. Any thread may call this. */
   Executor executorFor(Lease lease) {
-    return lease.bytes() > MAX_EVENT_LOOP_BYTES ? largeRequests : channel.eventLoop();
+    return lease.bytes() > MAX_SMALL_REQUEST_BYTES ? executors.large() : executors.small();
   }
 
   boolean mayKeepAlive() {
@@ -149,9 +201,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   }
 
   private void readNext() {
+    continueDecoding(decoder::nextRequest);
+  }
+
+  private void continueDecoding(Runnable unblock) {
     if (channel.isOpen()) {
       try {
-        decoder.resume(channel.pipeline().context(decoder));
+        unblock.run();
+        decoder.decodeBacklog(channel.pipeline().context(decoder));
         regulate();
       } catch (Exception e) {
         channel.pipeline().fireExceptionCaught(e);
@@ -167,7 +224,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     if (!channel.isOpen()) {
       return;
     }
-    if (tracked.tryHoldInput(decoder.footprint() + transport.footprint().getAsLong())) {
+    long headBytes =
+        unidentified == null ? 0 : RequestDecoder.footprintOf(unidentified, decoder.maxHeadBytes());
+    if (tracked.tryHoldInput(headBytes + decoder.footprint() + transport.footprint().getAsLong())) {
       channel.config().setAutoRead(!isThrottled && !decoder.hasBacklog() && channel.isWritable());
     } else {
       channel.close();

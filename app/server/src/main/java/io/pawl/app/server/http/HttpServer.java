@@ -73,7 +73,7 @@ public final class HttpServer implements AutoCloseable {
 
   private final EventLoopGroup threads;
   private final ServerBootstrap bootstrap;
-  private final Executor largeRequests;
+  private final HttpConnection.Executors executors;
   private final ConnectionLimiter connections = ConnectionLimiter.forThisProcess();
   private final List<Channel> listeners = new ArrayList<>();
 
@@ -84,7 +84,9 @@ public final class HttpServer implements AutoCloseable {
         socketOptions()
             .group(threads)
             .channel(epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class);
-    largeRequests = pool("pawl-large-request", threads);
+    Workers workers = new Workers(Runtime.getRuntime().availableProcessors(), threads);
+    threads.terminationFuture().addListener(terminated -> workers.close());
+    executors = new HttpConnection.Executors(workers, pool("pawl-large-request", threads));
     threads.scheduleWithFixedDelay(
         () -> connections.closeTimedOut(System.nanoTime()), 1, 1, TimeUnit.SECONDS);
   }
@@ -158,7 +160,7 @@ public final class HttpServer implements AutoCloseable {
     return new TlsHandler.Factory(engines, tls.members(), pool("pawl-handshake", threads), LOOPS);
   }
 
-  /** Returns a pool for work that would stall the event loops. It stops when they do. */
+  /** Returns a pool for work that takes much CPU time. It stops when the event loops do. */
   private static Executor pool(String name, EventLoopGroup loops) {
     ExecutorService pool = Executors.newFixedThreadPool(LOOPS, task -> new Thread(task, name));
     loops.terminationFuture().addListener(terminated -> pool.shutdownNow());
@@ -196,7 +198,7 @@ public final class HttpServer implements AutoCloseable {
           transport =
               new Transport(address, Suppliers.memoize(handler::certificate), handler::footprint);
         }
-        new HttpConnection(channel, tracked, transport, largeRequests, router).serve();
+        new HttpConnection(channel, tracked, transport, executors, router).serve();
       }
     };
   }

@@ -6,6 +6,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.AsciiString;
@@ -17,12 +18,15 @@ import java.util.List;
  */
 final class RequestDecoder extends HttpRequestDecoder {
   /** The memory that a decoded header field takes, besides its text. */
-  static final int BYTES_PER_FIELD = 160;
+  private static final int BYTES_PER_FIELD = 160;
 
   private static final int MAX_LINE_BYTES = 8 << 10;
   private static final int MAX_HEADER_BYTES = 16 << 10;
 
+  /** Whether the current request has been decoded to its end. */
   private boolean isPaused;
+
+  private boolean isHeld;
 
   // The part of a head, a chunk header or a trailer that has been parsed so far.
   private int textBytes;
@@ -41,7 +45,7 @@ final class RequestDecoder extends HttpRequestDecoder {
   @Override
   protected void decode(ChannelHandlerContext context, ByteBuf input, List<Object> decoded)
       throws Exception {
-    if (isPaused) {
+    if (isPaused || isHeld) {
       return;
     }
     int start = input.readerIndex();
@@ -66,18 +70,34 @@ final class RequestDecoder extends HttpRequestDecoder {
     return super.splitHeaderName(line, start, length);
   }
 
-  /** Whether the client has sent more while its previous request is still being served. */
+  /** Whether the client has sent more than may be decoded yet. */
   boolean hasBacklog() {
-    return isPaused && actualReadableBytes() > 0;
+    return (isPaused || isHeld) && actualReadableBytes() > 0;
   }
 
-  /** Continues with the next request. */
-  void resume(ChannelHandlerContext context) throws Exception {
-    boolean hadBacklog = hasBacklog();
+  /** Stops decoding after a head. Only the end of a request without a body can still follow. */
+  void hold() {
+    isHeld = true;
+  }
+
+  void release() {
+    isHeld = false;
+  }
+
+  void nextRequest() {
     isPaused = false;
-    if (hadBacklog) {
+  }
+
+  /** Decodes the input that has been waiting for {@link #release} or {@link #nextRequest}. */
+  void decodeBacklog(ChannelHandlerContext context) throws Exception {
+    if (actualReadableBytes() > 0) {
       channelRead(context, Unpooled.EMPTY_BUFFER);
     }
+  }
+
+  /** Estimates the memory of a decoded head from its length. */
+  static long footprintOf(HttpRequest head, int headBytes) {
+    return 2L * headBytes + (long) BYTES_PER_FIELD * head.headers().size();
   }
 
   /** An upper bound on the length of any request head that this connection has carried. */

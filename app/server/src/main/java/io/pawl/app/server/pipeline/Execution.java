@@ -45,6 +45,9 @@ final class Execution {
   /** The last restore that had been committed when the request was first authorized. */
   private Optional<Long> lastRestore = Optional.empty();
 
+  /** The revision at which the operation was last authorized. */
+  private Optional<Long> authorizedAt = Optional.empty();
+
   Execution(
       Environment environment,
       Queues queues,
@@ -66,6 +69,7 @@ final class Execution {
   void select(OperationSpec selected, MountLookup mounts) {
     operation = selected;
     route = Optional.of(mounts);
+    authorizedAt = Optional.empty();
     audit.reset();
   }
 
@@ -142,7 +146,18 @@ final class Execution {
   }
 
   void authorize() {
+    authorizedAt = Optional.empty();
+    // Read the revision first, so that a concurrent change makes it stale.
+    Optional<Long> revision = isLocal() ? Optional.empty() : Optional.of(state().revision());
     authorize(state());
+    authorizedAt = revision;
+  }
+
+  /** Authorizes the request again, unless nothing has been applied since the last time. */
+  void authorizeIfChanged() {
+    if (!authorizedAt.equals(Optional.of(state().revision()))) {
+      authorize();
+    }
   }
 
   void authorize(State state) {

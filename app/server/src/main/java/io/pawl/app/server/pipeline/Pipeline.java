@@ -4,7 +4,9 @@ package io.pawl.app.server.pipeline;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import io.pawl.app.api.error.AccessError;
+import io.pawl.app.replica.Caches;
 import io.pawl.app.server.pipeline.OperationSpec.Trait;
 import io.pawl.app.server.pipeline.clock.ClockReading;
 import io.pawl.app.server.ports.AuditRecord;
@@ -18,6 +20,7 @@ import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Guard;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.error.LogError;
 import io.pawl.ports.error.StoreError;
 import java.time.Duration;
@@ -50,6 +53,11 @@ public final class Pipeline {
   /** A longer body is only parsed for a caller that is known to have a valid credential. */
   private static final int MAX_UNAUTHENTICATED_BODY_BYTES = 16 << 10;
 
+  /** How long the requests of a revoked token may still be charged to its principal. */
+  private static final Duration ACCOUNT_TTL = Duration.ofSeconds(5);
+
+  private static final long MAX_ACCOUNT_CACHE_BYTES = 4 << 20;
+
   private static final Operation<Void> AUTHENTICATION =
       Operation.of(
           "authenticate",
@@ -61,16 +69,35 @@ public final class Pipeline {
   private final Queues queues = new Queues();
   private final AclCache acls = new AclCache();
 
+  /** The accounts of recent tokens, by their digests. */
+  private final Cache<Bytes, Account> accounts;
+
   public Pipeline(Environment environment) {
     this.environment = environment;
+    this.accounts =
+        Caches.<Account>limitedTo(
+                MAX_ACCOUNT_CACHE_BYTES, account -> 2 * account.principal().name().length())
+            .ticker(environment.scheduler()::nanos)
+            .expireAfterWrite(ACCOUNT_TTL)
+            .build();
   }
 
-  /** Returns whom to charge for a request, before its body has been read. */
+  /** Returns whom to charge for a request, before its body has been read. May read the store. */
   public Account accountOf(Caller caller) {
-    return environment
-        .authenticator()
-        .accountOf(
-            caller, environment.state(), acls, ClockReading.trusting(environment.clock().millis()));
+    ClockReading time = ClockReading.trusting(environment.clock().millis());
+    Account account =
+        environment.authenticator().accountOf(caller, environment.state(), acls, time);
+    if (!account.isAnonymous()) {
+      caller.token().ifPresent(digest -> accounts.put(digest, account));
+    }
+    return account;
+  }
+
+  /** Like {@link #accountOf}, but returns empty rather than read the store. */
+  public Optional<Account> knownAccountOf(Caller caller) {
+    return caller.token().isPresent()
+        ? caller.token().map(accounts::getIfPresent)
+        : Optional.of(accountOf(caller));
   }
 
   /**
@@ -174,7 +201,7 @@ public final class Pipeline {
     }
     if (!operation.writes()) {
       // Authorize again, because the read may have seen a write that followed a revocation.
-      execution.authorize();
+      execution.authorizeIfChanged();
     } else if (!execution.attempts().isConfirmed()) {
       return execution.barrier().thenApply(confirmed -> value);
     } else {

@@ -20,10 +20,10 @@ public interface AuditLog {
 
   /**
    * Like {@link #append}, but the write may wait for the tasks that are queued on the caller's
-   * event loop, so that their records can share it. The record is charged to the principal.
+   * executor, so that their records can share it. The record is charged to the principal.
    */
   default CompletableFuture<Void> appendBatched(
-      AuditRecord record, Principal principal, Executor eventLoop) {
+      AuditRecord record, Principal principal, Executor executor) {
     return append(record);
   }
 

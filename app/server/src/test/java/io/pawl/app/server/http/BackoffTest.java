@@ -33,7 +33,13 @@ final class BackoffTest {
     Transport transport = new Transport("a", Optional::empty, () -> 0);
     channel.freezeTime();
     channel.pipeline().addLast(tracked);
-    new HttpConnection(channel, tracked, transport, Runnable::run, () -> router).serve();
+    new HttpConnection(
+            channel,
+            tracked,
+            transport,
+            new HttpConnection.Executors(Runnable::run, Runnable::run),
+            () -> router)
+        .serve();
   }
 
   @AfterEach

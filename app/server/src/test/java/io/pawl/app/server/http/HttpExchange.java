@@ -108,7 +108,7 @@ final class HttpExchange {
             server,
             tracked,
             new HttpConnection.Transport(ADDRESS, () -> certificate, () -> 0),
-            Runnable::run,
+            new HttpConnection.Executors(Runnable::run, Runnable::run),
             () -> router)
         .serve();
     server.writeInbound(Unpooled.wrappedBuffer(sent));
