@@ -16,7 +16,6 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.IntConsumer;
-import java.util.function.ObjLongConsumer;
 
 /**
  * Encrypts every row on its way to the engine, and keeps a digest of all of them (ADR 0085).
@@ -44,6 +43,9 @@ public final class EncryptedStore implements WriterRegistryStore {
   /** Held while the engine and the index may disagree. */
   private final Object commitLock = new Object();
 
+  /** Whether the engine and the index may disagree, which includes after a failed commit. */
+  private volatile boolean isCommitting;
+
   /** Confined to the thread that commits. */
   private long digest;
 
@@ -60,16 +62,36 @@ public final class EncryptedStore implements WriterRegistryStore {
     return created;
   }
 
-  /** Verifies every row and the digest, and fills an empty index. */
+  /** Verifies every row against the digest, and fills an empty index. */
   static EncryptedStore open(WriterRegistryStore store, RowCipher cipher, RowIndex index) {
     EncryptedStore opened = new EncryptedStore(store, cipher, index);
-    Scan scan = opened.new Scan(Bytes.EMPTY, (key, row) -> true, opened::addToIndex);
-    store.scan(Bytes.EMPTY, scan);
-    scan.finish();
+    try (RowPipe rows = new RowPipe(opened::addToIndex)) {
+      store.scan(
+          Bytes.EMPTY,
+          (storedKey, storedRow) -> {
+            if (!storedKey.equals(DIGEST) && !storedKey.equals(KEY)) {
+              rows.add(storedKey, storedRow);
+            }
+            return true;
+          });
+    }
+    requireDigest(store.get(DIGEST).map(opened::readDigest), opened.digest);
     return opened;
   }
 
-  private void addToIndex(Bytes storedKey, long fingerprint) {
+  private long readDigest(Bytes storedRow) {
+    return Rows.number(cipher.decryptRow(DIGEST, storedRow));
+  }
+
+  private static void requireDigest(Optional<Long> stored, long sum) {
+    if (!stored.equals(Optional.of(sum))) {
+      throw StoreError.STORE_CORRUPTED.fault(
+          "The store does not match its digest: rows were edited, deleted, or replaced with older ones.");
+    }
+  }
+
+  private void addToIndex(Bytes storedKey, Bytes storedRow) {
+    long fingerprint = cipher.fingerprint(storedKey, storedRow);
     index.put(cipher.hashKey(storedKey), fingerprint);
     digest += fingerprint;
   }
@@ -89,7 +111,7 @@ public final class EncryptedStore implements WriterRegistryStore {
           Bytes storedRow = newCipher.encryptRow(key, row);
           writer.put(cipher.encryptKey(key), Optional.empty());
           writer.put(storedKey, Optional.of(storedRow));
-          rekeyed.addToIndex(storedKey, newCipher.fingerprint(storedKey, storedRow));
+          rekeyed.addToIndex(storedKey, storedRow);
           return true;
         });
     writer.commit();
@@ -109,17 +131,22 @@ public final class EncryptedStore implements WriterRegistryStore {
   @Override
   public Optional<Bytes> get(Bytes key) {
     Bytes storedKey = cipher.encryptKey(key);
+    long keyHash = cipher.hashKey(storedKey);
+    // During a commit, a scan may have shown a row that the index does not have yet.
+    if (!isCommitting && index.get(keyHash).equals(OptionalLong.of(RowIndex.ABSENT))) {
+      return Optional.empty();
+    }
     Optional<Bytes> storedRow = store.get(storedKey);
-    if (!matchesIndex(storedKey, storedRow)) {
-      storedRow = getBetweenCommits(storedKey);
+    if (!matchesIndex(keyHash, storedKey, storedRow)) {
+      storedRow = getBetweenCommits(keyHash, storedKey);
     }
     return storedRow.map(row -> cipher.decryptRow(key, row));
   }
 
-  private Optional<Bytes> getBetweenCommits(Bytes storedKey) {
+  private Optional<Bytes> getBetweenCommits(long keyHash, Bytes storedKey) {
     synchronized (commitLock) {
       Optional<Bytes> storedRow = store.get(storedKey);
-      if (!matchesIndex(storedKey, storedRow)) {
+      if (!matchesIndex(keyHash, storedKey, storedRow)) {
         throw StoreError.STORE_CORRUPTED.fault(
             "A row of the store is missing, or is not the latest one.");
       }
@@ -127,14 +154,14 @@ public final class EncryptedStore implements WriterRegistryStore {
     }
   }
 
-  private boolean matchesIndex(Bytes storedKey, Optional<Bytes> storedRow) {
-    OptionalLong expected = index.get(cipher.hashKey(storedKey));
+  private boolean matchesIndex(long keyHash, Bytes storedKey, Optional<Bytes> storedRow) {
+    OptionalLong expected = index.get(keyHash);
     return expected.isEmpty() || expected.getAsLong() == fingerprint(storedKey, storedRow);
   }
 
   @Override
   public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
-    Scan scan = new Scan(from, visitor, (storedKey, fingerprint) -> {});
+    Scan scan = new Scan(from, visitor);
     store.scan(cipher.secretTableOf(from).orElse(from), scan);
     scan.finish();
   }
@@ -158,8 +185,10 @@ public final class EncryptedStore implements WriterRegistryStore {
     }
     encrypted.put(DIGEST, digestRow(sum));
     synchronized (commitLock) {
+      isCommitting = true;
       store.commit(encrypted);
       indexed.forEach(row -> index.put(row.keyHash(), row.fingerprint()));
+      isCommitting = false;
     }
     digest = sum;
   }
@@ -190,20 +219,15 @@ public final class EncryptedStore implements WriterRegistryStore {
   private final class Scan implements BiPredicate<Bytes, Bytes> {
     private final Bytes from;
     private final BiPredicate<Bytes, Bytes> visitor;
-    private final ObjLongConsumer<Bytes> fingerprints;
 
     /** Rows with secret keys are stored in no useful order, so they wait here to be sorted. */
     private final NavigableMap<Bytes, Bytes> unsorted = new TreeMap<>();
 
-    private OptionalLong expectedSum = OptionalLong.empty();
+    private Optional<Long> expectedSum = Optional.empty();
     private long sum;
     private boolean isStopped;
 
-    /**
-     * @param fingerprints receives each row's fingerprint, if the scan starts at the first row
-     */
-    Scan(Bytes from, BiPredicate<Bytes, Bytes> visitor, ObjLongConsumer<Bytes> fingerprints) {
-      this.fingerprints = fingerprints;
+    Scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
       this.from = from;
       this.visitor = visitor;
     }
@@ -211,12 +235,10 @@ public final class EncryptedStore implements WriterRegistryStore {
     @Override
     public boolean test(Bytes storedKey, Bytes storedRow) {
       if (storedKey.equals(DIGEST)) {
-        expectedSum = OptionalLong.of(Rows.number(cipher.decryptRow(DIGEST, storedRow)));
+        expectedSum = Optional.of(readDigest(storedRow));
       } else if (!storedKey.equals(KEY)) {
         if (from.isEmpty()) {
-          long fingerprint = cipher.fingerprint(storedKey, storedRow);
-          fingerprints.accept(storedKey, fingerprint);
-          sum += fingerprint;
+          sum += cipher.fingerprint(storedKey, storedRow);
         }
         Bytes key = cipher.decryptKey(storedKey);
         Bytes row = cipher.decryptRow(key, storedRow);
@@ -243,9 +265,8 @@ public final class EncryptedStore implements WriterRegistryStore {
 
     void finish() {
       visitUnsorted();
-      if (from.isEmpty() && !isStopped && !expectedSum.equals(OptionalLong.of(sum))) {
-        throw StoreError.STORE_CORRUPTED.fault(
-            "The store does not match its digest: rows were deleted, or replaced with older ones.");
+      if (from.isEmpty() && !isStopped) {
+        requireDigest(expectedSum, sum);
       }
     }
   }

@@ -25,13 +25,12 @@ import java.util.Optional;
  * <pre>
  * stored row    AES-SIV of the row, with its key as associated data: tag 16 | ciphertext
  * stored key    the key, or in a table with secret keys: prefix | AES-SIV of the rest
- * fingerprint   SipHash-2-4 of: tag | stored key
+ * fingerprint   SipHash-2-4 of: stored key | stored row | length of the stored key u32 (little-endian)
  * </pre>
  */
 final class RowCipher {
   private static final int SIV_KEY_LENGTH = 64;
   private static final int HASH_KEY_LENGTH = 16;
-  private static final int TAG_LENGTH = 16;
 
   private final DeterministicAead rows;
   private final DeterministicAead keys;
@@ -99,12 +98,16 @@ final class RowCipher {
   }
 
   /**
-   * Returns a row's contribution to the store's digest. It is a keyed hash of the tag, because tags
-   * are public, and anyone could find a set of them whose sum is zero.
+   * Returns a row's contribution to the store's digest. It covers every byte, so that the digest
+   * authenticates the rows without decrypting them.
    */
   long fingerprint(Bytes storedKey, Bytes storedRow) {
     return fingerprints
-        .hashBytes(storedRow.prefix(TAG_LENGTH).concat(storedKey).toArray())
+        .newHasher()
+        .putBytes(storedKey.toArray())
+        .putBytes(storedRow.toArray())
+        .putInt(storedKey.length())
+        .hash()
         .asLong();
   }
 

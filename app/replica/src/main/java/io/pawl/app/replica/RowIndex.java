@@ -9,7 +9,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The fingerprint of every row of a store, in memory. It tells what a lookup must return, whatever
- * the engine's files say, and spares a commit from reading the rows that it replaces. Thread-safe.
+ * the engine's files say, and spares the engine from looking for absent rows, or for those that a
+ * commit replaces. Thread-safe.
  *
  * <p>Clients decide how many rows there are, so an index that outgrows its limit is dropped.
  */

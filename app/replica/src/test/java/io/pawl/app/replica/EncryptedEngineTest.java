@@ -122,18 +122,47 @@ final class EncryptedEngineTest {
 
   /** Forged metadata can make an engine do this although its files were intact at startup. */
   @Test
-  void a_lookup_fails_if_the_engine_hides_replays_or_revives_a_row() {
+  void a_lookup_fails_if_the_engine_hides_or_replays_a_row() {
     Optional<Bytes> earlier = disk.get(State.REVISION);
     store.commit(Map.of(State.REVISION, Optional.of(Rows.u64(7))));
     for (Optional<Bytes> tampered : List.of(Optional.<Bytes>empty(), earlier)) {
       disk.commit(Map.of(State.REVISION, tampered));
       assertThatThrownBy(() -> store.get(State.REVISION)).hasMessageStartingWith("STORE_CORRUPTED");
     }
+  }
 
+  @Test
+  void a_row_that_the_engine_revives_stays_absent_and_fails_the_next_scan() {
+    Optional<Bytes> earlier = disk.get(State.REVISION);
     store.commit(Map.of(State.REVISION, Optional.empty()));
     disk.commit(Map.of(State.REVISION, earlier));
 
-    assertThatThrownBy(() -> store.get(State.REVISION)).hasMessageStartingWith("STORE_CORRUPTED");
+    assertThat(store.get(State.REVISION)).isEmpty();
+    assertThatThrownBy(() -> store.scan(Bytes.EMPTY, (key, row) -> true))
+        .hasMessageStartingWith("STORE_CORRUPTED");
+  }
+
+  @Test
+  void a_lookup_finds_a_new_row_as_soon_as_a_scan_does() {
+    Bytes table = Bytes.utf8("~");
+    CompletableFuture<Void> commits =
+        CompletableFuture.runAsync(
+            () -> {
+              // Descending, so that a scan starts with the newest row.
+              for (int i = 1_000; i > 0; i--) {
+                store.commit(Map.of(table.concat(Rows.u64(i)), Optional.of(Bytes.EMPTY)));
+              }
+            });
+
+    while (!commits.isDone()) {
+      store.scan(
+          table,
+          (key, row) -> {
+            assertThat(store.get(key)).isPresent();
+            return false;
+          });
+    }
+    commits.join();
   }
 
   @Test

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.replica;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.domain.wire.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.BiConsumer;
+
+/**
+ * Passes rows to a consumer on a second thread, in order, so that a scan and the work on its rows
+ * use two cores. It holds at most two batches. Not thread-safe.
+ */
+final class RowPipe implements AutoCloseable {
+  private static final int BATCH_BYTES = 256 << 10;
+
+  private final BiConsumer<Bytes, Bytes> consumer;
+  private final ExecutorService thread =
+      Executors.newSingleThreadExecutor(task -> new Thread(task, "pawl-row-pipe"));
+
+  private CompletableFuture<?> previous = completedFuture(true);
+  private List<Map.Entry<Bytes, Bytes>> batch = new ArrayList<>();
+  private long batchBytes;
+
+  RowPipe(BiConsumer<Bytes, Bytes> consumer) {
+    this.consumer = consumer;
+  }
+
+  void add(Bytes key, Bytes row) {
+    batch.add(Map.entry(key, row));
+    batchBytes += key.length() + row.length();
+    if (batchBytes >= BATCH_BYTES) {
+      flush();
+    }
+  }
+
+  private void flush() {
+    List<Map.Entry<Bytes, Bytes>> full = batch;
+    batch = new ArrayList<>();
+    batchBytes = 0;
+    var unused = previous.join();
+    previous =
+        CompletableFuture.runAsync(
+            () -> full.forEach(row -> consumer.accept(row.getKey(), row.getValue())), thread);
+  }
+
+  /** Waits until the consumer has seen every row. */
+  @Override
+  public void close() {
+    try {
+      flush();
+      var unused = previous.join();
+    } finally {
+      thread.shutdown();
+    }
+  }
+}
