@@ -76,8 +76,8 @@ final class RocksOptions implements AutoCloseable {
         .setPinL0FilterAndIndexBlocksInCache(true)
         // Skip SSTs that do not contain the key.
         .setFilterPolicy(bloom)
-        // A hash index keeps lookups fast within large blocks, which keep the block index small.
-        .setBlockSize(16 * KIB)
+        // A lookup that misses the cache reads and verifies a whole block.
+        .setBlockSize(4 * KIB)
         .setDataBlockIndexType(DataBlockIndexType.kDataBlockBinaryAndHash);
   }
 
