@@ -334,6 +334,12 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
     applyingThread = Thread.currentThread();
     LogEntryProto entry = transaction.getLogEntry();
     LogPosition position = new LogPosition(entry.getTerm(), entry.getIndex());
+    if (entry.getIndex() <= getLastAppliedTermIndex().getIndex()) {
+      // Ratis replays its log after a restart. Startup has authenticated these entries already.
+      snapshotter.onEntryApplied(entry.getStateMachineLogEntry().getLogData().size());
+      notifyTermIndexUpdated(position.term(), position.index());
+      return CompletableFuture.completedFuture(new Results(List.of()));
+    }
     try {
       // Not under the lock, because this may wait for a key.
       ByteString data = decrypt(transaction);

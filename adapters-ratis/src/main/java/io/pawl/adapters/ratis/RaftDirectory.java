@@ -23,6 +23,8 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.slf4j.Logger;
@@ -134,12 +136,12 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
    *     LOG_FAILED} if a file cannot be read or written
    */
   AuthenticatedHistory prepare(Snapshotter snapshotter, Applier applier, LogCipher cipher) {
+    Optional<CompletableFuture<AppliedEntry>> unread = Optional.empty();
     try {
       new SnapshotInbox(directory).clear();
       syncAll(directory.resolve(StoredLog.SEGMENT_DIRECTORY));
       syncAll(new SnapshotDirectory(directory).path());
-      boolean isSnapshotUnread =
-          snapshotIndex != NONE && snapshotIndex <= applier.applied().index();
+      unread = startVerifyingSnapshotUnlessAhead(applier);
       readSnapshotIfAhead(applier);
       long held = held(applier);
       LogAuthenticator authenticator = new LogAuthenticator(log(), cipher);
@@ -156,8 +158,8 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
         LOG.warn(
             "Writing a snapshot, because none covers the entries before {}.", inspection.first());
         var unused = snapshotter.write();
-      } else if (isSnapshotUnread) {
-        replaceSnapshotIfUnusable(snapshotter, applier, history);
+      } else if (unread.isPresent()) {
+        replaceSnapshotIfUnusable(unread.get(), snapshotter, applier, history);
       }
       inspection.repair();
       history.startAt(inspection.first());
@@ -165,6 +167,9 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
     } catch (IOException | UncheckedIOException e) {
       throw LogError.LOG_FAILED.fault(
           e, "Cannot recover the log in %s: %s.", directory, e.getMessage());
+    } finally {
+      // After a failure, the caller closes the store and the keys, which the check still uses.
+      unread.ifPresent(check -> check.handle((snapshot, failure) -> true).join());
     }
   }
 
@@ -199,12 +204,27 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
     vote.write(RaftStorageMetadata.getDefault());
   }
 
+  /** Authenticates a snapshot that the store does not need, while the log is being read. */
+  private Optional<CompletableFuture<AppliedEntry>> startVerifyingSnapshotUnlessAhead(
+      Applier applier) throws IOException {
+    if (snapshotIndex == NONE || snapshotIndex > applier.applied().index()) {
+      return Optional.empty();
+    }
+    Path snapshot = new SnapshotDirectory(directory).newest().orElseThrow();
+    return Optional.of(
+        CompletableFuture.supplyAsync(
+            () -> applier.verifySnapshot(snapshot),
+            task -> new Thread(task, "pawl-snapshot-check").start()));
+  }
+
   /** A leader would send the snapshot to others, so it must be of the same history as the store. */
   private void replaceSnapshotIfUnusable(
-      Snapshotter snapshotter, Applier applier, AuthenticatedHistory history) throws IOException {
+      CompletableFuture<AppliedEntry> check,
+      Snapshotter snapshotter,
+      Applier applier,
+      AuthenticatedHistory history) {
     try {
-      AppliedEntry snapshot =
-          applier.verifySnapshot(new SnapshotDirectory(directory).newest().orElseThrow());
+      AppliedEntry snapshot = resultOf(check);
       if (snapshot.position().index() != snapshotIndex
           || history.contradicts(snapshot)
           || (snapshotIndex == held(applier) && !snapshot.equals(applier.lastApplied()))) {
@@ -213,6 +233,14 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
     } catch (Fault unusable) {
       LOG.warn("Replacing the snapshot with a new one from the store. {}", unusable.detail());
       var unused = snapshotter.write();
+    }
+  }
+
+  private static AppliedEntry resultOf(CompletableFuture<AppliedEntry> check) {
+    try {
+      return check.join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof Fault fault ? fault : e;
     }
   }
 

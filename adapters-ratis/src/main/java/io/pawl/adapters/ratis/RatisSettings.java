@@ -141,8 +141,10 @@ public record RatisSettings(
     // By default, a leader that lost its quorum cannot be reelected for ten seconds, even if it has
     // the only up-to-date log. A leader that is paused for longer than this also steps down.
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, millis(1000));
-    // By default, a leader soon contacts an unreachable follower only every five seconds.
-    RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "1ms,10, 1s,1000000000");
+    // By default, a leader soon contacts an unreachable follower only every five seconds, which
+    // would delay one that has restarted.
+    RaftServerConfigKeys.Log.Appender.setRetryPolicy(
+        properties, "1ms,10, 100ms,600, 1s,1000000000");
     // The state machine deduplicates retries, so Ratis need not cache replies.
     RaftServerConfigKeys.RetryCache.setExpiryTime(properties, TimeDuration.ZERO);
   }

@@ -3,6 +3,7 @@ package io.pawl.adapters.ratis;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.primitives.Longs;
 import com.google.common.util.concurrent.MoreExecutors;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes snapshots in the background, one at a time, while entries continue to be applied. A
- * snapshot is due after a configured number of entries, or sooner if the entries are large.
+ * snapshot is due after a configured number of entries, or once the log has outgrown the last one.
  *
  * <p>It also decides when to report a snapshot to Ratis, which then purges the log up to it.
  */
@@ -33,7 +34,7 @@ final class Snapshotter implements AutoCloseable {
   private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
   private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
-  /** Limits the log that accumulates after a snapshot, since startup reads all of it. */
+  private static final long MIN_LOG_BYTES = 32L << 20;
   private static final long MAX_LOG_BYTES = 256L << 20;
 
   /** No entries are kept for a follower that has not responded for this long. */
@@ -138,8 +139,19 @@ final class Snapshotter implements AutoCloseable {
     return RaftLog.INVALID_LOG_INDEX;
   }
 
-  private boolean isDueAt(long index) {
-    return index - reportedIndex() >= maxEntries || logBytes.get() >= MAX_LOG_BYTES;
+  /** Returns whether the log since the last snapshot has too many entries or bytes. */
+  boolean isDueAt(long index) {
+    return index - reportedIndex() >= maxEntries || logBytes.get() >= logLimit();
+  }
+
+  /**
+   * Limits the log that accumulates after a snapshot, since startup reads all of it. A snapshot
+   * costs as much as it is large, so a larger one is worth a longer log.
+   */
+  private long logLimit() {
+    SingleFileSnapshotInfo snapshot = reported;
+    long snapshotBytes = snapshot == null ? 0 : snapshot.getFile().getFileSize();
+    return Longs.constrainToRange(snapshotBytes, MIN_LOG_BYTES, MAX_LOG_BYTES);
   }
 
   /**

@@ -30,6 +30,7 @@ final class FakeCipher implements LogCipher {
   /** While this is false, {@link #open} fails as it would with the wrong KEK. */
   volatile boolean hasKey = true;
 
+  final AtomicInteger opens = new AtomicInteger();
   final AtomicInteger failedOpens = new AtomicInteger();
 
   /** Runs on the leader, just before it appends a configuration or sends one with a snapshot. */
@@ -73,6 +74,7 @@ final class FakeCipher implements LogCipher {
 
   @Override
   public byte[] open(byte[] envelope, byte[] context) {
+    opens.incrementAndGet();
     if (!hasKey) {
       failedOpens.incrementAndGet();
       throw new Fault(KekError.KEK_MISMATCH, "");

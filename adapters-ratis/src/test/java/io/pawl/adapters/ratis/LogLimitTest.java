@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.adapters.ratis.patched.ReadConfirmation;
+import io.pawl.ports.testkit.Deadline;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Path;
+import org.apache.ratis.server.storage.FileInfo;
+import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a restart has to read and decrypt. */
+final class LogLimitTest {
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @CsvSource({"1, 32", "100, 100", "1000, 256"})
+  void a_snapshot_is_due_when_the_log_outgrows_the_last_one(long snapshotMib, int limitMib)
+      throws IOException {
+    RatisSettings settings = new TestCluster(directory, 1).settings("n1", null);
+    SnapshotDirectory snapshots = new SnapshotDirectory(settings.groupDirectory());
+    try (Snapshotter snapshotter =
+        new Snapshotter(settings, new MemoryApplier(), snapshots, new ReadConfirmation())) {
+      snapshotter.report(sparseSnapshot(snapshotMib << 20));
+
+      snapshotter.onEntryApplied((limitMib << 20) - 1);
+      assertThat(snapshotter.isDueAt(2)).isFalse();
+      snapshotter.onEntryApplied(1);
+      assertThat(snapshotter.isDueAt(3)).isTrue();
+    }
+  }
+
+  private SingleFileSnapshotInfo sparseSnapshot(long bytes) throws IOException {
+    Path path = directory.resolve("snapshot");
+    try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+      file.setLength(bytes);
+    }
+    return new SingleFileSnapshotInfo(new FileInfo(path, null), 1, 1);
+  }
+
+  @Test
+  void a_restart_decrypts_an_applied_entry_only_once() {
+    int entries = 30;
+    try (TestCluster cluster = TestCluster.started(directory, 1)) {
+      for (int number = 0; number < entries; number++) {
+        cluster.append(number);
+      }
+      cluster.stop("n1");
+      cluster.cipher("n1").opens.set(0);
+
+      cluster.start("n1");
+      cluster.append(entries);
+
+      Deadline.await(() -> cluster.applier("n1").proposals().contains((long) entries));
+      assertThat(cluster.cipher("n1").opens).hasValueBetween(entries, 2 * entries - 1);
+    }
+  }
+}
