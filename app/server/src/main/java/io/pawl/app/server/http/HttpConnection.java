@@ -45,10 +45,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   private @Nullable Exchange exchange;
   private boolean isThrottled;
 
-  /** The head of a request whose account is being looked up. */
-  private @Nullable HttpRequest unidentified;
+  private @Nullable Unidentified unidentified;
 
-  /** Whether that request has no body, and so has been read completely. */
+  /** Whether the unidentified request has no body, and so has been read completely. */
   private boolean hasUnidentifiedEnded;
 
   /** Completes when the latest refusal permits a retry. */
@@ -70,6 +69,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
    * @param large for large requests, which would delay many small ones
    */
   record Executors(Executor small, Executor large) {}
+
+  /** A request whose account is being looked up. */
+  private record Unidentified(HttpRequest head, CompletableFuture<Account> lookup) {}
 
   HttpConnection(
       Channel channel,
@@ -117,10 +119,12 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
       begin(head, caller, known.get());
       return;
     }
-    unidentified = head;
+    CompletableFuture<Account> lookup =
+        CompletableFuture.supplyAsync(() -> pipeline.accountOf(caller), executors.small());
+    unidentified = new Unidentified(head, lookup);
     hasUnidentifiedEnded = false;
     decoder.hold();
-    CompletableFuture.supplyAsync(() -> pipeline.accountOf(caller), executors.small())
+    lookup
         .thenAcceptAsync(account -> identified(head, caller, account), channel.eventLoop())
         .exceptionally(
             failure -> {
@@ -225,7 +229,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
       return;
     }
     long headBytes =
-        unidentified == null ? 0 : RequestDecoder.footprintOf(unidentified, decoder.maxHeadBytes());
+        unidentified == null
+            ? 0
+            : RequestDecoder.footprintOf(unidentified.head(), decoder.maxHeadBytes());
     if (tracked.tryHoldInput(headBytes + decoder.footprint() + transport.footprint().getAsLong())) {
       channel.config().setAutoRead(!isThrottled && !decoder.hasBacklog() && channel.isWritable());
     } else {
@@ -247,6 +253,11 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   public void channelInactive(ChannelHandlerContext context) {
     if (exchange != null) {
       exchange.abandon();
+    }
+    if (unidentified != null) {
+      // The head is no longer charged, so the workers' queue must not keep it alive.
+      unidentified.lookup().cancel(false);
+      unidentified = null;
     }
   }
 

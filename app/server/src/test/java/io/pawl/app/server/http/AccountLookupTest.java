@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.pawl.app.server.AccessFixtures;
 import io.pawl.app.server.InMemoryMember;
@@ -14,8 +17,11 @@ import io.pawl.app.server.http.HttpConnection.Executors;
 import io.pawl.app.server.http.HttpConnection.Transport;
 import io.pawl.app.server.pipeline.Caller;
 import io.pawl.app.server.pipeline.Pipeline;
+import io.pawl.ports.testkit.Deadline;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -70,6 +76,32 @@ final class AccountLookupTest {
     assertThat(steps).hasSameSizeAs(flood);
     assertThat(flood).filteredOn(EmbeddedChannel::isOpen).hasSizeBetween(1, 3);
     flood.forEach(EmbeddedChannel::finishAndReleaseAll);
+  }
+
+  /** A closed connection is not charged, so the workers' queue must not keep its head alive. */
+  @Test
+  void a_head_is_dropped_with_its_connection() {
+    List<WeakReference<Object>> heads = new ArrayList<>();
+    ChannelHandler observer =
+        new ChannelInboundHandlerAdapter() {
+          @Override
+          public void channelRead(ChannelHandlerContext context, Object part) {
+            heads.add(new WeakReference<>(part));
+            context.fireChannelRead(part);
+          }
+        };
+    String decoder = channel.pipeline().context(RequestDecoder.class).name();
+    channel.pipeline().addAfter(decoder, "observer", observer);
+    send(channel, request("", ""));
+
+    channel.close();
+
+    Deadline.await(
+        () -> {
+          System.gc();
+          return heads.get(0).refersTo(null);
+        });
+    assertThat(steps).hasSize(1);
   }
 
   @Test
