@@ -31,6 +31,7 @@ import io.pawl.app.server.pipeline.Account;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.ResourceStack;
+import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,7 +85,11 @@ public final class HttpServer implements AutoCloseable {
         socketOptions()
             .group(threads)
             .channel(epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class);
-    Workers workers = new Workers(Runtime.getRuntime().availableProcessors(), threads);
+    Workers workers =
+        new Workers(
+            Runtime.getRuntime().availableProcessors(),
+            threads,
+            thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId()));
     threads.terminationFuture().addListener(terminated -> workers.close());
     executors = new HttpConnection.Executors(workers, pool("pawl-large-request", threads));
     threads.scheduleWithFixedDelay(

@@ -100,8 +100,8 @@ final class Execution {
   }
 
   /**
-   * Runs a task in its account's turn. The turn lasts until the request's thread has the result, so
-   * that results cannot pile up waiting for that thread.
+   * Runs a task in its account's turn. The turn lasts until a worker has picked up the result, so
+   * that results cannot pile up waiting for one.
    */
   private <T> CompletableFuture<T> inTurn(
       FairQueue queue, long weight, Supplier<CompletableFuture<T>> task) {
