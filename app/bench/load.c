@@ -9,6 +9,7 @@
 #define _GNU_SOURCE
 #include <arpa/inet.h>
 #include <err.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
 #include <netinet/tcp.h>
@@ -254,6 +255,7 @@ static void run(void) {
     struct epoll_event events[MAX_SLOTS];
     struct timespec timeout = {wait / SECOND, wait % SECOND * 1000};
     int ready = epoll_pwait2(epoll, events, MAX_SLOTS, &timeout, NULL);
+    if (ready < 0 && errno != EINTR) err(1, "Cannot call epoll_pwait2, which needs Linux 5.11");
     for (int i = 0; i < ready; i++) {
       options.is_grpc ? receive_grpc() : receive_http(events[i].data.ptr);
     }
