@@ -7,6 +7,7 @@ import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.error.StoreError;
+import io.pawl.ports.support.RowPipe;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

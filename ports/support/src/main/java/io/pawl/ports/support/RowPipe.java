@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.replica;
+package io.pawl.ports.support;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
  * Passes rows to a consumer on a second thread, in order, so that a scan and the work on its rows
  * use two cores. It holds at most two batches. Not thread-safe.
  */
-final class RowPipe implements AutoCloseable {
+public final class RowPipe implements AutoCloseable {
   private static final int BATCH_BYTES = 256 << 10;
 
   private final BiConsumer<Bytes, Bytes> consumer;
@@ -27,11 +27,11 @@ final class RowPipe implements AutoCloseable {
   private List<Map.Entry<Bytes, Bytes>> batch = new ArrayList<>();
   private long batchBytes;
 
-  RowPipe(BiConsumer<Bytes, Bytes> consumer) {
+  public RowPipe(BiConsumer<Bytes, Bytes> consumer) {
     this.consumer = consumer;
   }
 
-  void add(Bytes key, Bytes row) {
+  public void add(Bytes key, Bytes row) {
     batch.add(Map.entry(key, row));
     batchBytes += key.length() + row.length();
     if (batchBytes >= BATCH_BYTES) {
