@@ -161,8 +161,9 @@ class Cluster:
         return leader if role == "leader" else next(each for each in MEMBERS if each != leader)
 
     def resident_mb(self, member):
+        """Leaves out mapped files, which would count the page cache only for etcd and Vault."""
         status = Path(f"/proc/{self.processes[member].pid}/status").read_text()
-        return int(re.search(r"VmRSS:\s+(\d+)", status)[1]) / 1024
+        return int(re.search(r"RssAnon:\s+(\d+)", status)[1]) / 1024
 
     def cpu_seconds(self):
         """Returns the CPU time that the running members have used."""
