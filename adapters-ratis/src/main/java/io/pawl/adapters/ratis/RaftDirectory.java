@@ -213,8 +213,14 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
     Path snapshot = new SnapshotDirectory(directory).newest().orElseThrow();
     return Optional.of(
         CompletableFuture.supplyAsync(
-            () -> applier.verifySnapshot(snapshot),
+            () -> verify(snapshot, applier),
             task -> new Thread(task, "pawl-snapshot-check").start()));
+  }
+
+  private static AppliedEntry verify(Path snapshot, Applier applier) {
+    AppliedEntry last = applier.verifySnapshot(snapshot);
+    SnapshotDirectory.requireNamedAfter(snapshot, last.position());
+    return last;
   }
 
   /** A leader would send the snapshot to others, so it must be of the same history as the store. */
@@ -225,10 +231,9 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
       AuthenticatedHistory history) {
     try {
       AppliedEntry snapshot = resultOf(check);
-      if (snapshot.position().index() != snapshotIndex
-          || history.contradicts(snapshot)
+      if (history.contradicts(snapshot)
           || (snapshotIndex == held(applier) && !snapshot.equals(applier.lastApplied()))) {
-        throw LogError.SNAPSHOT_MALFORMED.fault("It was renamed, or is from another history.");
+        throw LogError.SNAPSHOT_MALFORMED.fault("It is from another history.");
       }
     } catch (Fault unusable) {
       LOG.warn("Replacing the snapshot with a new one from the store. {}", unusable.detail());

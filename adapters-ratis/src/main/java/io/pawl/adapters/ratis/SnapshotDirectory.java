@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -53,6 +54,10 @@ final class SnapshotDirectory implements StateMachineStorage {
   private static final int BUFFER_LENGTH = 1 << 16;
   private static final Set<Sentinel> HEADER_FAULTS =
       Set.of(KekError.KEK_MISMATCH, LogError.SNAPSHOT_VERSION_UNKNOWN);
+
+  /** Has no leading zeros, or a snapshot could outlast the one that is written to replace it. */
+  private static final Pattern NAME =
+      Pattern.compile("snapshot\\.(0|[1-9]\\d{0,17})_(0|[1-9]\\d{0,17})");
 
   private final Path directory;
   private final SnapshotInbox inbox;
@@ -226,11 +231,7 @@ final class SnapshotDirectory implements StateMachineStorage {
     }
     try (Stream<Path> files = Files.list(directory)) {
       return files
-          .filter(
-              file ->
-                  SimpleStateMachineStorage.SNAPSHOT_REGEX
-                      .matcher(String.valueOf(file.getFileName()))
-                      .matches())
+          .filter(file -> NAME.matcher(String.valueOf(file.getFileName())).matches())
           .sorted(Comparator.comparing(SnapshotDirectory::positionOf).reversed())
           .toList();
     }
@@ -286,10 +287,13 @@ final class SnapshotDirectory implements StateMachineStorage {
 
   private static void load(Path file, Applier applier) {
     read(file, applier::readSnapshot);
-    long index = applier.applied().index();
-    if (index != positionOf(file).getIndex()) {
-      throw LogError.SNAPSHOT_MALFORMED.fault(
-          "%s has been renamed: it ends at entry %s.", file, index);
+    requireNamedAfter(file, applier.applied());
+  }
+
+  /** Throws {@code SNAPSHOT_MALFORMED} unless a snapshot has the name of its last entry. */
+  static void requireNamedAfter(Path file, LogPosition last) {
+    if (!positionOf(file).equals(TermIndex.valueOf(last.term(), last.index()))) {
+      throw LogError.SNAPSHOT_MALFORMED.fault("%s has been renamed: it ends at %s.", file, last);
     }
   }
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.adapters.ratis.patched.reflect.LogHook;
 import io.pawl.adapters.ratis.sealed.Link;
+import io.pawl.adapters.ratis.sealed.LogChain;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
@@ -218,6 +219,37 @@ final class LogChainTest {
     assertThatThrownBy(() -> cluster.start("n2")).hasMessageContaining("not authenticated");
   }
 
+  /** Ratis accepts entries after a snapshot's position, whatever the log has there. */
+  @Test
+  void a_genuine_snapshot_does_not_let_entries_overwrite_an_applied_fork() throws Exception {
+    startWith(UNLINKED.elect(101, "a", "c").write(9).write(9), 4);
+    restartWithSnapshot("snapshot.2_3", "2 3");
+
+    assertRefused(UNLINKED.elect(2, "a", "b").write(2).lineage(7).elect(102, "a", "b"), 4);
+  }
+
+  @Test
+  void a_fork_is_not_continued_under_the_name_of_a_genuine_snapshot() throws Exception {
+    startWith(COMMON.lineage(9).elect(201, "a").write(9), 4);
+    restartWithSnapshot("snapshot.101_4", "201 4 9\n9");
+    LinkedHistory genuine = COMMON.lineage(8).elect(101, "a").write(8).elect(202, "a", "b");
+
+    try (LeaderConnection leader = connect()) {
+      leader.send(RaftRequests.append(LEADER_TERM, previous(genuine, 5), genuine.from(5), NOTHING));
+      assertThat(leader.acknowledgement().getResult()).isEqualTo(AppendResult.INCONSISTENCY);
+    }
+  }
+
+  /** The order of the directory would decide between it and the snapshot that replaces it. */
+  @Test
+  void a_fork_cannot_hide_in_a_snapshot_whose_name_has_a_leading_zero() throws Exception {
+    startWith(GENUINE, 6);
+
+    restartWithSnapshot("snapshot.0102_6", "102 6 9");
+
+    assertThat(cluster.log("n2").division().getStateMachine().getLatestSnapshot()).isNull();
+  }
+
   @Test
   void two_histories_are_not_joined_within_one_request() throws Exception {
     startWith(COMMON.lineage(8).elect(101, "a").write(8).elect(102, "a", "b"), NOTHING);
@@ -283,6 +315,13 @@ final class LogChainTest {
     cluster.start(name);
   }
 
+  private void restartWithSnapshot(String name, String content) throws IOException {
+    Path snapshots = new SnapshotDirectory(cluster.settings("n2", null).groupDirectory()).path();
+    cluster.stop("n2");
+    Files.writeString(snapshots.resolve(name), content);
+    cluster.start("n2");
+  }
+
   private RaftLog log() {
     return cluster.log("n2").division().getRaftLog();
   }
@@ -293,6 +332,10 @@ final class LogChainTest {
   }
 
   private Optional<String> notReadyReason() {
-    return LogHook.chain(cluster.log("n2").division()).orElseThrow().notReadyReason();
+    return chain("n2").notReadyReason();
+  }
+
+  private LogChain chain(String name) {
+    return LogHook.chain(cluster.log(name).division()).orElseThrow();
   }
 }

@@ -23,6 +23,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.statemachine.SnapshotInfo;
 
 /**
  * Keeps the state and the log of a running member in one history (ADR 0087). It chooses each {@link
@@ -112,7 +113,13 @@ public final class LogChain {
   private boolean isDeclinedByRatis(AppendEntriesRequestProto request) {
     return request.getLeaderTerm() < division.get().getInfo().getCurrentTerm()
         || request.getEntries(0).getIndex() <= log().getLastCommittedIndex()
-        || (request.hasPreviousLog() && conflicts(TermIndex.valueOf(request.getPreviousLog())));
+        || (request.hasPreviousLog() && isMismatch(TermIndex.valueOf(request.getPreviousLog())));
+  }
+
+  /** Ratis accepts the snapshot's position, whatever the log has at that index. */
+  private boolean isMismatch(TermIndex previous) {
+    SnapshotInfo snapshot = division.get().getStateMachine().getLatestSnapshot();
+    return conflicts(previous) && (snapshot == null || !snapshot.getTermIndex().equals(previous));
   }
 
   /** Returns false if there is nothing to compare, as while a snapshot is being loaded. */
