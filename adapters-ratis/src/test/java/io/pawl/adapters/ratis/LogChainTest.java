@@ -23,7 +23,9 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -248,6 +250,22 @@ final class LogChainTest {
     restartWithSnapshot("snapshot.0102_6", "102 6 9");
 
     assertThat(cluster.log("n2").division().getStateMachine().getLatestSnapshot()).isNull();
+  }
+
+  @Test
+  void a_configuration_that_was_never_committed_does_not_keep_a_leader_from_standing_again() {
+    cluster.start("n1");
+    cluster.append(1);
+    RaftServer.Division division = cluster.log("n1").division();
+    // Compaction renews the configuration, after a joint one.
+    long index = division.getRaftLog().getNextIndex() + 1;
+    LogEntryProto lost = LogProtoUtils.toLogEntryProto(division.getRaftConf(), 1L, index);
+    chain("n1").addConfiguration(COMMON.next().addTo(lost));
+
+    cluster.log("n1").compact();
+
+    assertThat(division.getRaftConf().getLogEntryIndex()).isEqualTo(index);
+    assertThat(chain("n1").notReadyReason()).isEmpty();
   }
 
   @Test

@@ -77,6 +77,8 @@ public final class LogChain {
 
   /** Adds its link to the next entry, a configuration. The caller holds the server's lock. */
   public LogEntryProto link(LogEntryProto configuration) throws IOException {
+    // A former leader may have sent the same members for this index, in another lineage.
+    lineages.remove(Members.of(LogProtoUtils.toRaftConfiguration(configuration)));
     Link next = next();
     boolean isNew = !next.isAbsent() && Link.startsLineage(configuration);
     return (isNew ? withNewLineage(next) : next).addTo(configuration);
