@@ -96,6 +96,19 @@ final class LogChainTest {
     assertThat(cluster.applier("n2").lastApplied().lineage()).isEqualTo(alone);
   }
 
+  /** A member elects itself under it, and Ratis repeats it as the first entry of the term. */
+  @Test
+  void a_joint_configuration_of_one_member_starts_a_lineage() throws Exception {
+    startWith(COMMON, NOTHING);
+    LogEntryProto.Builder joint = LogEntryProto.newBuilder();
+    var member = RaftRequests.peer("a-00000001");
+    joint.getConfigurationEntryBuilder().addPeers(member).addOldPeers(member);
+
+    LogEntryProto linked = chain("n2").link(joint.build());
+
+    assertThat(Link.of(linked).lineage()).isNotIn(0L, COMMON.next().lineage());
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {0, 4, 6, 7})
   void a_fork_that_repeats_the_terms_of_the_cluster_is_not_continued(int from) throws Exception {

@@ -65,7 +65,9 @@ public record Link(long lineage, Parent parent) {
   /** Returns whether an entry is a configuration of one member, which is how every fork starts. */
   static boolean startsLineage(LogEntryProto entry) {
     RaftConfigurationProto members = entry.getConfigurationEntry();
-    return members.getPeersCount() == 1 && members.getOldPeersCount() == 0;
+    return members.getPeersCount() == 1
+        && members.getOldPeersList().stream()
+            .allMatch(old -> old.getId().equals(members.getPeers(0).getId()));
   }
 
   /** Returns whether an entry was written directly after another. */
