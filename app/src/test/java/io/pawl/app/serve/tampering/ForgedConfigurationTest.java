@@ -95,9 +95,10 @@ final class ForgedConfigurationTest {
     cluster.stop(0);
     Files.write(logOf(first).resolve("raft-meta.conf"), allMembers.toByteArray());
 
-    cluster.start(0);
+    // Unless a majority is running, a member believes n1's report that it has been removed.
     cluster.start(1);
     cluster.start(2);
+    cluster.start(0);
 
     cluster.node(1).awaitReady();
     assertThat(cluster.member(1).get("/v1/values/committed").body()).isEqualTo(SECRET);
