@@ -1035,7 +1035,7 @@ components:
     Error:
       description: >-
         An error that any request can get: 400 malformed, 401 not authenticated, 403 not permitted, 413 too large,
-        429 overloaded, 500 internal error, 503 unavailable or outcome unknown, 507 low on disk space.
+        429 overloaded, 500 internal error, 503 unavailable or outcome unknown, 507 low on disk space or memory.
       headers:
         Retry-After:
           description: With 429 and 503, the number of seconds to wait.
@@ -1354,6 +1354,7 @@ components:
         backups: {$ref: '#/components/schemas/Backups'}
         cluster: {type: string, description: The cluster's ID.}
         disk: {$ref: '#/components/schemas/DiskSpace'}
+        rows: {$ref: '#/components/schemas/RowCount'}
         origin: {$ref: '#/components/schemas/Origin'}
     Backups:
       type: object
@@ -1394,6 +1395,16 @@ components:
           type: integer
           format: int64
           description: The free space below which the cluster accepts only purges and revocations.
+    RowCount:
+      description: The number of rows in a member's store.
+      type: object
+      required: [count, limit]
+      properties:
+        count: {type: integer, format: int64}
+        limit:
+          type: integer
+          format: int64
+          description: The count from which the cluster accepts only purges and revocations.
     Origin:
       description: The cluster that this one was recovered from, and the last entry recovered. Absent if that was forced.
       type: object

@@ -40,7 +40,7 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} is running out of disk space, and the cluster will soon refuse writes."}
       - alert: PawlHeapAlmostFull
-        expr: jvm_memory_used_bytes{job="pawl",area="heap"} / jvm_memory_max_bytes{job="pawl",area="heap"} > 0.95
+        expr: jvm_memory_used_bytes{job="pawl",area="heap"} / jvm_memory_max_bytes{job="pawl",area="heap"} > 0.95 or pawl_store_rows > 0.9 * pawl_store_row_limit
         for: 10m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} is running out of heap. Raise -Xmx in PAWL_JAVA_OPTS."}
@@ -50,7 +50,7 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "Many requests are denied: clients lack permissions, or someone is guessing tokens. Check the audit log."}
       - alert: PawlHighErrorRate
-        expr: sum(rate(pawl_request_seconds_count{outcome=~"NO_LEADER|OUTCOME_UNKNOWN|INTERNAL_ERROR|KEK_.*|STORE_.*|DISK_SPACE_LOW|AUDIT_FAILED|CLOCK_UNTRUSTED"}[5m])) > 0.1
+        expr: sum(rate(pawl_request_seconds_count{outcome=~"NO_LEADER|OUTCOME_UNKNOWN|INTERNAL_ERROR|KEK_.*|STORE_.*|DISK_SPACE_LOW|ROW_LIMIT_REACHED|AUDIT_FAILED|CLOCK_UNTRUSTED"}[5m])) > 0.1
         for: 5m
         labels: {severity: critical}
         annotations: {summary: "Requests are failing. Check the nodes' logs and `pawl members list`."}

@@ -137,7 +137,7 @@ final class DataDirectoryTest {
       directory.clear();
       Files.writeString(directory.backup(), "uploaded");
       failedRestore = directory.allocateMember(CLUSTER, true);
-      directory.filesOf(failedRestore).openStore(ENGINE).close();
+      ENGINE.open(directory.filesOf(failedRestore).storeDirectory(ENGINE)).close();
       var unused = directory.allocateMember(CLUSTER, true); // Fails before it has a directory.
     }
 
@@ -204,7 +204,7 @@ final class DataDirectoryTest {
   private static MemberIdentity createMember(DataDirectory directory) throws IOException {
     MemberIdentity member = directory.allocateMember(CLUSTER, false);
     directory.adopt(member);
-    directory.filesOf(member).openStore(ENGINE).close();
+    ENGINE.open(directory.filesOf(member).storeDirectory(ENGINE)).close();
     Files.createFile(Files.createDirectory(directory.filesOf(member).log()).resolve("segment"));
     return member;
   }

@@ -87,7 +87,8 @@ final class VolumeTest {
     try (DataDirectory directory = open(volume)) {
       MemberIdentity member = directory.allocateMember(new ClusterId(1, 2), true);
       directory.adopt(member);
-      directory.filesOf(member).openStore(Engines.named("mvstore")).close();
+      var engine = Engines.named("mvstore");
+      engine.open(directory.filesOf(member).storeDirectory(engine)).close();
       directory.adopt(member.acceptedAt(member.listen()));
     }
   }

@@ -89,6 +89,7 @@ public final class ClusterApi {
       Optional<MemberStatus.Clock> clock,
       Optional<String> cluster,
       Optional<DiskSpace> disk,
+      Optional<RowCount> rows,
       Optional<MemberStatus.Origin> origin,
       Optional<MemberStatus.Backups> backups) {
 
@@ -118,6 +119,7 @@ public final class ClusterApi {
           status.clock(),
           Optional.of(status.cluster().toString()),
           Optional.of(status.disk()),
+          status.rows(),
           status.origin(),
           status.backups());
     }
@@ -130,6 +132,7 @@ public final class ClusterApi {
           member.address(),
           "down",
           Optional.of("Unreachable."),
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
@@ -176,6 +179,7 @@ public final class ClusterApi {
           certificateExpiry.map(expiry -> new MemberStatus.Certificate(expiry, certificateWarning)),
           clock,
           disk.orElseThrow(),
+          rows,
           origin,
           backups);
     }

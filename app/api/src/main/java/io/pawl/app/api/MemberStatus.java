@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param notReadyReason why the member is not ready to participate fully; empty if it is ready
  * @param certificate empty if TLS is disabled
  * @param clock empty if the member runs release 1.0
+ * @param rows empty if the member is suspended, or runs release 1.1 or earlier
  * @param origin present if the cluster was recovered from another one without losing a write
  * @param backups empty if none are scheduled
  */
@@ -36,6 +37,7 @@ public record MemberStatus(
     Optional<Certificate> certificate,
     Optional<Clock> clock,
     DiskSpace disk,
+    Optional<RowCount> rows,
     Optional<Origin> origin,
     Optional<Backups> backups) {
 

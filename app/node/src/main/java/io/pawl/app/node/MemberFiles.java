@@ -6,7 +6,6 @@ import com.google.common.io.RecursiveDeleteOption;
 import io.pawl.app.infra.DiskFaults;
 import io.pawl.app.infra.Engines;
 import io.pawl.app.infra.FileSystemChecks;
-import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.WriterRegistryStore.Engine;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
@@ -70,11 +69,12 @@ record MemberFiles(Path home) {
     deleteTree(seed());
   }
 
-  WriterRegistryStore openStore(Engine engine) {
+  /** Returns the directory of a store, which it creates if necessary. */
+  Path storeDirectory(Engine engine) {
     Path store = store(engine);
     try {
       DurableFile.createDirectories(store);
-      return engine.open(store);
+      return store;
     } catch (IOException e) {
       throw DiskFaults.unavailable(store, e);
     }

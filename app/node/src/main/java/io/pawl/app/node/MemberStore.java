@@ -6,6 +6,7 @@ import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.app.repair.Damage;
 import io.pawl.app.replica.EncryptedEngine;
+import io.pawl.app.replica.EncryptedStore;
 import io.pawl.app.replica.KeyGenerator;
 import io.pawl.app.replica.RaftCipher;
 import io.pawl.app.replica.SnapshotFile;
@@ -19,6 +20,7 @@ import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.error.KekError;
 import io.pawl.ports.error.LogError;
 import io.pawl.ports.error.StoreError;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +37,7 @@ record MemberStore(NodeResources node, MemberIdentity member) {
    *
    * @throws Fault {@code STORE_CORRUPTED} if the store must be rebuilt
    */
-  WriterRegistryStore open() {
+  EncryptedStore open() {
     try {
       return node.openStore(member);
     } catch (Fault fault) {
@@ -57,7 +59,7 @@ record MemberStore(NodeResources node, MemberIdentity member) {
    * Sets a store of Pawl 1.1 aside, to be deleted like a corrupt one. Its rows are not copied,
    * because nothing shows that they are complete.
    */
-  private WriterRegistryStore convert(Fault unsupported) {
+  private EncryptedStore convert(Fault unsupported) {
     long applied = unencryptedPosition().orElseThrow(() -> unsupported).index();
     LogFiles log = node.directory().logOf(member);
     try {
@@ -80,7 +82,8 @@ record MemberStore(NodeResources node, MemberIdentity member) {
 
   /** Returns the applied position if the store is readable, and from Pawl 1.1 or earlier. */
   private Optional<LogPosition> unencryptedPosition() {
-    try (WriterRegistryStore raw = node.directory().filesOf(member).openStore(node.engine())) {
+    Path directory = node.directory().filesOf(member).storeDirectory(node.engine());
+    try (WriterRegistryStore raw = node.engine().open(directory)) {
       return EncryptedEngine.appliedIfUnencrypted(raw);
     } catch (Fault fault) {
       if (Damage.isDamage(fault) || fault.sentinel() == StoreError.STORE_UNSUPPORTED) {

@@ -3,6 +3,7 @@ package io.pawl.app.node;
 
 import io.pawl.app.api.DiskSpace;
 import io.pawl.app.api.MemberStatus;
+import io.pawl.app.api.RowCount;
 import io.pawl.app.api.tls.MemberCredentials;
 import io.pawl.app.backup.ScheduledBackups;
 import io.pawl.app.infra.CachingKek;
@@ -12,10 +13,11 @@ import io.pawl.app.infra.SystemScheduler;
 import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.app.node.lifecycle.Suspension;
 import io.pawl.app.replica.EncryptedEngine;
+import io.pawl.app.replica.EncryptedStore;
 import io.pawl.app.replica.KeyGenerator;
 import io.pawl.app.replica.UnwrappedKeys;
 import io.pawl.app.server.pipeline.Environment;
-import io.pawl.app.server.service.cluster.DiskReserve;
+import io.pawl.app.server.service.cluster.CapacityCheck;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
@@ -23,7 +25,6 @@ import io.pawl.domain.machine.Catalog;
 import io.pawl.ports.Kek;
 import io.pawl.ports.Member;
 import io.pawl.ports.ReplicatedLog;
-import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.WriterRegistryStore.Engine;
 import java.io.File;
 import java.time.Instant;
@@ -62,11 +63,9 @@ record NodeResources(
   }
 
   /** Opens a member's store, whose rows are encrypted. */
-  WriterRegistryStore openStore(MemberIdentity member) {
-    return directory
-        .filesOf(member)
-        .openStore(
-            new EncryptedEngine(engine, catalog(), member.clusterId(), kek, environment.entropy()));
+  EncryptedStore openStore(MemberIdentity member) {
+    return new EncryptedEngine(engine, catalog(), member.clusterId(), kek, environment.entropy())
+        .open(directory.filesOf(member).storeDirectory(engine));
   }
 
   /** Measures the data disk. */
@@ -75,7 +74,7 @@ record NodeResources(
     long configured = settings.limits().reserve();
     return new DiskSpace(
         data.getUsableSpace(),
-        configured >= 0 ? configured : DiskReserve.defaultFor(data.getTotalSpace()));
+        configured >= 0 ? configured : CapacityCheck.defaultReserve(data.getTotalSpace()));
   }
 
   /** Why this node's certificate cannot be used at the moment. Always empty without TLS. */
@@ -104,6 +103,7 @@ record NodeResources(
         new ReplicatedLog.Status(member.role(), last.term(), 0, 0, last),
         /* leader= */ Optional.empty(),
         /* revision= */ 0,
+        /* rows= */ Optional.empty(),
         directory.version().get(),
         Optional.of(member.reason()));
   }
@@ -114,6 +114,7 @@ record NodeResources(
       ReplicatedLog.Status log,
       Optional<String> leader,
       long revision,
+      Optional<RowCount> rows,
       ClusterVersion clusterVersion,
       Optional<String> notReadyReason) {
     Optional<String> clockProblem = environment.clock().problem().map(Fault::detail);
@@ -134,6 +135,7 @@ record NodeResources(
             new MemberStatus.Clock(
                 Instant.ofEpochMilli(scheduler.millis()), clockProblem.isEmpty())),
         diskSpace(),
+        rows,
         member.origin(),
         backups.map(ScheduledBackups::status));
   }

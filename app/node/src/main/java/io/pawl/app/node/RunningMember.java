@@ -6,19 +6,21 @@ import static java.util.stream.Collectors.joining;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterables;
 import io.pawl.app.api.MemberStatus;
+import io.pawl.app.api.RowCount;
 import io.pawl.app.backup.ScheduledBackups;
 import io.pawl.app.console.ConsoleFiles;
 import io.pawl.app.infra.BackupSpool;
 import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.app.repair.Scrubber;
 import io.pawl.app.replica.CachedStore;
+import io.pawl.app.replica.EncryptedStore;
 import io.pawl.app.replica.MonitoredStore;
 import io.pawl.app.replica.Replica;
 import io.pawl.app.replica.SnapshotFile;
 import io.pawl.app.server.Server;
 import io.pawl.app.server.http.Router;
+import io.pawl.app.server.service.cluster.CapacityCheck;
 import io.pawl.app.server.service.cluster.ClusterView;
-import io.pawl.app.server.service.cluster.DiskReserve;
 import io.pawl.app.server.service.cluster.InitService;
 import io.pawl.app.server.service.cluster.PeriodicSurvey;
 import io.pawl.app.server.service.cluster.StatusService;
@@ -31,7 +33,6 @@ import io.pawl.domain.registry.KeyTable;
 import io.pawl.ports.Member;
 import io.pawl.ports.MemberRole;
 import io.pawl.ports.ReplicatedLog;
-import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.ResourceStack;
 import java.nio.file.Path;
@@ -57,8 +58,9 @@ final class RunningMember implements AutoCloseable {
   private final ResourceStack closeables;
   private final Member self;
   private final CompletableFuture<Fault> failure = new CompletableFuture<>();
+  private final EncryptedStore store;
   private final MonitoredStore monitored;
-  private final DiskReserve disk;
+  private final CapacityCheck capacity;
   private final Replica replica;
   private final ReplicatedLog log;
   private final Server server;
@@ -97,11 +99,13 @@ final class RunningMember implements AutoCloseable {
     this.joinProgress = joinProgress;
     this.closeables = closeables;
     self = node.settings().self(identity.id());
-    disk =
-        new DiskReserve(
-            self.node(), Suppliers.memoizeWithExpiration(node::diskSpace, DISK_CHECK_INTERVAL));
     Replica.Settings settings = replicaSettings();
-    WriterRegistryStore store = new MemberStore(node, identity).open();
+    store = new MemberStore(node, identity).open();
+    capacity =
+        new CapacityCheck(
+            self.node(),
+            Suppliers.memoizeWithExpiration(node::diskSpace, DISK_CHECK_INTERVAL),
+            this::rows);
     monitored = new MonitoredStore(store, failure::complete, node.scheduler()::nanos);
     replica = closeables.add(Replica.open(settings, new CachedStore(monitored), this::startLog));
     log = replica.log();
@@ -109,7 +113,13 @@ final class RunningMember implements AutoCloseable {
 
     Server.Platform platform =
         new Server.Platform(
-            self, node.peers(), this::status, disk, node::certificateProblem, openSpool(), init);
+            self,
+            node.peers(),
+            this::status,
+            capacity,
+            node::certificateProblem,
+            openSpool(),
+            init);
     server =
         closeables.add(new Server(node.build().features(), replica, node.environment(), platform));
     router = createRouter();
@@ -175,7 +185,7 @@ final class RunningMember implements AutoCloseable {
             node.settings().limits().snapshotEvery(),
             () -> node.shutdownNotice().get().or(context.notReadyReason()),
             node.memberCredentials() == null ? null : node.memberCredentials().members().context(),
-            proposal -> disk.admit(proposal, context.stored()),
+            proposal -> capacity.admit(proposal, context.stored()),
             node.environment().clock()::instant);
     return node.build()
         .log()
@@ -242,6 +252,7 @@ final class RunningMember implements AutoCloseable {
         progress,
         log.leader().map(Member::node),
         replica.applier().revision(),
+        Optional.of(rows()),
         replica.applier().clusterVersion(),
         replica
             .keys()
@@ -250,6 +261,10 @@ final class RunningMember implements AutoCloseable {
             .or(log::problem)
             .or(monitored::problem)
             .or(() -> joining));
+  }
+
+  private RowCount rows() {
+    return new RowCount(store.rowCount(), store.rowLimit());
   }
 
   /** Observes this member. Blocks for as long as a readiness probe does. */

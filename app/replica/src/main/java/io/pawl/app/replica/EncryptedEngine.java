@@ -57,7 +57,7 @@ public record EncryptedEngine(
    *     store is not encrypted, or a failure of the engine
    */
   @Override
-  public WriterRegistryStore open(Path directory) {
+  public EncryptedStore open(Path directory) {
     WriterRegistryStore raw = engine.open(directory);
     try {
       Optional<Bytes> key =
@@ -73,7 +73,7 @@ public record EncryptedEngine(
     try (SecretBytes key =
         kek.unwrap(binding(), wrapped)
             .orElseThrow(() -> KekError.KEK_MISMATCH.fault("Cannot unwrap the store's key."))) {
-      EncryptedStore store = EncryptedStore.open(raw, cipher(key), new RowIndex());
+      EncryptedStore store = EncryptedStore.open(raw, cipher(key));
       boolean isCurrent = kek.all().size() == 1 || kek.all().get(0).canUnwrap(binding(), wrapped);
       return isCurrent ? store : withNewKey(store::rekey);
     }

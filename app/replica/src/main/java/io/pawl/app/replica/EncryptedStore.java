@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.IntConsumer;
@@ -39,7 +38,7 @@ public final class EncryptedStore implements WriterRegistryStore {
 
   private final WriterRegistryStore store;
   private final RowCipher cipher;
-  private final RowIndex index;
+  private final RowIndex index = new RowIndex();
 
   /** Held while the engine and the index may disagree. */
   private final Object commitLock = new Object();
@@ -50,22 +49,21 @@ public final class EncryptedStore implements WriterRegistryStore {
   /** Confined to the thread that commits. */
   private long digest;
 
-  private EncryptedStore(WriterRegistryStore store, RowCipher cipher, RowIndex index) {
+  private EncryptedStore(WriterRegistryStore store, RowCipher cipher) {
     this.store = store;
     this.cipher = cipher;
-    this.index = index;
   }
 
   /** Durably sets up an empty store. */
   static EncryptedStore create(WriterRegistryStore store, RowCipher cipher, WrappedDek key) {
-    EncryptedStore created = new EncryptedStore(store, cipher, new RowIndex());
+    EncryptedStore created = new EncryptedStore(store, cipher);
     created.commitKey(key);
     return created;
   }
 
-  /** Verifies every row against the digest, and fills an empty index. */
-  static EncryptedStore open(WriterRegistryStore store, RowCipher cipher, RowIndex index) {
-    EncryptedStore opened = new EncryptedStore(store, cipher, index);
+  /** Verifies every row against the digest, and fills the index. */
+  static EncryptedStore open(WriterRegistryStore store, RowCipher cipher) {
+    EncryptedStore opened = new EncryptedStore(store, cipher);
     try (RowPipe rows = new RowPipe(opened::addToIndex)) {
       store.scan(
           Bytes.EMPTY,
@@ -102,7 +100,7 @@ public final class EncryptedStore implements WriterRegistryStore {
    * removed first and written last, so a crash in between leaves a store that counts as corrupted.
    */
   EncryptedStore rekey(RowCipher newCipher, WrappedDek newKey) {
-    EncryptedStore rekeyed = new EncryptedStore(store, newCipher, new RowIndex());
+    EncryptedStore rekeyed = new EncryptedStore(store, newCipher);
     store.commit(Map.of(KEY, Optional.empty()));
     BatchWriter writer = new BatchWriter(store);
     scan(
@@ -134,7 +132,7 @@ public final class EncryptedStore implements WriterRegistryStore {
     Bytes storedKey = cipher.encryptKey(key);
     long keyHash = cipher.hashKey(storedKey);
     // During a commit, a scan may have shown a row that the index does not have yet.
-    if (!isCommitting && index.get(keyHash).equals(OptionalLong.of(RowIndex.ABSENT))) {
+    if (!isCommitting && index.get(keyHash) == RowIndex.ABSENT) {
       return Optional.empty();
     }
     Optional<Bytes> storedRow = store.get(storedKey);
@@ -156,8 +154,7 @@ public final class EncryptedStore implements WriterRegistryStore {
   }
 
   private boolean matchesIndex(long keyHash, Bytes storedKey, Optional<Bytes> storedRow) {
-    OptionalLong expected = index.get(keyHash);
-    return expected.isEmpty() || expected.getAsLong() == fingerprint(storedKey, storedRow);
+    return index.get(keyHash) == fingerprint(storedKey, storedRow);
   }
 
   @Override
@@ -178,9 +175,7 @@ public final class EncryptedStore implements WriterRegistryStore {
       Bytes storedKey = cipher.encryptKey(key);
       Optional<Bytes> storedRow = change.getValue().map(row -> cipher.encryptRow(key, row));
       Indexed row = new Indexed(cipher.hashKey(storedKey), fingerprint(storedKey, storedRow));
-      long replaced =
-          index.get(row.keyHash()).orElseGet(() -> fingerprint(storedKey, store.get(storedKey)));
-      sum += row.fingerprint() - replaced;
+      sum += row.fingerprint() - index.get(row.keyHash());
       encrypted.put(storedKey, storedRow);
       indexed.add(row);
     }
@@ -196,6 +191,15 @@ public final class EncryptedStore implements WriterRegistryStore {
 
   private long fingerprint(Bytes storedKey, Optional<Bytes> storedRow) {
     return storedRow.isPresent() ? cipher.fingerprint(storedKey, storedRow.get()) : RowIndex.ABSENT;
+  }
+
+  public long rowCount() {
+    return index.size();
+  }
+
+  /** The number of rows whose fingerprints fit in memory. The store does not enforce it. */
+  public long rowLimit() {
+    return index.limit();
   }
 
   @Override

@@ -2,8 +2,8 @@
 package io.pawl.app.replica;
 
 import com.carrotsearch.hppc.LongLongHashMap;
-import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,7 +12,8 @@ import org.slf4j.LoggerFactory;
  * the engine's files say, and spares the engine from looking for absent rows, or for those that a
  * commit replaces. Thread-safe.
  *
- * <p>Clients decide how many rows there are, so an index that outgrows its limit is dropped.
+ * <p>The index takes every row, because a committed entry cannot be refused. It is up to the leader
+ * to stop clients at the {@link #limit}.
  */
 final class RowIndex {
   /** The fingerprint of a row that does not exist. */
@@ -20,43 +21,61 @@ final class RowIndex {
 
   private static final Logger LOG = LoggerFactory.getLogger(RowIndex.class);
   private static final int SLOT_BYTES = 2 * Long.BYTES;
+
+  /** A single map would need half as much memory again while it grows. */
+  private static final int SHARDS = 64;
+
+  /** The share of its slots at which a map doubles. */
   private static final double LOAD_FACTOR = 0.75;
-  private static final long MAX_SLOTS = 1 << 28;
 
-  private final int maxRows;
-  private @Nullable LongLongHashMap fingerprints = new LongLongHashMap(0, LOAD_FACTOR);
+  /** Leaves room for writes in flight, and for the results of purges and revocations. */
+  private static final double LOAD_AT_LIMIT = 0.625;
 
-  /** Creates an index that takes at most a sixth of the heap. */
+  private final List<LongLongHashMap> shards =
+      Stream.generate(() -> new LongLongHashMap(0, LOAD_FACTOR)).limit(SHARDS).toList();
+  private final long limit;
+  private long size;
+  private boolean hasWarned;
+
+  /** Creates an index that takes at most a third of the heap at its limit. */
   RowIndex() {
-    this(Runtime.getRuntime().maxMemory() / 6);
+    // A map's capacity is a power of two.
+    long slots = Long.highestOneBit(Runtime.getRuntime().maxMemory() / 3 / SLOT_BYTES);
+    this.limit = (long) (slots * LOAD_AT_LIMIT);
   }
 
-  RowIndex(long maxBytes) {
-    // The map's capacity is a power of two.
-    long slots = Long.highestOneBit(Math.min(maxBytes / SLOT_BYTES, MAX_SLOTS));
-    this.maxRows = (int) (slots * LOAD_FACTOR);
-  }
-
-  /** Returns the fingerprint or {@link #ABSENT}, or empty if the index has been dropped. */
-  synchronized OptionalLong get(long keyHash) {
-    return fingerprints == null
-        ? OptionalLong.empty()
-        : OptionalLong.of(fingerprints.getOrDefault(keyHash, ABSENT));
+  /** Returns the fingerprint, or {@link #ABSENT}. */
+  synchronized long get(long keyHash) {
+    return shardOf(keyHash).getOrDefault(keyHash, ABSENT);
   }
 
   synchronized void put(long keyHash, long fingerprint) {
-    if (fingerprints == null) {
-      return;
-    }
+    LongLongHashMap shard = shardOf(keyHash);
+    size -= shard.size();
     if (fingerprint == ABSENT) {
-      fingerprints.remove(keyHash);
-    } else if (fingerprints.size() < maxRows) {
-      fingerprints.put(keyHash, fingerprint);
+      shard.remove(keyHash);
     } else {
-      fingerprints = null;
-      LOG.warn(
-          "The store has more than {} rows, so lookups are no longer verified, and writes are slower. Restart this node with a larger heap.",
-          maxRows);
+      shard.put(keyHash, fingerprint);
     }
+    size += shard.size();
+    if (size >= limit && !hasWarned) {
+      hasWarned = true;
+      LOG.warn(
+          "The store has reached its limit of {} rows. Restart this node with a larger heap.",
+          limit);
+    }
+  }
+
+  private LongLongHashMap shardOf(long keyHash) {
+    return shards.get(Math.floorMod(keyHash, SHARDS));
+  }
+
+  synchronized long size() {
+    return size;
+  }
+
+  /** The number of rows that this process has the memory for. */
+  long limit() {
+    return limit;
   }
 }

@@ -8,11 +8,8 @@ import static io.pawl.app.replica.TestStates.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.seal.KeyBinding;
-import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Kek;
 import io.pawl.ports.KekReplacement;
@@ -182,19 +179,16 @@ final class EncryptedEngineTest {
   }
 
   @Test
-  void a_store_that_outgrows_its_index_keeps_its_digest() {
-    WrappedDek wrapped = new WrappedDek(disk.get(KEY).orElseThrow());
-    try (SecretBytes key =
-        KEK.unwrap(KeyBinding.ofStoreKey(TestStates.CLUSTER), wrapped).orElseThrow()) {
-      RowIndex index = new RowIndex(/* maxBytes= */ 1024);
-      WriterRegistryStore growing = EncryptedStore.open(disk, new RowCipher(key, List.of()), index);
-      for (int i = 0; i < 200; i++) {
-        growing.commit(Map.of(Bytes.utf8("row" + i % 100), Optional.of(Rows.u64(i))));
-      }
-
-      assertThat(index.get(0)).isEmpty();
-      assertThat(growing.get(Bytes.utf8("row7"))).contains(Rows.u64(107));
-      assertThat(rows(open(disk, KEK))).isEqualTo(rows(growing));
+  void the_row_count_follows_commits_and_survives_a_restart() {
+    EncryptedStore counting = (EncryptedStore) store;
+    for (int i = 0; i < 200; i++) {
+      counting.commit(Map.of(Bytes.utf8("row" + i % 100), Optional.of(Rows.u64(i))));
     }
+    counting.commit(
+        Map.of(Bytes.utf8("row7"), Optional.empty(), Bytes.utf8("absent"), Optional.empty()));
+
+    assertThat(counting.rowCount())
+        .isEqualTo(rows(store).size())
+        .isEqualTo(((EncryptedStore) open(disk, KEK)).rowCount());
   }
 }

@@ -34,10 +34,10 @@ import io.pawl.app.server.service.background.Reencryption;
 import io.pawl.app.server.service.background.RingRotation;
 import io.pawl.app.server.service.background.Sweeper;
 import io.pawl.app.server.service.cluster.BackupService;
+import io.pawl.app.server.service.cluster.CapacityCheck;
 import io.pawl.app.server.service.cluster.ClockMonitor;
 import io.pawl.app.server.service.cluster.ClusterView;
 import io.pawl.app.server.service.cluster.CompactionService;
-import io.pawl.app.server.service.cluster.DiskReserve;
 import io.pawl.app.server.service.cluster.InitService;
 import io.pawl.app.server.service.cluster.MembershipService;
 import io.pawl.app.server.service.cluster.PeriodicSurvey;
@@ -90,14 +90,14 @@ public final class Server implements Host, AutoCloseable {
   /**
    * What the server needs from the process around it.
    *
-   * @param disk the admission control of the replica's log
+   * @param capacity the admission control of the replica's log
    * @param certificateProblem why the node's certificate cannot be used at the moment
    */
   public record Platform(
       Member self,
       Peers peers,
       Supplier<MemberStatus> status,
-      DiskReserve disk,
+      CapacityCheck capacity,
       Supplier<Optional<String>> certificateProblem,
       BackupService.Spool backups,
       InitService init) {}
@@ -177,7 +177,7 @@ public final class Server implements Host, AutoCloseable {
         new PeriodicSurvey(
             cluster::memberStatuses,
             replica.log()::status,
-            List.of(platform.disk()::observe, clocks::observe));
+            List.of(platform.capacity()::observe, clocks::observe));
     monitors.add(new Task(ClockMonitor.STARTUP_INTERVAL, clocks::surveyIfUnchecked));
     monitors.add(new Task(PeriodicSurvey.INTERVAL, provide(PeriodicSurvey.class, survey)));
   }

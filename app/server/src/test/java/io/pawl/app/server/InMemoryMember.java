@@ -4,6 +4,7 @@ package io.pawl.app.server;
 import com.google.common.reflect.Reflection;
 import io.pawl.app.api.DiskSpace;
 import io.pawl.app.api.MemberStatus;
+import io.pawl.app.api.RowCount;
 import io.pawl.app.replica.Replica;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.replica.TestStates;
@@ -24,7 +25,7 @@ import io.pawl.app.server.ports.Peers;
 import io.pawl.app.server.service.access.AccessService;
 import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.service.cluster.BackupService;
-import io.pawl.app.server.service.cluster.DiskReserve;
+import io.pawl.app.server.service.cluster.CapacityCheck;
 import io.pawl.app.server.service.cluster.InitService;
 import io.pawl.app.server.service.keys.KeyService;
 import io.pawl.app.server.spi.Feature;
@@ -69,6 +70,7 @@ public final class InMemoryMember {
   public final Environment environment;
   public final Pipeline pipeline;
   public final List<AuditRecord> auditLog = new ArrayList<>();
+  public long rowLimit = Long.MAX_VALUE;
   private final StoreApplier applier;
 
   public InMemoryMember(
@@ -113,7 +115,8 @@ public final class InMemoryMember {
             self,
             unreachablePeers(),
             () -> status(self, replica.log()),
-            new DiskReserve(self.node(), () -> new DiskSpace(Long.MAX_VALUE, 0)),
+            new CapacityCheck(
+                self.node(), () -> new DiskSpace(Long.MAX_VALUE, 0), () -> new RowCount(0, 1)),
             Optional::empty,
             unavailable(BackupService.Spool.class),
             new InitService(unavailable(InitService.Initializer.class)));
@@ -148,6 +151,7 @@ public final class InMemoryMember {
         Optional.empty(),
         Optional.empty(),
         new DiskSpace(1L << 40, 0),
+        Optional.of(new RowCount(0, rowLimit)),
         Optional.empty(),
         Optional.empty());
   }

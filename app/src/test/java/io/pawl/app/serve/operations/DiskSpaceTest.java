@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 
+import io.pawl.app.api.RowCount;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
@@ -33,6 +34,18 @@ final class DiskSpaceTest {
   /** Puts the free space midway between the reserve and its floor. */
   private Limits belowReserve() {
     return new Limits(1000, directory.toFile().getUsableSpace() * 4 / 3);
+  }
+
+  @Test
+  void a_member_reports_its_rows_and_its_limit() throws IOException {
+    try (TestNode node = new TestNode(directory).start()) {
+      RowCount before = node.http().status().rows().orElseThrow();
+
+      node.http().put("a", "one");
+
+      RowCount after = node.http().status().rows().orElseThrow();
+      assertThat(after.count()).isGreaterThan(before.count()).isLessThan(after.limit());
+    }
   }
 
   @Test

@@ -182,6 +182,7 @@ final class MonitoringTest {
   /** The members share their heap with the test, so it cannot be filled. */
   private void lowerHeapThreshold() {
     prometheus.awaitMatch(prometheus.rule(HEAP_ALERT).query().replace("> 0.95", "> 0"));
+    prometheus.awaitMatch(prometheus.rule(HEAP_ALERT).query().replace("> 0.9 ", "> 0 "));
     fired.add(HEAP_ALERT);
   }
 

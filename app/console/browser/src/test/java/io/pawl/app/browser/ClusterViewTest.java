@@ -71,6 +71,7 @@ final class ClusterViewTest extends ConsoleTest {
           {supported_version: 1, waiting: "No KEK"} | n3 is not ready
           {supported_version: 1, applied: 3999}     | n3 is lagging
           {supported_version: 1, disk: {free: 19, reserve: 10}} | n3 is running out of disk space
+          {supported_version: 1, rows: {count: 91, limit: 100}} | n3 is running out of memory for rows
           {supported_version: 1, backups: {failing: true}} | The backups of n3 are failing
           {supported_version: 1, certificate_expiry: new Date()} | The certificate of n3 expires within a week
           {supported_version: 1, certificate_warning: "Reissue it."} | The TLS files of n3 need fixing

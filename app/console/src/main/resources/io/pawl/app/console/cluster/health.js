@@ -65,7 +65,7 @@ function* clusterWarnings(members, leader) {
   }
 }
 
-function* memberWarnings({ name, state, role, waiting, lag, disk }) {
+function* memberWarnings({ name, state, role, waiting, lag, disk, rows }) {
   if (state === "down") {
     yield warning(
       `${name} is unreachable`,
@@ -84,6 +84,12 @@ function* memberWarnings({ name, state, role, waiting, lag, disk }) {
     yield warning(
       `${name} is running out of disk space`,
       "Below the reserve, the cluster refuses writes. Grow the disk, or purge secrets and run `pawl compact`.",
+    );
+  }
+  if (rows && rows.count > 0.9 * rows.limit) {
+    yield warning(
+      `${name} is running out of memory for rows`,
+      "At its row limit, the cluster refuses writes. Restart it with a larger heap.",
     );
   }
 }

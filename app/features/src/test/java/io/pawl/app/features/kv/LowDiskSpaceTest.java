@@ -7,6 +7,7 @@ import static io.pawl.app.features.kv.ValueFixtures.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.api.DiskSpace;
+import io.pawl.app.api.RowCount;
 import io.pawl.app.features.kv.service.Edit;
 import io.pawl.app.features.kv.service.ValueWrites;
 import io.pawl.app.features.kv.state.MarkKind;
@@ -18,7 +19,7 @@ import io.pawl.app.features.kv.state.ValueName;
 import io.pawl.app.features.kv.state.Write;
 import io.pawl.app.server.ScriptedFollower;
 import io.pawl.app.server.pipeline.Operation;
-import io.pawl.app.server.service.cluster.DiskReserve;
+import io.pawl.app.server.service.cluster.CapacityCheck;
 import io.pawl.app.server.state.mount.ValueSettings;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
@@ -40,7 +41,8 @@ final class LowDiskSpaceTest {
   private final ScriptedFollower cluster = new ScriptedFollower(List.of(KV));
   private final ValueWrites writes = cluster.member.server.require(ValueWrites.class);
   private DiskSpace space = LOW;
-  private final DiskReserve reserve = new DiskReserve("n1", () -> space);
+  private final CapacityCheck reserve =
+      new CapacityCheck("n1", () -> space, () -> new RowCount(0, 1));
   private long requests;
 
   /** Fills the history, so that another put would evict a version. */

@@ -83,6 +83,24 @@ final class RestoreRulesTest {
   }
 
   @Test
+  void a_backup_with_more_rows_than_a_member_has_memory_for_is_not_staged() {
+    for (int i = 0; i < 20; i++) {
+      operator.send("PUT", "values/" + i, "").expect(204);
+    }
+    Bytes backup = InMemoryRestore.backUp(api);
+    api.limitRows(40);
+    InMemoryRestore restore = new InMemoryRestore(api, backup, /* keepTokens= */ false);
+
+    restore.upload(backup.length()).expect(507, "ROW_LIMIT_REACHED", "more than 40 rows");
+
+    assertThat(restore.freeze().status()).isNotEqualTo(200);
+    restore.abandon().expect(200);
+    api.runJobs();
+    api.limitRows(100);
+    InMemoryRestore.run(api, backup, /* keepTokens= */ false);
+  }
+
+  @Test
   void a_denial_survives_but_cached_permissions_do_not() {
     Client intruder = api.withCertificate("intruder");
     Client newcomer = api.withCertificate("newcomer");

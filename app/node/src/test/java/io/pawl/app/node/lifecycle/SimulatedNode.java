@@ -173,6 +173,7 @@ final class SimulatedNode implements Platform {
         Optional.empty(),
         Optional.empty(),
         new DiskSpace(0, 0),
+        Optional.empty(),
         member.origin(),
         Optional.empty());
   }

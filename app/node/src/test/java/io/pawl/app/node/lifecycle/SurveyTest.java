@@ -131,6 +131,7 @@ final class SurveyTest {
             Optional.empty(),
             Optional.of(new MemberStatus.Clock(Instant.EPOCH, !state.equals("skewed"))),
             new DiskSpace(0, 0),
+            Optional.empty(),
             state.equals("recovered")
                 ? Optional.of(new Origin(CLUSTER.toString(), last))
                 : Optional.empty(),

@@ -320,6 +320,11 @@ public final class InMemoryApi {
     nodes.set(member, start(MEMBERS.get(member), losesStore ? new InMemoryStore() : old.store()));
   }
 
+  /** Sets the row limit that the first member reports. */
+  public void limitRows(long limit) {
+    nodes.get(0).member().rowLimit = limit;
+  }
+
   /** The first member's applier, once it has every acknowledged write. */
   StoreApplier currentApplier() {
     time.runUntil(() -> time.await(nodes.get(0).log().readBarrier()));

@@ -12,6 +12,7 @@ import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.ByteReader;
@@ -85,6 +86,11 @@ public sealed interface FlowChange extends Command {
               .filter(flow -> flow.expiresAt() <= now - GRACE_MILLIS)
               .toList();
       return expired.isEmpty() ? Optional.empty() : Optional.of(new Sweep(expired));
+    }
+
+    @Override
+    public Priority priority() {
+      return Priority.SWEEP;
     }
 
     @Override

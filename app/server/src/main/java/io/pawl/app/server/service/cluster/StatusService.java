@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.api.DiskSpace;
 import io.pawl.app.api.MemberStatus;
+import io.pawl.app.api.RowCount;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.ports.AuditLog;
@@ -196,11 +197,18 @@ public record StatusService(
     DiskSpace disk = status.disk();
     samples.add(gauge("disk_free_bytes", "Free space for data.", disk.free()));
     samples.add(gauge("disk_reserve_bytes", "Writes stop below this free space.", disk.reserve()));
+    status.rows().map(StatusService::rowGauges).ifPresent(samples::addAll);
     status.clock().map(StatusService::clockGauges).ifPresent(samples::addAll);
     status.certificate().map(StatusService::certificateGauges).ifPresent(samples::addAll);
     status.backups().map(StatusService::backupSamples).ifPresent(samples::addAll);
     samples.addAll(keyMetrics.get());
     return samples;
+  }
+
+  private static List<Sample> rowGauges(RowCount rows) {
+    return List.of(
+        gauge("store_rows", "The number of rows in the store.", rows.count()),
+        gauge("store_row_limit", "Writes stop at this number of rows.", rows.limit()));
   }
 
   private static List<Sample> certificateGauges(MemberStatus.Certificate certificate) {

@@ -10,8 +10,10 @@ import io.pawl.app.api.ClusterApi.RestoreStatus;
 import io.pawl.app.api.ClusterApi.RestoreStatus.Outcome;
 import io.pawl.app.api.DiskSpace;
 import io.pawl.app.api.MemberStatus;
+import io.pawl.app.api.RowCount;
 import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.replica.StorageCipher;
+import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.cluster.ClusterView;
 import io.pawl.app.server.state.policy.Permission;
@@ -27,6 +29,7 @@ import io.pawl.ports.error.LogError;
 import io.pawl.ports.error.StoreError;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -57,21 +60,36 @@ public final class RestoreService implements AutoCloseable {
             context ->
                 context
                     .resume(cluster.memberStatuses())
-                    .thenAccept(reports -> requireDiskSpace(reports, length))
-                    .thenCompose(enough -> context.propose(new RestoreChange.Begin()))
-                    .thenApply(Result::orThrow)
-                    .thenCompose(
-                        done ->
-                            context.blocking(
-                                () ->
-                                    expect(done, length, keepTokens, context.principal().name()))))
+                    .thenApply(
+                        reports -> reports.stream().flatMap(it -> it.status().stream()).toList())
+                    .thenCompose(members -> begin(context, members, length, keepTokens)))
         .withResources(keepTokens ? "with tokens" : "without tokens")
         .ignoringIdempotencyKey()
         .certificateOnly();
   }
 
-  private static void requireDiskSpace(List<ClusterView.Report> reports, long length) {
-    for (MemberStatus member : reports.stream().flatMap(it -> it.status().stream()).toList()) {
+  private CompletableFuture<Done> begin(
+      Context.Write context, List<MemberStatus> members, long length, boolean keepTokens) {
+    requireDiskSpace(members, length);
+    Upload.Terms terms =
+        new Upload.Terms(length, lowestRowLimit(members), keepTokens, context.principal().name());
+    return context
+        .propose(new RestoreChange.Begin())
+        .thenApply(Result::orThrow)
+        .thenCompose(done -> context.blocking(() -> expect(done, terms)));
+  }
+
+  /** The leader admits every step after the commit, so the limit must be checked before it. */
+  private static long lowestRowLimit(List<MemberStatus> members) {
+    return members.stream()
+        .flatMap(member -> member.rows().stream())
+        .mapToLong(RowCount::limit)
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  private static void requireDiskSpace(List<MemberStatus> members, long length) {
+    for (MemberStatus member : members) {
       DiskSpace disk = member.disk();
       long needed = saturatedAdd(disk.reserve(), saturatedMultiply(DISK_SPACE_FACTOR, length));
       if (disk.free() < needed) {
@@ -82,9 +100,8 @@ public final class RestoreService implements AutoCloseable {
     }
   }
 
-  private Done expect(Done begun, long length, boolean keepTokens, String operator) {
-    Upload next =
-        new Upload(begun.revision(), length, keepTokens, operator, cipher.keys(), cipher.state());
+  private Done expect(Done begun, Upload.Terms terms) {
+    Upload next = new Upload(begun.revision(), terms, cipher.keys(), cipher.state());
     Optional.ofNullable(upload.getAndSet(next)).ifPresent(Upload::close);
     return begun;
   }

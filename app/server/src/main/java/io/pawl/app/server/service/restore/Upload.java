@@ -19,6 +19,7 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.error.StoreError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,10 +30,15 @@ import org.jspecify.annotations.Nullable;
  * restored state thus needs none of the backup's keys, which may have been retired. Thread-safe.
  */
 final class Upload implements AutoCloseable {
+  /**
+   * @param length the length of the backup
+   * @param maxRows the number of rows that every member has the memory for
+   * @param operator the principal that restores it
+   */
+  record Terms(long length, long maxRows, boolean keepCredentials, String operator) {}
+
   private final long id;
-  private final long length;
-  private final boolean keepCredentials;
-  private final String operator;
+  private final Terms terms;
   private final UnwrappedKeys memberKeys;
   private final Slices slices;
   private final ClusterVersion clusterVersion;
@@ -40,6 +46,7 @@ final class Upload implements AutoCloseable {
   private @Nullable BackupReader reader;
   private boolean isUsable = true;
   private long received;
+  private long stagedRows;
   private long backupRevision;
 
   /** The latest batch and the offset of its part, for a request that is retried. */
@@ -47,17 +54,9 @@ final class Upload implements AutoCloseable {
 
   private long latestOffset;
 
-  Upload(
-      long id,
-      long length,
-      boolean keepCredentials,
-      String operator,
-      UnwrappedKeys memberKeys,
-      State state) {
-    this.operator = operator;
+  Upload(long id, Terms terms, UnwrappedKeys memberKeys, State state) {
     this.id = id;
-    this.length = length;
-    this.keepCredentials = keepCredentials;
+    this.terms = terms;
     this.memberKeys = memberKeys;
     this.slices = state.slices();
     this.clusterVersion = state.clusterVersion();
@@ -76,15 +75,15 @@ final class Upload implements AutoCloseable {
       throw ClusterError.RESTORE_INTERRUPTED.fault("The upload has failed or ended.");
     }
     checkArgument(
-        offset == received && !part.isEmpty() && offset + part.length() <= length,
+        offset == received && !part.isEmpty() && offset + part.length() <= terms.length(),
         "The next part starts at %s, and the backup ends at %s.",
         received,
-        length);
+        terms.length());
     isUsable = false; // If this part fails, the reader cannot continue.
     BackupReader backup = reader == null ? new BackupReader(part, memberKeys) : reader;
     reader = backup;
     received += part.length();
-    boolean isLast = received == length;
+    boolean isLast = received == terms.length();
     List<Row> rows = new ArrayList<>();
     backup.read(
         part,
@@ -95,6 +94,12 @@ final class Upload implements AutoCloseable {
             rows.add(new Row(key, reencrypt(key, row, backup, sealer)));
           }
         });
+    stagedRows += rows.size();
+    if (stagedRows > terms.maxRows()) {
+      throw StoreError.ROW_LIMIT_REACHED.fault(
+          "The backup has more than %s rows, which is the lowest limit of a member.",
+          terms.maxRows());
+    }
     long number = latest == null ? 0 : latest.number() + 1;
     Optional<Long> revision = isLast ? Optional.of(backupRevision) : Optional.empty();
     latest = Stage.of(id, number, revision, rows, slices);
@@ -112,17 +117,18 @@ final class Upload implements AutoCloseable {
       if (version.isAfter(clusterVersion)) {
         throw CoreError.UPGRADE_REQUIRED.fault("The backup needs cluster version %s.", version);
       }
-    } else if (PolicyTable.suspends(key, row, operator)) {
+    } else if (PolicyTable.suspends(key, row, terms.operator())) {
       // The current denials survive, so with those of the backup, no operator might be left.
       throw AccessError.NOT_PERMITTED.fault(
           "The backup denies %s, so restoring it would lock you out. Use the certificate of another operator.",
-          operator);
+          terms.operator());
     }
   }
 
   /** A row of an unknown table counts as restored, so that it is rejected rather than dropped. */
   private boolean isRestored(Bytes key) {
-    return slices.tableOf(key).stream().allMatch(table -> Stage.isRestored(table, keepCredentials));
+    return slices.tableOf(key).stream()
+        .allMatch(table -> Stage.isRestored(table, terms.keepCredentials()));
   }
 
   private Bytes reencrypt(Bytes key, Bytes row, BackupReader backup, Sealer sealer) {

@@ -10,6 +10,7 @@ import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.ByteReader;
@@ -165,6 +166,11 @@ public sealed interface TokenChange extends Command {
     public static Optional<Sweep> next(State state, long now) {
       List<Bytes> batch = TokenTable.obsolete(state, now, MAX_TOKENS);
       return batch.isEmpty() ? Optional.empty() : Optional.of(new Sweep(now, batch));
+    }
+
+    @Override
+    public Priority priority() {
+      return Priority.SWEEP;
     }
 
     @Override

@@ -35,13 +35,13 @@ class PeriodicSurveyTest {
   @Test
   void a_leader_slows_down_only_while_the_cluster_is_idle_and_healthy() {
     isLeader = true;
-    Report healthy = DiskReserveTest.report(new DiskSpace(200, 100));
+    Report healthy = CapacityCheckTest.report(new DiskSpace(200, 100));
     run(1);
 
     assertThat(surveysAfter(healthy)).isOne();
     committed++;
     assertThat(surveysAfter(healthy)).isEqualTo(2);
-    assertThat(surveysAfter(DiskReserveTest.report(new DiskSpace(50, 100)))).isEqualTo(4);
+    assertThat(surveysAfter(CapacityCheckTest.report(new DiskSpace(50, 100)))).isEqualTo(4);
     assertThat(surveysAfter(new Report(healthy.member(), Optional.empty()))).isEqualTo(4);
   }
 

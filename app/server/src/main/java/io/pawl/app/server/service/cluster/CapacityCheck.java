@@ -3,6 +3,7 @@ package io.pawl.app.server.service.cluster;
 
 import com.google.common.primitives.Longs;
 import io.pawl.app.api.DiskSpace;
+import io.pawl.app.api.RowCount;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.machine.Command;
@@ -14,8 +15,6 @@ import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.registry.Register;
 import io.pawl.ports.error.LogError;
-import io.pawl.ports.error.StoreError;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -23,15 +22,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * The leader's admission control, which keeps clients from filling any member's disk. Every entry
- * takes space, even one that is refused or changes nothing. So while a member is below its reserve,
- * the leader appends a client's proposal only if it revokes or purges something that no earlier
- * proposal will. A client cannot create such things in the meantime, so it runs out of exemptions.
- * Thread-safe.
+ * The leader's admission control, which keeps clients from filling any member's disk, or its heap
+ * with the fingerprints of rows. Every entry takes space, even one that is refused or changes
+ * nothing. So while a member is short of either, the leader appends a client's proposal only if it
+ * revokes or purges something that no earlier proposal will. A client cannot create such things in
+ * the meantime, so it runs out of exemptions. Thread-safe.
  */
-public final class DiskReserve {
+public final class CapacityCheck {
   /** How many missed surveys expire a member's report, so that a dead member cannot stop writes. */
   public static final int MAX_MISSED_SURVEYS = 20;
 
@@ -42,48 +42,52 @@ public final class DiskReserve {
 
   private final String self;
   private final Supplier<DiskSpace> ownSpace;
+  private final Supplier<RowCount> ownRows;
 
-  /** The members that were below their reserve when they last reported, by id. */
-  private volatile Map<String, Shortage> shortages = Map.of();
+  /** The members that had a shortage when they last reported, by id. */
+  private volatile Map<String, Reported> shortages = Map.of();
 
   private final Forecast forecast = new Forecast();
 
-  private record Shortage(String node, DiskSpace space, int missedSurveys) {}
+  private record Reported(Shortage shortage, int missedSurveys) {}
 
   /**
+   * Both suppliers are called for every proposal, so they must be fast.
+   *
    * @param self this member's node name
-   * @param ownSpace called for every proposal, so it must be fast
    */
-  public DiskReserve(String self, Supplier<DiskSpace> ownSpace) {
+  public CapacityCheck(String self, Supplier<DiskSpace> ownSpace, Supplier<RowCount> ownRows) {
     this.self = self;
     this.ownSpace = ownSpace;
+    this.ownRows = ownRows;
   }
 
   /** A twentieth of the disk, between 512 MiB and 4 GiB, but at most half of a small disk. */
-  public static long defaultFor(long diskBytes) {
+  public static long defaultReserve(long diskBytes) {
     return Math.min(
         diskBytes / 2,
         Longs.constrainToRange(diskBytes / 20, MIN_DEFAULT_BYTES, MAX_DEFAULT_BYTES));
   }
 
-  /** Takes note of the members' free space. Call this periodically. */
+  /** Takes note of the members' shortages. Call this periodically. */
   public synchronized void observe(List<ClusterView.Report> survey) {
-    Map<String, Shortage> current = new HashMap<>();
+    Map<String, Reported> current = new HashMap<>();
     for (ClusterView.Report report : survey) {
+      String member = report.member().id();
       report
           .status()
-          .map(status -> new Shortage(report.member().node(), status.disk(), 0))
-          .or(() -> lastReported(report.member().id()))
-          .filter(it -> it.space().isBelowReserve() && it.missedSurveys() <= MAX_MISSED_SURVEYS)
-          .ifPresent(shortage -> current.put(report.member().id(), shortage));
+          .map(status -> Shortage.of(status).map(shortage -> new Reported(shortage, 0)))
+          .orElseGet(() -> lastReported(member))
+          .ifPresent(shortage -> current.put(member, shortage));
     }
     shortages = current;
     forecast.expire();
   }
 
-  private Optional<Shortage> lastReported(String member) {
+  private Optional<Reported> lastReported(String member) {
     return Optional.ofNullable(shortages.get(member))
-        .map(last -> new Shortage(last.node(), last.space(), last.missedSurveys() + 1));
+        .filter(last -> last.missedSurveys() < MAX_MISSED_SURVEYS)
+        .map(last -> new Reported(last.shortage(), last.missedSurveys() + 1));
   }
 
   /** Runs on the leader, for every proposal. Returns a result if it must not be appended. */
@@ -94,19 +98,16 @@ public final class DiskReserve {
   }
 
   private Optional<Shortage> worstShortage() {
-    DiskSpace own = ownSpace.get();
-    if (!own.isBelowReserve() && shortages.isEmpty()) {
-      return Optional.empty();
+    Optional<Shortage> own = Shortage.of(self, ownSpace.get(), Optional.of(ownRows.get()));
+    if (shortages.isEmpty()) {
+      return own;
     }
-    List<Shortage> all = new ArrayList<>(shortages.values());
-    if (own.isBelowReserve()) {
-      all.add(new Shortage(self, own, 0));
-    }
-    return all.stream().max(Comparator.comparing(shortage -> shortage.space().isBelowFloor()));
+    return Stream.concat(own.stream(), shortages.values().stream().map(Reported::shortage))
+        .min(Comparator.comparing(Shortage::allowsCleanUp));
   }
 
   /**
-   * Whether a proposal bypasses the reserve, because clients cannot cause it repeatedly. That
+   * Whether a proposal bypasses the check, because clients cannot cause it repeatedly. That
    * includes a member's registration under a ring key, but not under keys that clients can add.
    */
   private static boolean isAlwaysAdmitted(Proposal proposal, State state) {
@@ -127,9 +128,8 @@ public final class DiskReserve {
       return settled;
     }
     Command command = proposal.command();
-    boolean mayCleanUp = !shortage.space().isBelowFloor();
-    Optional<Result> refusal =
-        Optional.of(new Refused(StoreError.DISK_SPACE_LOW, explain(shortage)));
+    boolean mayCleanUp = shortage.allowsCleanUp();
+    Optional<Result> refusal = Optional.of(shortage.refusal(state.clusterVersion()));
     return switch (command.priority()) {
       case ESSENTIAL -> Optional.empty();
       case REVOCATION -> admitOnce(proposal, command::revokesSomethingIn, state);
@@ -146,21 +146,12 @@ public final class DiskReserve {
   private Optional<Result> admitOnce(Proposal proposal, Predicate<State> hasEffect, State state) {
     return forecast.addIf(hasEffect, proposal, state)
         ? Optional.empty()
-        : retryLater("Disk space is low, and the leader is waiting for a conflicting change.");
+        : retryLater(
+            "A member is short of space, and the leader is waiting for a conflicting change.");
   }
 
   private static boolean removesRows(Command command, State state) {
     return StateMachine.dryRun(state, command).writes().containsValue(Optional.empty());
-  }
-
-  private static String explain(Shortage shortage) {
-    DiskSpace space = shortage.space();
-    return "%s has %s bytes of free disk space and reserves %s, so the cluster accepts only %s."
-        .formatted(
-            shortage.node(),
-            space.free(),
-            space.reserve(),
-            space.isBelowFloor() ? "revocations" : "revocations, and purges of existing values");
   }
 
   /** A refusal that members of every release retry, so a client sees it only if it persists. */

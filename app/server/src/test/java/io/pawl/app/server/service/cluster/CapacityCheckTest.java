@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.api.DiskSpace;
 import io.pawl.app.api.MemberStatus;
+import io.pawl.app.api.RowCount;
 import io.pawl.app.server.AccessFixtures;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.Notes;
@@ -19,6 +20,7 @@ import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.policy.Policy;
 import io.pawl.app.server.state.policy.PolicyChange;
 import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
@@ -45,10 +47,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class DiskReserveTest {
+final class CapacityCheckTest {
   private static final DiskSpace AMPLE = new DiskSpace(100, 100);
   private static final DiskSpace LOW = new DiskSpace(50, 100);
   private static final DiskSpace EXHAUSTED = new DiskSpace(49, 100);
+  private static final RowCount FEW_ROWS = new RowCount(99, 100);
+  private static final RowCount TOO_MANY_ROWS = new RowCount(100, 100);
   private static final Member FOLLOWER = new Member("n2-1", "a:1", "a:2");
   private static final Command PURGE = new Purge("a");
   private static final Command DENY = AccessFixtures.deny("app");
@@ -56,7 +60,8 @@ final class DiskReserveTest {
   private final ScriptedFollower cluster = new ScriptedFollower(List.of(Notes.FEATURE));
   private final Notes notes = cluster.member.server.require(Notes.class);
   private DiskSpace space = LOW;
-  private final DiskReserve reserve = new DiskReserve("n1", () -> space);
+  private RowCount rows = FEW_ROWS;
+  private final CapacityCheck reserve = new CapacityCheck("n1", () -> space, () -> rows);
   private long requests;
 
   @BeforeEach
@@ -188,7 +193,7 @@ final class DiskReserveTest {
     List<Report> unreachable = List.of(new Report(FOLLOWER, Optional.empty()));
 
     reserve.observe(List.of(report(LOW)));
-    for (int i = 0; i < DiskReserve.MAX_MISSED_SURVEYS; i++) {
+    for (int i = 0; i < CapacityCheck.MAX_MISSED_SURVEYS; i++) {
       reserve.observe(unreachable);
     }
     assertThat(admit(write)).get().asString().contains("n2 has 50 bytes");
@@ -197,7 +202,60 @@ final class DiskReserveTest {
     assertThat(admit(write)).isEmpty();
   }
 
+  @Test
+  void at_the_row_limit_only_purges_and_revocations_are_appended() {
+    space = AMPLE;
+    Command write = commandOf(notes.put("c", ""));
+    assertThat(outcome(byClient(write))).isEqualTo("appended");
+
+    rows = TOO_MANY_ROWS;
+
+    assertThat(outcome(byClient(write))).isEqualTo("ROW_LIMIT_REACHED");
+    assertThat(outcome(byClient(PURGE))).isEqualTo("appended");
+    assertThat(outcome(byClient(DENY))).isEqualTo("appended");
+  }
+
+  @Test
+  void expired_tokens_are_swept_at_the_row_limit() {
+    space = AMPLE;
+    rows = TOO_MANY_ROWS;
+
+    assertThat(outcome(byClient(new TokenChange.Sweep(0, List.of())))).isEqualTo("appended");
+  }
+
+  @Test
+  void a_cluster_that_may_have_old_members_refuses_with_an_error_that_they_know() {
+    Shortage shortage = Shortage.of("n1", AMPLE, Optional.of(TOO_MANY_ROWS)).orElseThrow();
+
+    assertThat(shortage.refusal(ClusterVersion.V2).sentinel().name()).isEqualTo("DISK_SPACE_LOW");
+  }
+
+  @Test
+  void the_row_limit_does_not_admit_purges_to_an_exhausted_disk() {
+    space = EXHAUSTED;
+    rows = TOO_MANY_ROWS;
+    reserve.observe(List.of(report(AMPLE, TOO_MANY_ROWS)));
+
+    assertThat(outcome(byClient(PURGE))).isEqualTo("DISK_SPACE_LOW");
+  }
+
+  @Test
+  void the_member_with_the_lowest_row_limit_stops_writes() {
+    space = AMPLE;
+    Proposal write = byClient(registration());
+
+    reserve.observe(List.of(report(AMPLE, TOO_MANY_ROWS)));
+    assertThat(admit(write)).get().asString().contains("n2 has 100 rows");
+
+    reserve.observe(List.of(report(AMPLE, FEW_ROWS)));
+    assertThat(admit(write)).isEmpty();
+  }
+
   static Report report(DiskSpace disk) {
+    return report(disk, FEW_ROWS);
+  }
+
+  static Report report(DiskSpace disk, RowCount rows) {
     ReplicatedLog.Status log =
         new ReplicatedLog.Status(MemberRole.FOLLOWER, 1, 1, 1, new LogPosition(1, 1));
     return new Report(
@@ -217,6 +275,7 @@ final class DiskReserveTest {
                 Optional.empty(),
                 Optional.empty(),
                 disk,
+                Optional.of(rows),
                 Optional.empty(),
                 Optional.empty())));
   }
@@ -224,6 +283,6 @@ final class DiskReserveTest {
   @ParameterizedTest(name = "{1} of {0} MiB")
   @CsvSource({"64, 32", "4000, 512", "40000, 2000", "1000000, 4096"})
   void the_default_reserve_scales_with_the_disk_within_bounds(long disk, long reserve) {
-    assertThat(DiskReserve.defaultFor(disk << 20)).isEqualTo(reserve << 20);
+    assertThat(CapacityCheck.defaultReserve(disk << 20)).isEqualTo(reserve << 20);
   }
 }

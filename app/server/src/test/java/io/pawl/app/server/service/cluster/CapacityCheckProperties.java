@@ -4,6 +4,7 @@ package io.pawl.app.server.service.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.api.DiskSpace;
+import io.pawl.app.api.RowCount;
 import io.pawl.app.server.AccessFixtures;
 import io.pawl.app.server.Notes;
 import io.pawl.app.server.NotesSlice;
@@ -30,7 +31,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Clients race for the exemptions from the disk reserve, with duplicates and doomed tokens. */
-final class DiskReserveProperties {
+final class CapacityCheckProperties {
   private static final List<String> TOKENS = List.of("parent", "child", "other");
   private static final PolicyName POLICY = new PolicyName("app");
 
@@ -90,7 +91,8 @@ final class DiskReserveProperties {
 
   private static final class Leader {
     private final ScriptedFollower cluster = new ScriptedFollower(List.of(Notes.FEATURE));
-    private final DiskReserve reserve = new DiskReserve("n1", () -> new DiskSpace(50, 100));
+    private final CapacityCheck reserve =
+        new CapacityCheck("n1", () -> new DiskSpace(50, 100), () -> new RowCount(0, 1));
     private final List<Proposal> entry = new ArrayList<>();
     private final List<Command> appended = new ArrayList<>();
 

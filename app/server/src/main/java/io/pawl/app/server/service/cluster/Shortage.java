@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.service.cluster;
+
+import io.pawl.app.api.DiskSpace;
+import io.pawl.app.api.MemberStatus;
+import io.pawl.app.api.RowCount;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Result.Refused;
+import io.pawl.ports.error.StoreError;
+import java.util.Optional;
+
+/**
+ * A member's lack of disk space or memory for more data.
+ *
+ * @param allowsCleanUp whether there is still room for purges and sweeps
+ */
+record Shortage(StoreError error, String reason, boolean allowsCleanUp) {
+
+  static Optional<Shortage> of(MemberStatus status) {
+    return of(status.member().node(), status.disk(), status.rows());
+  }
+
+  static Optional<Shortage> of(String node, DiskSpace disk, Optional<RowCount> rows) {
+    return disk.isBelowReserve()
+        ? Optional.of(ofDiskSpace(node, disk))
+        : rows.filter(RowCount::isAtLimit).map(it -> ofMemory(node, it));
+  }
+
+  private static Shortage ofDiskSpace(String node, DiskSpace disk) {
+    return new Shortage(
+        StoreError.DISK_SPACE_LOW,
+        "%s has %s bytes of free disk space and reserves %s"
+            .formatted(node, disk.free(), disk.reserve()),
+        !disk.isBelowFloor());
+  }
+
+  private static Shortage ofMemory(String node, RowCount rows) {
+    return new Shortage(
+        StoreError.ROW_LIMIT_REACHED,
+        "%s has %s rows and the heap for %s".formatted(node, rows.count(), rows.limit()),
+        /* allowsCleanUp= */ true);
+  }
+
+  Refused refusal(ClusterVersion version) {
+    // Pawl 1.1 cannot decode any other error from a leader that is short of space.
+    StoreError known = version.isAtLeast(ClusterVersion.V3) ? error : StoreError.DISK_SPACE_LOW;
+    String accepted = allowsCleanUp ? "revocations, and purges of existing values" : "revocations";
+    return new Refused(known, "%s, so the cluster accepts only %s.".formatted(reason, accepted));
+  }
+}
