@@ -10,8 +10,11 @@ import io.pawl.app.server.pipeline.Outcome;
 import io.pawl.app.server.pipeline.Request;
 import io.pawl.app.server.spi.Feature;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.testkit.VirtualTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -55,5 +58,17 @@ public final class ScriptedFollower extends ScriptedLog {
         .isInstanceOfSatisfying(
             Outcome.Failure.class,
             failure -> assertThat(failure.fault().sentinel()).isEqualTo(expected));
+  }
+
+  /** The command that an operation proposes. It is not committed. */
+  public Command commandOf(Operation<?> operation) {
+    List<Command> proposed = new ArrayList<>();
+    script.add(
+        proposal -> {
+          proposed.add(proposal.command());
+          return new Result.Done(1, 1);
+        });
+    succeed(operation);
+    return proposed.get(0);
   }
 }

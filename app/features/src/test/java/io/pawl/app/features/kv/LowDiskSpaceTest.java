@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.api.DiskSpace;
 import io.pawl.app.api.RowCount;
+import io.pawl.app.features.approle.state.SecretIdChange;
 import io.pawl.app.features.kv.service.Edit;
 import io.pawl.app.features.kv.service.ValueWrites;
 import io.pawl.app.features.kv.state.MarkKind;
@@ -17,22 +18,20 @@ import io.pawl.app.features.kv.state.ValueChange.Mark;
 import io.pawl.app.features.kv.state.ValueChange.Undo;
 import io.pawl.app.features.kv.state.ValueName;
 import io.pawl.app.features.kv.state.Write;
+import io.pawl.app.features.oidc.state.FlowChange;
 import io.pawl.app.server.ScriptedFollower;
-import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.cluster.CapacityCheck;
 import io.pawl.app.server.state.mount.ValueSettings;
 import io.pawl.domain.log.RequestId;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.Bytes;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Which changes to values the leader admits while a member is below its disk reserve. */
+/** Which commands of the features the leader admits while a member is below its disk reserve. */
 final class LowDiskSpaceTest {
   private static final DiskSpace AMPLE = new DiskSpace(100, 100);
   private static final DiskSpace LOW = new DiskSpace(50, 100);
@@ -41,7 +40,7 @@ final class LowDiskSpaceTest {
   private final ScriptedFollower cluster = new ScriptedFollower(List.of(KV));
   private final ValueWrites writes = cluster.member.server.require(ValueWrites.class);
   private DiskSpace space = LOW;
-  private final CapacityCheck reserve =
+  private final CapacityCheck capacity =
       new CapacityCheck("n1", () -> space, () -> new RowCount(0, 1));
   private long requests;
 
@@ -62,22 +61,10 @@ final class LowDiskSpaceTest {
   }
 
   private String outcome(Proposal proposal) {
-    return reserve
+    return capacity
         .admit(proposal, cluster.leader.readableState())
         .map(result -> result instanceof Refused refused ? refused.sentinel().name() : "replayed")
         .orElse("appended");
-  }
-
-  /** The command that an operation proposes. It is not committed. */
-  private Command commandOf(Operation<?> operation) {
-    List<Command> proposed = new ArrayList<>();
-    cluster.script.add(
-        proposal -> {
-          proposed.add(proposal.command());
-          return new Result.Done(1, 1);
-        });
-    cluster.succeed(operation);
-    return proposed.get(0);
   }
 
   @Test
@@ -85,7 +72,7 @@ final class LowDiskSpaceTest {
     cluster.commitElsewhere(write(new Mark(NAME, MarkKind.DESTROY, List.of(2L))));
     List<Command> commands =
         List.of(
-            commandOf(writes.put(edit())),
+            cluster.commandOf(writes.put(edit())),
             write(new Undo(NAME, Condition.NONE)),
             write(new Delete(NAME, Condition.NONE, false)),
             write(new Delete(NAME, Condition.ABSENT, true)),
@@ -97,6 +84,13 @@ final class LowDiskSpaceTest {
     assertThat(commands).map(it -> outcome(byClient(it))).containsOnly("DISK_SPACE_LOW");
     space = AMPLE;
     assertThat(commands).map(it -> outcome(byClient(it))).containsOnly("appended");
+  }
+
+  @Test
+  void expired_secret_ids_and_login_flows_are_swept() {
+    assertThat(List.of(new SecretIdChange.Sweep(0, List.of()), new FlowChange.Sweep(List.of())))
+        .map(it -> outcome(byClient(it)))
+        .containsOnly("appended");
   }
 
   @Test
@@ -112,7 +106,7 @@ final class LowDiskSpaceTest {
   @Test
   void a_purge_is_judged_at_its_own_time_because_versions_expire() {
     ValueSettings expiring = new ValueSettings(0, false, 1000);
-    Write put = (Write) commandOf(writes.put(edit()));
+    Write put = (Write) cluster.commandOf(writes.put(edit()));
     cluster.commitElsewhere(new Write(put.at(), expiring, put.changes()));
     long expiry = expiring.expiry(put.at());
     Delete ifCurrent = new Delete(NAME, new Condition(cluster.leader.revision()), true);

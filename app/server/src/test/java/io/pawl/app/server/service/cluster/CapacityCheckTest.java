@@ -12,7 +12,6 @@ import io.pawl.app.server.Notes;
 import io.pawl.app.server.NotesSlice;
 import io.pawl.app.server.NotesSlice.Purge;
 import io.pawl.app.server.ScriptedFollower;
-import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.cluster.ClusterView.Report;
 import io.pawl.app.server.state.access.AccessGuard;
 import io.pawl.app.server.state.access.Premise;
@@ -39,7 +38,6 @@ import io.pawl.domain.writer.Registration;
 import io.pawl.ports.Member;
 import io.pawl.ports.MemberRole;
 import io.pawl.ports.ReplicatedLog;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,7 +59,7 @@ final class CapacityCheckTest {
   private final Notes notes = cluster.member.server.require(Notes.class);
   private DiskSpace space = LOW;
   private RowCount rows = FEW_ROWS;
-  private final CapacityCheck reserve = new CapacityCheck("n1", () -> space, () -> rows);
+  private final CapacityCheck capacity = new CapacityCheck("n1", () -> space, () -> rows);
   private long requests;
 
   @BeforeEach
@@ -79,25 +77,13 @@ final class CapacityCheckTest {
   }
 
   private Optional<Result> admit(Proposal proposal) {
-    return reserve.admit(proposal, cluster.leader.readableState());
+    return capacity.admit(proposal, cluster.leader.readableState());
   }
 
   private String outcome(Proposal proposal) {
     return admit(proposal)
         .map(result -> result instanceof Refused refused ? refused.sentinel().name() : "replayed")
         .orElse("appended");
-  }
-
-  /** The command that an operation proposes. It is not committed. */
-  private Command commandOf(Operation<?> operation) {
-    List<Command> proposed = new ArrayList<>();
-    cluster.script.add(
-        proposal -> {
-          proposed.add(proposal.command());
-          return new Result.Done(1, 1);
-        });
-    cluster.succeed(operation);
-    return proposed.get(0);
   }
 
   private Command registration() {
@@ -124,8 +110,8 @@ final class CapacityCheckTest {
   void nothing_that_a_client_can_repeat_is_appended() {
     List<Command> commands =
         List.of(
-            commandOf(notes.put("a", "")),
-            commandOf(cluster.member.tokens.loginWithCertificate("")),
+            cluster.commandOf(notes.put("a", "")),
+            cluster.commandOf(cluster.member.tokens.loginWithCertificate("")),
             registration(),
             new Purge("none"),
             AccessFixtures.create(AccessFixtures.token("x", "app", false)),
@@ -156,16 +142,16 @@ final class CapacityCheckTest {
 
     cluster.commit(first);
     assertThat(outcome(byClient(PURGE))).isEqualTo("appended");
-    reserve.observe(List.of());
+    capacity.observe(List.of());
     assertThat(outcome(byClient(PURGE))).as("while the first is in flight").isEqualTo("NO_LEADER");
-    reserve.observe(List.of());
+    capacity.observe(List.of());
     assertThat(outcome(byClient(PURGE))).as("after the first was lost").isEqualTo("appended");
   }
 
   @Test
   void below_the_floor_only_revocations_and_the_registrations_of_members_are_appended() {
     cluster.commitElsewhere(AccessFixtures.create(AccessFixtures.token("x", "app", false)));
-    reserve.observe(List.of(report(EXHAUSTED)));
+    capacity.observe(List.of(report(EXHAUSTED)));
 
     assertThat(outcome(byClient(PURGE))).isEqualTo("DISK_SPACE_LOW");
     assertThat(
@@ -192,20 +178,20 @@ final class CapacityCheckTest {
     Proposal write = byClient(registration());
     List<Report> unreachable = List.of(new Report(FOLLOWER, Optional.empty()));
 
-    reserve.observe(List.of(report(LOW)));
+    capacity.observe(List.of(report(LOW)));
     for (int i = 0; i < CapacityCheck.MAX_MISSED_SURVEYS; i++) {
-      reserve.observe(unreachable);
+      capacity.observe(unreachable);
     }
     assertThat(admit(write)).get().asString().contains("n2 has 50 bytes");
 
-    reserve.observe(unreachable);
+    capacity.observe(unreachable);
     assertThat(admit(write)).isEmpty();
   }
 
   @Test
   void at_the_row_limit_only_purges_and_revocations_are_appended() {
     space = AMPLE;
-    Command write = commandOf(notes.put("c", ""));
+    Command write = cluster.commandOf(notes.put("c", ""));
     assertThat(outcome(byClient(write))).isEqualTo("appended");
 
     rows = TOO_MANY_ROWS;
@@ -234,7 +220,7 @@ final class CapacityCheckTest {
   void the_row_limit_does_not_admit_purges_to_an_exhausted_disk() {
     space = EXHAUSTED;
     rows = TOO_MANY_ROWS;
-    reserve.observe(List.of(report(AMPLE, TOO_MANY_ROWS)));
+    capacity.observe(List.of(report(AMPLE, TOO_MANY_ROWS)));
 
     assertThat(outcome(byClient(PURGE))).isEqualTo("DISK_SPACE_LOW");
   }
@@ -244,10 +230,10 @@ final class CapacityCheckTest {
     space = AMPLE;
     Proposal write = byClient(registration());
 
-    reserve.observe(List.of(report(AMPLE, TOO_MANY_ROWS)));
+    capacity.observe(List.of(report(AMPLE, TOO_MANY_ROWS)));
     assertThat(admit(write)).get().asString().contains("n2 has 100 rows");
 
-    reserve.observe(List.of(report(AMPLE, FEW_ROWS)));
+    capacity.observe(List.of(report(AMPLE, FEW_ROWS)));
     assertThat(admit(write)).isEmpty();
   }
 
