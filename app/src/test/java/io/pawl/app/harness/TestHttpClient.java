@@ -228,6 +228,12 @@ public final class TestHttpClient {
     Deadline.await(() -> url + " is ready: " + notReadyReason(), () -> notReadyReason().isEmpty());
   }
 
+  public void awaitNotReady(String reason) {
+    Deadline.await(
+        () -> "%s reports %s: %s".formatted(url, reason, notReadyReason()),
+        () -> notReadyReason().contains(reason));
+  }
+
   public Socket connect() throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
     socket.setSoTimeout(Deadline.TIMEOUT_MILLIS);

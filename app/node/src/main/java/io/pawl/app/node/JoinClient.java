@@ -10,7 +10,6 @@ import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.app.node.lifecycle.Survey;
 import io.pawl.app.replica.UnwrappedKeys;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Kind.Retry;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.seal.Keystore;
@@ -32,9 +31,6 @@ record JoinClient(NodeResources node) {
   /** Errors whose details are not relayed, because they would seem to describe this node. */
   private static final Set<Sentinel> ABOUT_OTHER_NODE =
       Set.of(ClusterError.MEMBER_SUSPENDED, RequestError.AUDIT_FAILED);
-
-  /** Responses from a running member that cannot tell yet who belongs to the cluster. */
-  private static final Set<Retry> UNDECIDED = Set.of(Retry.SHORTLY, Retry.WITH_BACKOFF);
 
   /**
    * Returns the status of some members and of the {@code --join} nodes, as far as they respond.
@@ -125,9 +121,9 @@ record JoinClient(NodeResources node) {
         return node.peers().join(address, request).join().acknowledged();
       } catch (CompletionException e) {
         if (Throwables.getRootCause(e) instanceof Fault refusal) {
-          if (refusal.sentinel() == LogError.MEMBER_REMOVED && hasMajority(replica, request)) {
-            throw LogError.NO_LEADER.fault(
-                "%s reports that this member was removed, but a majority does not confirm it.",
+          if (refusal.sentinel() == LogError.MEMBER_REMOVED && !isRemoved(replica, request)) {
+            throw ClusterError.REMOVAL_UNCONFIRMED.fault(
+                "%s reports that this member was removed, but too few members confirm it.",
                 address);
           }
           if (!isSpecificToNode(refusal.sentinel())) {
@@ -156,28 +152,27 @@ record JoinClient(NodeResources node) {
   }
 
   /**
-   * Whether a majority of the replica's own configuration is running and knows of no removal.
-   * Configuration entries are not authenticated, so a single member's report may be forged. A real
-   * removal was committed by a majority, whose members confirm it, or have been removed themselves.
+   * Whether so many of the replica's peers confirm its removal that the rest are no majority. The
+   * quorum that commits a removal is enough for that. A single report is not, because it may come
+   * from a member that was rewound to an old configuration.
    */
-  private boolean hasMajority(RunningMember replica, ClusterApi.JoinRequest request) {
+  private boolean isRemoved(RunningMember replica, ClusterApi.JoinRequest request) {
     List<Member> members = replica.log().members();
-    List<CompletableFuture<Boolean>> answers =
-        members.stream().map(member -> knowsOfNoRemoval(member, request)).toList();
-    return 2 * answers.stream().filter(CompletableFuture::join).count() > members.size();
+    List<CompletableFuture<Boolean>> responses =
+        members.stream()
+            .filter(member -> !member.id().equals(request.id()))
+            .map(peer -> confirmsRemoval(peer, request))
+            .toList();
+    return 2 * responses.stream().filter(CompletableFuture::join).count() >= members.size();
   }
 
-  private CompletableFuture<Boolean> knowsOfNoRemoval(
-      Member member, ClusterApi.JoinRequest request) {
-    if (member.id().equals(request.id())) {
-      return CompletableFuture.completedFuture(true);
-    }
+  private CompletableFuture<Boolean> confirmsRemoval(Member peer, ClusterApi.JoinRequest request) {
     return node.peers()
-        .join(member.clientAddress(), request)
-        .thenApply(confirmed -> true)
+        .join(peer.clientAddress(), request)
+        .thenApply(stillMember -> false)
         .exceptionally(
             failure ->
                 Throwables.getRootCause(failure) instanceof Fault refusal
-                    && UNDECIDED.contains(refusal.sentinel().kind().retry()));
+                    && refusal.sentinel() == LogError.MEMBER_REMOVED);
   }
 }

@@ -10,6 +10,7 @@ import io.pawl.app.api.RowCount;
 import io.pawl.app.backup.ScheduledBackups;
 import io.pawl.app.console.ConsoleFiles;
 import io.pawl.app.infra.BackupSpool;
+import io.pawl.app.node.lifecycle.Lifecycle;
 import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.app.repair.Scrubber;
 import io.pawl.app.replica.CachedStore;
@@ -54,7 +55,7 @@ final class RunningMember implements AutoCloseable {
 
   private final MemberIdentity identity;
   private final NodeResources node;
-  private final Supplier<String> joinProgress;
+  private final Supplier<Lifecycle> lifecycle;
   private final ResourceStack closeables;
   private final Member self;
   private final CompletableFuture<Fault> failure = new CompletableFuture<>();
@@ -71,17 +72,17 @@ final class RunningMember implements AutoCloseable {
    * Starts the member stored in the data directory. If that fails, everything opened so far is
    * closed.
    *
-   * @param joinProgress why this node is not a member yet
+   * @param lifecycle the node's current lifecycle, which knows whether the cluster has confirmed it
    * @throws Fault if the member cannot start
    */
   static RunningMember open(
       MemberIdentity identity,
       NodeResources node,
       InitService init,
-      Supplier<String> joinProgress) {
+      Supplier<Lifecycle> lifecycle) {
     ResourceStack closeables = new ResourceStack();
     try {
-      return new RunningMember(identity, node, init, joinProgress, closeables);
+      return new RunningMember(identity, node, init, lifecycle, closeables);
     } catch (RuntimeException | Error e) {
       closeables.closeAfter(e);
       throw e;
@@ -92,11 +93,11 @@ final class RunningMember implements AutoCloseable {
       MemberIdentity identity,
       NodeResources node,
       InitService init,
-      Supplier<String> joinProgress,
+      Supplier<Lifecycle> lifecycle,
       ResourceStack closeables) {
     this.identity = identity;
     this.node = node;
-    this.joinProgress = joinProgress;
+    this.lifecycle = lifecycle;
     this.closeables = closeables;
     self = node.settings().self(identity.id());
     Replica.Settings settings = replicaSettings();
@@ -243,10 +244,10 @@ final class RunningMember implements AutoCloseable {
 
   MemberStatus status() {
     ReplicatedLog.Status progress = log.status();
-    Optional<String> joining =
+    Optional<String> unconfirmed =
         progress.role() == MemberRole.JOINING
-            ? Optional.of("Not a member yet. " + joinProgress.get())
-            : Optional.empty();
+            ? Optional.of("Not a member yet. " + lifecycle.get().joinProgress())
+            : lifecycle.get().unconfirmedRemoval().map(Fault::getMessage);
     return node.status(
         identity,
         progress,
@@ -260,7 +261,7 @@ final class RunningMember implements AutoCloseable {
             .map(Fault::getMessage)
             .or(log::problem)
             .or(monitored::problem)
-            .or(() -> joining));
+            .or(() -> unconfirmed));
   }
 
   private RowCount rows() {

@@ -199,7 +199,7 @@ final class Supervisor implements AutoCloseable {
   }
 
   private RunningMember launch(MemberIdentity self) {
-    RunningMember started = RunningMember.open(self, node, init, () -> lifecycle().joinProgress());
+    RunningMember started = RunningMember.open(self, node, init, this::lifecycle);
     var unused = started.failure().thenApply(fault -> submit(() -> onFailure(started, fault)));
     return started;
   }

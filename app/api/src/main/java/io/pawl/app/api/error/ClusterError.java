@@ -45,6 +45,11 @@ public enum ClusterError implements Sentinel {
       Kind.NOT_SERVING,
       "This member has stopped serving, because it is damaged, is a copy, or has left its cluster.",
       "Send requests to another member. `pawl members list` shows the state of each."),
+  REMOVAL_UNCONFIRMED(
+      Kind.NOT_SERVING,
+      "A node reports that this member was removed, but too few members confirm it.",
+      "Start the members that are down. If this one was removed on purpose, stop it. Otherwise"
+          + " the reporting node has split off from the cluster: stop that one."),
   RESTORE_IN_PROGRESS(
       Kind.NOT_SERVING,
       "A restore is replacing the cluster's state.",

@@ -114,8 +114,7 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
     } else if (state instanceof AwaitingKek waiting && event instanceof Event.Retry) {
       return Transition.to(waiting, new Effect.Start(waiting.self()));
     } else if (state instanceof Active active && event instanceof Event.Started) {
-      MemberIdentity self = active.self();
-      return Transition.to(new Running(self, active.suspended(), progressOf(self), 0));
+      return Transition.to(new Running(active.self(), active.suspended(), Optional.empty(), 0));
     } else if (state instanceof Running running && event instanceof Event.Confirmed) {
       return onConfirmed(running);
     } else if (state instanceof Running running && event instanceof Event.Refused refused) {
@@ -210,12 +209,20 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
     return self.isJoining() ? "Joining cluster %s.".formatted(self.cluster()) : "";
   }
 
+  private static String progressOf(Fault refusal) {
+    return refusal.sentinel() == LogError.MEMBERS_CHANGING
+        ? "Waiting for the leader to add this node."
+        : String.valueOf(refusal.getMessage());
+  }
+
   /** Records the acceptance first, so that the manifest never names a deleted predecessor. */
   private Transition onConfirmed(Running running) {
     MemberIdentity self = running.self().acceptedAt(settings.listen());
     Transition serve =
         Transition.to(
-            new Running(self, Optional.empty(), "", 0), new WriteManifest(self), new CleanUp(self));
+            new Running(self, Optional.empty(), Optional.empty(), 0),
+            new WriteManifest(self),
+            new CleanUp(self));
     return running.suspended().isEmpty()
         ? serve
         : serve.after(new Log(Level.INFO, "This node has rejoined as %s.".formatted(self.id())));
@@ -235,11 +242,8 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
           : Transition.to(
               new Empty(""), new Stop(), new WriteManifest(Optional.empty()), new Discard(self));
     }
-    String progress =
-        reason == LogError.MEMBERS_CHANGING
-            ? "Waiting for the leader to add this node."
-            : String.valueOf(refused.refusal().getMessage());
-    return Transition.to(new Running(self, running.suspended(), progress, conflicts));
+    return Transition.to(
+        new Running(self, running.suspended(), Optional.of(refused.refusal()), conflicts));
   }
 
   private Transition onFailure(Fault fault) {
@@ -304,7 +308,16 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
 
   /** Returns why the cluster has not confirmed the running member, or an empty string. */
   public String joinProgress() {
-    return state instanceof Running running ? running.progress() : "";
+    return state instanceof Running running
+        ? running.refusal().map(Lifecycle::progressOf).orElse(progressOf(running.self()))
+        : "";
+  }
+
+  /** Returns the report of a removal that the running member has not acted on. */
+  public Optional<Fault> unconfirmedRemoval() {
+    return state instanceof Running running
+        ? running.refusal().filter(it -> it.sentinel() == ClusterError.REMOVAL_UNCONFIRMED)
+        : Optional.empty();
   }
 
   /** Returns why this node does not serve requests. Anyone may read it. */

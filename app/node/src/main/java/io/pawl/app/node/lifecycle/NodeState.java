@@ -48,11 +48,14 @@ public sealed interface NodeState {
   /**
    * The member takes part in Raft. It serves clients unless it is still replacing another.
    *
-   * @param progress why the cluster has not confirmed it
+   * @param refusal the last response of the cluster, unless it has confirmed the member
    * @param nameConflicts how often in a row the cluster has found its name in use
    */
   record Running(
-      MemberIdentity self, Optional<Suspension> suspended, String progress, int nameConflicts)
+      MemberIdentity self,
+      Optional<Suspension> suspended,
+      Optional<Fault> refusal,
+      int nameConflicts)
       implements Active {}
 
   /**
