@@ -32,6 +32,10 @@ record JoinClient(NodeResources node) {
   private static final Set<Sentinel> ABOUT_OTHER_NODE =
       Set.of(ClusterError.MEMBER_SUSPENDED, RequestError.AUDIT_FAILED);
 
+  /** Errors that are reported even if a node that is asked later fails for another reason. */
+  private static final Set<Sentinel> MOST_TELLING =
+      Set.of(LogError.STATE_MISMATCH, ClusterError.REMOVAL_UNCONFIRMED);
+
   /**
    * Returns the status of some members and of the {@code --join} nodes, as far as they respond.
    *
@@ -122,14 +126,13 @@ record JoinClient(NodeResources node) {
       } catch (CompletionException e) {
         if (Throwables.getRootCause(e) instanceof Fault refusal) {
           if (refusal.sentinel() == LogError.MEMBER_REMOVED && !isRemoved(replica, request)) {
-            throw ClusterError.REMOVAL_UNCONFIRMED.fault(
-                "%s reports that this member was removed, but too few members confirm it.",
-                address);
-          }
-          if (!isSpecificToNode(refusal.sentinel())) {
+            last =
+                ClusterError.REMOVAL_UNCONFIRMED.fault(
+                    "%s reports that this member was removed, but too few members confirm it.",
+                    address);
+          } else if (!isSpecificToNode(refusal.sentinel())) {
             throw refusal;
-          }
-          if (last.sentinel() != LogError.STATE_MISMATCH) {
+          } else if (!MOST_TELLING.contains(last.sentinel())) {
             last =
                 ABOUT_OTHER_NODE.contains(refusal.sentinel())
                     ? LogError.NO_LEADER.fault("%s failed with %s.", address, refusal.sentinel())
@@ -163,13 +166,19 @@ record JoinClient(NodeResources node) {
             .filter(member -> !member.id().equals(request.id()))
             .map(peer -> confirmsRemoval(peer, request))
             .toList();
-    return 2 * responses.stream().filter(CompletableFuture::join).count() >= members.size();
+    long confirmations = responses.stream().filter(CompletableFuture::join).count();
+    return confirmations > 0 && 2 * confirmations >= members.size();
   }
 
+  /** Another member at the peer's address does not count, because it may have joined a fork. */
   private CompletableFuture<Boolean> confirmsRemoval(Member peer, ClusterApi.JoinRequest request) {
     return node.peers()
-        .join(peer.clientAddress(), request)
-        .thenApply(stillMember -> false)
+        .status(peer)
+        .thenCompose(
+            status ->
+                status.member().id().equals(peer.id())
+                    ? node.peers().join(peer.clientAddress(), request).thenApply(accepted -> false)
+                    : CompletableFuture.completedFuture(false))
         .exceptionally(
             failure ->
                 Throwables.getRootCause(failure) instanceof Fault refusal

@@ -244,14 +244,17 @@ final class RunningMember implements AutoCloseable {
 
   MemberStatus status() {
     ReplicatedLog.Status progress = log.status();
-    Optional<String> unconfirmed =
+    Optional<String> leader = log.leader().map(Member::node);
+    Optional<String> removal =
+        lifecycle.get().unconfirmedRemoval().filter(any -> leader.isEmpty()).map(Fault::getMessage);
+    Optional<String> joining =
         progress.role() == MemberRole.JOINING
             ? Optional.of("Not a member yet. " + lifecycle.get().joinProgress())
-            : lifecycle.get().unconfirmedRemoval().map(Fault::getMessage);
+            : Optional.empty();
     return node.status(
         identity,
         progress,
-        log.leader().map(Member::node),
+        leader,
         replica.applier().revision(),
         Optional.of(rows()),
         replica.applier().clusterVersion(),
@@ -261,7 +264,8 @@ final class RunningMember implements AutoCloseable {
             .map(Fault::getMessage)
             .or(log::problem)
             .or(monitored::problem)
-            .or(() -> unconfirmed));
+            .or(() -> removal)
+            .or(() -> joining));
   }
 
   private RowCount rows() {

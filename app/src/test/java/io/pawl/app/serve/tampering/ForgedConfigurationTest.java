@@ -103,6 +103,20 @@ final class ForgedConfigurationTest {
     assertThat(cluster.member(1).get("/v1/values/committed").body()).isEqualTo(SECRET);
   }
 
+  @Test
+  void a_node_that_joins_a_fork_does_not_confirm_a_removal() throws IOException {
+    cluster.stopAll();
+    rewindToBootstrap(cluster.node(0));
+    TestDirectories.delete(cluster.node(2).data);
+    cluster.start(0);
+    cluster.start(2);
+    cluster.node(2).awaitReady();
+
+    cluster.start(1);
+
+    cluster.member(1).awaitNotReady("REMOVAL_UNCONFIRMED");
+  }
+
   /** In the cluster's own term, the longer log would win the next election. */
   @Test
   void the_first_member_cannot_fork_the_history_in_the_current_term() throws IOException {

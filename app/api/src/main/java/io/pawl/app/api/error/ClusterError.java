@@ -48,8 +48,8 @@ public enum ClusterError implements Sentinel {
   REMOVAL_UNCONFIRMED(
       Kind.NOT_SERVING,
       "A node reports that this member was removed, but too few members confirm it.",
-      "Start the members that are down. If this one was removed on purpose, stop it. Otherwise"
-          + " the reporting node has split off from the cluster: stop that one."),
+      "Start the members that are down, and compare `pawl members list` on both nodes. If this one"
+          + " was removed or replaced, stop it. If nobody did that, the other may have split off."),
   RESTORE_IN_PROGRESS(
       Kind.NOT_SERVING,
       "A restore is replacing the cluster's state.",
