@@ -29,7 +29,7 @@ record LogCompactor(ReplicatedLog log, RaftLog entries, Path groupDirectory) {
       // A snapshot can only end at a proposal, but the segment may end with a configuration.
       // Appending a proposal lets the snapshot cover the whole segment, and keeps the log nonempty.
       var unused = log.propose(NOOP).join();
-      if (!log.readBarrier().join() || takeSnapshotAfter(last) <= last) {
+      if (!log.readBarrier().join() || log.takeSnapshot().join().index() <= last) {
         throw LogError.NO_LEADER.fault("No entry could be committed after entry %s.", last);
       }
       awaitPurge(last);
@@ -41,12 +41,6 @@ record LogCompactor(ReplicatedLog log, RaftLog entries, Path groupDirectory) {
     } catch (IOException e) {
       throw LogError.LOG_FAILED.fault(e, "Cannot compact %s.", groupDirectory);
     }
-  }
-
-  /** Tries twice, because the first attempt may join a snapshot that was already in progress. */
-  private long takeSnapshotAfter(long index) {
-    long taken = log.takeSnapshot().join().index();
-    return taken > index ? taken : log.takeSnapshot().join().index();
   }
 
   /** Ratis deletes the segments in the background, and does not report when it has finished. */

@@ -130,7 +130,7 @@ final class Snapshotter implements AutoCloseable {
     SingleFileSnapshotInfo latest = directory.getLatestSnapshot();
     if (latest == null || latest.getIndex() <= reportedIndex()) {
       if (isDueAt(appliedIndex) && applier.applied().index() > 0) {
-        startIfIdle();
+        var unused = startIfIdle();
       }
     } else if (latest.getIndex() <= appliedIndex && mayPurge(latest)) {
       report(latest);
@@ -167,24 +167,30 @@ final class Snapshotter implements AutoCloseable {
   }
 
   /**
-   * Returns the snapshot in progress, starting one if necessary. Shortly after a failure, returns
-   * that failure instead.
+   * Returns a snapshot of every entry that has been applied so far. If an older one is in progress,
+   * another follows it. Shortly after a failure, returns that failure instead.
    */
   synchronized CompletableFuture<LogPosition> take() {
-    if (applier.applied().index() == 0) {
+    long index = applier.applied().index();
+    if (index == 0) {
       return CompletableFuture.failedFuture(LogError.SNAPSHOT_EMPTY.fault(""));
     }
-    requestedIndex = applier.applied().index();
-    startIfIdle();
-    return running;
+    requestedIndex = index;
+    return startIfIdle()
+        .thenCompose(
+            written ->
+                written.index() < index
+                    ? startIfIdle()
+                    : CompletableFuture.completedFuture(written));
   }
 
   /** Starts a snapshot, unless one is in progress or the last one failed recently. */
-  private synchronized void startIfIdle() {
+  private synchronized CompletableFuture<LogPosition> startIfIdle() {
     if (running.isDone() && System.nanoTime() - notBefore >= 0) {
       running = CompletableFuture.supplyAsync(this::write, executor);
       var unused = running.exceptionally(this::onFailure);
     }
+    return running;
   }
 
   private synchronized LogPosition onFailure(Throwable cause) {

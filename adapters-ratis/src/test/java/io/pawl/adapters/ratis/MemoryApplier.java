@@ -37,6 +37,9 @@ final class MemoryApplier implements Applier {
   /** Blocks {@link #apply} and {@link #readSnapshot} while incomplete. */
   private volatile CompletableFuture<Boolean> gate = CompletableFuture.completedFuture(true);
 
+  /** Keeps {@link #writeSnapshot} from returning while incomplete, after it has read the state. */
+  private volatile CompletableFuture<?> snapshotGate = CompletableFuture.completedFuture(true);
+
   /** Applying the proposal with this number throws. */
   private final long poison;
 
@@ -135,8 +138,18 @@ final class MemoryApplier implements Applier {
     return survivor;
   }
 
+  void holdSnapshotsUntil(CompletableFuture<?> release) {
+    snapshotGate = release;
+  }
+
   @Override
-  public synchronized LogPosition writeSnapshot(Path file) {
+  public LogPosition writeSnapshot(Path file) {
+    LogPosition position = write(file);
+    snapshotGate.join();
+    return position;
+  }
+
+  private synchronized LogPosition write(Path file) {
     List<String> lines = new ArrayList<>();
     for (Applied entry : entries) {
       lines.add(entry.position().term() + " " + entry.position().index() + " " + entry.lineage());
