@@ -94,7 +94,7 @@ public interface ReplicatedLog extends AutoCloseable {
   /** Returns why this member's log makes too little progress to serve, if so. Never blocks. */
   Optional<String> problem();
 
-  /** Writes a snapshot of every entry applied so far, and then purges the log up to it. */
+  /** Writes a snapshot of every entry applied so far, and then deletes what it replaces. */
   CompletableFuture<LogPosition> takeSnapshot();
 
   /**

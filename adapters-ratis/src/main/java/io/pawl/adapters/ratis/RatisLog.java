@@ -335,10 +335,11 @@ public final class RatisLog implements ReplicatedLog {
 
   @Override
   public CompletableFuture<LogPosition> takeSnapshot() {
-    return stateMachine
-        .snapshotter()
+    Snapshotter snapshotter = stateMachine.snapshotter();
+    return snapshotter
         .take()
-        .thenCompose(position -> purge().handle((reply, failure) -> position));
+        .thenCompose(position -> purge().handle((reply, failure) -> position))
+        .thenCompose(position -> snapshotter.deleteReplaced().thenApply(deleted -> position));
   }
 
   @Override

@@ -155,8 +155,8 @@ final class SnapshotDirectory implements StateMachineStorage {
   }
 
   /**
-   * Deletes all but the latest snapshot, to make room for the next. Older ones are kept until now
-   * because a follower may still have been receiving them.
+   * Deletes all but the latest snapshot. Unless an operator asks for their space, older ones are
+   * kept until the next is written, because a follower may still be receiving them.
    */
   void deleteOldSnapshots() throws IOException {
     for (Path old : newestFirst().stream().skip(1).toList()) {

@@ -184,6 +184,25 @@ final class Snapshotter implements AutoCloseable {
                     : CompletableFuture.completedFuture(written));
   }
 
+  /**
+   * Deletes the older snapshots, if Ratis has switched to the latest one. A follower that is still
+   * receiving one would need the latest anyway, because the log has been purged up to that.
+   */
+  CompletableFuture<Void> deleteReplaced() {
+    return CompletableFuture.runAsync(
+        () -> {
+          SingleFileSnapshotInfo latest = directory.getLatestSnapshot();
+          try {
+            if (latest != null && latest.getIndex() == reportedIndex()) {
+              directory.deleteOldSnapshots();
+            }
+          } catch (IOException e) {
+            throw LogError.LOG_FAILED.fault(e, "Cannot delete a snapshot: %s.", e.getMessage());
+          }
+        },
+        executor);
+  }
+
   /** Starts a snapshot, unless one is in progress or the last one failed recently. */
   private synchronized CompletableFuture<LogPosition> startIfIdle() {
     if (running.isDone() && System.nanoTime() - notBefore >= 0) {

@@ -64,7 +64,6 @@ final class SnapshotLeader implements AutoCloseable {
   void takeSnapshot() {
     RaftServer.Division division = leader.division();
     long last = machine().getLastAppliedTermIndex().getIndex();
-    // An attempt may join a snapshot that was already in progress.
     await(() -> machine().snapshotter().take().join().index() == last);
     var unused =
         division

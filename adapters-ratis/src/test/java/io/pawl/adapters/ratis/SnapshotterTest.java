@@ -16,7 +16,7 @@ final class SnapshotterTest {
 
   /** The older snapshot would keep the values that an operator has just purged to free space. */
   @Test
-  void a_requested_snapshot_is_not_one_that_began_before_the_last_write() {
+  void a_requested_snapshot_replaces_one_that_began_before_the_last_write() {
     CompletableFuture<Boolean> release = new CompletableFuture<>();
     try (TestCluster cluster = TestCluster.started(directory, 1)) {
       cluster.append(1);
@@ -30,10 +30,10 @@ final class SnapshotterTest {
       release.complete(true);
 
       assertThat(Deadline.join(requested)).isEqualTo(lastWrite);
-      Deadline.await(
-          () ->
-              cluster.log("n1").division().getStateMachine().getLatestSnapshot().getIndex()
-                  == lastWrite.index());
+      Path group = cluster.settings("n1", null).groupDirectory();
+      assertThat(new SnapshotDirectory(group).path().toFile().list())
+          .isNotEmpty()
+          .allMatch(name -> name.contains("_" + lastWrite.index()));
     }
   }
 }
