@@ -63,8 +63,7 @@ final class SnapshotLeader implements AutoCloseable {
   /** Requests a snapshot of all entries, and waits until Ratis knows of it. */
   void takeSnapshot() {
     RaftServer.Division division = leader.division();
-    long last = machine().getLastAppliedTermIndex().getIndex();
-    await(() -> machine().snapshotter().take().join().index() == last);
+    long last = machine().snapshotter().take().join().index();
     var unused =
         division
             .getRaftServer()
