@@ -338,8 +338,7 @@ public final class RatisLog implements ReplicatedLog {
     Snapshotter snapshotter = stateMachine.snapshotter();
     return snapshotter
         .take()
-        .thenCompose(position -> purge().handle((reply, failure) -> position))
-        .thenCompose(position -> snapshotter.deleteReplaced().thenApply(deleted -> position));
+        .thenCompose(written -> snapshotter.switchTo(written, this::requestPurge));
   }
 
   @Override
@@ -366,15 +365,17 @@ public final class RatisLog implements ReplicatedLog {
     return RequiredKeys.of(new StoredLog(groupDirectory)).contains(key);
   }
 
-  private CompletableFuture<?> purge() {
-    return server.snapshotManagementAsync(
-        SnapshotManagementRequest.newCreate(
-            clientId,
-            division.getId(),
-            division.getMemberId().getGroupId(),
-            CallId.getAndIncrement(),
-            PURGE_TIMEOUT_MILLIS,
-            PURGE_AFTER_ENTRIES));
+  /** Ratis' response does not tell whether it has purged anything. */
+  private void requestPurge() {
+    var unused =
+        server.snapshotManagementAsync(
+            SnapshotManagementRequest.newCreate(
+                clientId,
+                division.getId(),
+                division.getMemberId().getGroupId(),
+                CallId.getAndIncrement(),
+                PURGE_TIMEOUT_MILLIS,
+                PURGE_AFTER_ENTRIES));
   }
 
   /** Returns this member's Ratis division. Visible for testing. */

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.primitives.Longs;
 import com.google.common.util.concurrent.MoreExecutors;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.Applier;
@@ -34,6 +35,9 @@ final class Snapshotter implements AutoCloseable {
   private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
   private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
+  private static final Duration PURGE_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration PURGE_INTERVAL = Duration.ofMillis(10);
+
   private static final long MIN_LOG_BYTES = 32L << 20;
   private static final long MAX_LOG_BYTES = 256L << 20;
 
@@ -54,8 +58,8 @@ final class Snapshotter implements AutoCloseable {
 
   private volatile @Nullable SingleFileSnapshotInfo reported;
 
-  /** The applied index at the last explicit request for a snapshot. */
-  private volatile long requestedIndex;
+  /** The index up to which explicit requests for a snapshot purge the log. */
+  private final AtomicLong requestedIndex = new AtomicLong();
 
   /** The total size of the entries applied since a snapshot was last reported. */
   private final AtomicLong logBytes = new AtomicLong();
@@ -162,7 +166,7 @@ final class Snapshotter implements AutoCloseable {
    */
   private boolean mayPurge(SingleFileSnapshotInfo snapshot) {
     return followers.lowestMatchIndex(FOLLOWER_TIMEOUT) >= snapshot.getIndex()
-        || requestedIndex > reportedIndex()
+        || requestedIndex.get() > reportedIndex()
         || logBytes.get() >= MAX_LOG_BYTES + snapshot.getFile().getFileSize();
   }
 
@@ -175,49 +179,77 @@ final class Snapshotter implements AutoCloseable {
     if (index == 0) {
       return CompletableFuture.failedFuture(LogError.SNAPSHOT_EMPTY.fault(""));
     }
-    requestedIndex = index;
+    // Writing deletes all but the latest snapshot, so Ratis must not stay with an older one.
+    requestedIndex.accumulateAndGet(index, Math::max);
     return startIfIdle()
         .thenCompose(
             written ->
                 written.index() < index
                     ? startIfIdle()
-                    : CompletableFuture.completedFuture(written));
+                    : CompletableFuture.completedFuture(written))
+        .thenApply(
+            written -> {
+              requestedIndex.accumulateAndGet(written.index(), Math::max);
+              return written;
+            });
   }
 
   /**
-   * Deletes the older snapshots, if Ratis has switched to the latest one. A follower that is still
-   * receiving one would need the latest anyway, because the log has been purged up to that.
+   * Waits until Ratis has switched to a requested snapshot, and deletes the older ones. A follower
+   * that is still receiving one would need the latest anyway, because the log is purged up to that.
+   *
+   * @param requestPoll asks Ratis to call {@link #poll}. It is repeated, because Ratis may answer
+   *     with a poll that began earlier, and a poll reports nothing while the log is being replayed
    */
-  CompletableFuture<Void> deleteReplaced() {
-    return CompletableFuture.runAsync(
+  CompletableFuture<LogPosition> switchTo(LogPosition snapshot, Runnable requestPoll) {
+    return CompletableFuture.supplyAsync(
         () -> {
-          SingleFileSnapshotInfo latest = directory.getLatestSnapshot();
-          try {
-            if (latest != null && latest.getIndex() == reportedIndex()) {
-              directory.deleteOldSnapshots();
-            }
-          } catch (IOException e) {
-            throw LogError.LOG_FAILED.fault(e, "Cannot delete a snapshot: %s.", e.getMessage());
-          }
+          awaitReported(snapshot.index(), requestPoll);
+          deleteReplaced();
+          return snapshot;
         },
         executor);
+  }
+
+  private void awaitReported(long index, Runnable requestPoll) {
+    long deadline = System.nanoTime() + PURGE_TIMEOUT.toNanos();
+    while (reportedIndex() < index) {
+      if (executor.isShutdown() || System.nanoTime() - deadline > 0) {
+        throw LogError.LOG_NOT_PURGED.fault("The snapshot ends at entry %s.", index);
+      }
+      requestPoll.run();
+      Uninterruptibles.sleepUninterruptibly(PURGE_INTERVAL);
+    }
+  }
+
+  /** Deletes nothing if a newer snapshot is waiting to be reported, since Ratis still needs one. */
+  private void deleteReplaced() {
+    try {
+      if (directory.latestIndex() == reportedIndex()) {
+        directory.deleteOldSnapshots();
+      }
+    } catch (IOException e) {
+      throw LogError.LOG_FAILED.fault(e, "Cannot delete a snapshot: %s.", e.getMessage());
+    }
   }
 
   /** Starts a snapshot, unless one is in progress or the last one failed recently. */
   private synchronized CompletableFuture<LogPosition> startIfIdle() {
     if (running.isDone() && System.nanoTime() - notBefore >= 0) {
-      running = CompletableFuture.supplyAsync(this::write, executor);
-      var unused = running.exceptionally(this::onFailure);
+      // A failure is recorded before the future completes, so that no snapshot starts in between.
+      running =
+          CompletableFuture.supplyAsync(this::write, executor)
+              .exceptionallyCompose(this::onFailure);
     }
     return running;
   }
 
-  private synchronized LogPosition onFailure(Throwable cause) {
+  private synchronized CompletableFuture<LogPosition> onFailure(Throwable cause) {
     notBefore = System.nanoTime() + RETRY_DELAY.toNanos();
     LOG.error(
         "Snapshot failed. No data was lost, but the log will keep growing until one succeeds.",
         cause);
-    return new LogPosition(0, 0);
+    return CompletableFuture.failedFuture(cause);
   }
 
   /**

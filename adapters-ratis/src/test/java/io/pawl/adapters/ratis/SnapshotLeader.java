@@ -78,6 +78,10 @@ final class SnapshotLeader implements AutoCloseable {
     await(() -> machine().getLatestSnapshot() != null && snapshot().getIndex() == last);
   }
 
+  MemoryApplier applier() {
+    return leader.applier();
+  }
+
   LogStateMachine machine() {
     return (LogStateMachine) leader.division().getStateMachine();
   }

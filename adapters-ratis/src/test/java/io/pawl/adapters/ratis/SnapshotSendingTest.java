@@ -151,6 +151,23 @@ final class SnapshotSendingTest {
     }
   }
 
+  /** Writing the requested snapshot deletes the file that the leader was sending. */
+  @Test
+  void a_kept_snapshot_is_given_up_before_a_requested_one_is_complete() throws IOException {
+    CompletableFuture<Boolean> release = new CompletableFuture<>();
+    try (SnapshotLeader leader = leaderWithStalledTransfer()) {
+      long sent = leader.snapshot().getIndex();
+      leader.appendUntil(() -> latestOnDisk(leader) > sent);
+      leader.append();
+      leader.applier().holdSnapshotsUntil(release);
+
+      var unused = leader.machine().snapshotter().take();
+
+      leader.appendUntil(() -> leader.snapshot().getIndex() > sent);
+      release.complete(true);
+    }
+  }
+
   @Test
   void entries_are_not_kept_for_a_follower_once_the_log_has_outgrown_the_snapshot()
       throws IOException {

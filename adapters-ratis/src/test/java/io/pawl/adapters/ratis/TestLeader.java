@@ -44,6 +44,7 @@ final class TestLeader implements AutoCloseable {
   private final List<FakeFollower> followers = new ArrayList<>();
   private final ReadConfirmation confirmation = new ReadConfirmation();
   private final CheckedSupplier<RaftServer, IOException> newServer;
+  private MemoryApplier applier = new MemoryApplier();
   private RaftServer server;
   private RaftServer.Division division;
 
@@ -96,11 +97,7 @@ final class TestLeader implements AutoCloseable {
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setStateMachine(
                     new LogStateMachine(
-                        settings,
-                        new MemoryApplier(),
-                        new FakeCipher(),
-                        confirmation,
-                        ignored -> {}))
+                        settings, applier, new FakeCipher(), confirmation, ignored -> {}))
                 .setGroup(RaftGroup.valueOf(settings.group().getGroupId(), members))
                 .build();
     server = newServer.get();
@@ -111,6 +108,10 @@ final class TestLeader implements AutoCloseable {
     String id = followerId(followers.size()).toString();
     followers.add(follower);
     return RatisSettings.peer(new Member(id, TestCluster.HOST + ":" + follower.port(), "http"));
+  }
+
+  MemoryApplier applier() {
+    return applier;
   }
 
   static RaftPeerId followerId(int follower) {
@@ -131,6 +132,7 @@ final class TestLeader implements AutoCloseable {
     while (!winsFirstElection()) {
       RaftGroupId group = division.getMemberId().getGroupId();
       server.close();
+      applier = new MemoryApplier();
       server = newServer.get();
       division = server.getDivision(group);
       server.start();

@@ -16,6 +16,10 @@ public enum LogError implements Sentinel {
       Kind.ENVIRONMENT,
       "The replicated log could not be read or written.",
       "Check the disk, its free space and the file permissions, then restart the node."),
+  LOG_NOT_PURGED(
+      Kind.CONFLICT,
+      "The member wrote a snapshot, but has not purged its log.",
+      "Wait until `pawl members list` shows that the member has caught up, then retry."),
   LOG_UNSUPPORTED(
       Kind.ENVIRONMENT,
       "The class path has an unsupported release of the Raft library.",
