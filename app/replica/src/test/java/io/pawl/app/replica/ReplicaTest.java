@@ -11,15 +11,20 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Entropy;
+import io.pawl.ports.Kek;
 import io.pawl.ports.Member;
 import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.error.KekError;
 import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.testkit.InMemoryCluster;
@@ -28,6 +33,7 @@ import io.pawl.ports.testkit.InMemoryStore;
 import io.pawl.ports.testkit.VirtualTime;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -47,8 +53,9 @@ final class ReplicaTest {
   private final Entropy entropy = new SystemEntropy();
   private final VirtualTime time = new VirtualTime();
   private final InMemoryCluster cluster = new InMemoryCluster(time, new Random(1), List.of(N1, N2));
-  private final Replica first = open(N1);
-  private final Replica second = open(N2);
+  private final RemoteKek secondKek = new RemoteKek();
+  private final Replica first = open(N1, new InMemoryKek(1));
+  private final Replica second = open(N2, secondKek);
 
   @Test
   void one_member_decrypts_what_another_encrypted_before_and_after_a_rotation() {
@@ -62,6 +69,21 @@ final class ReplicaTest {
     assertThat(current.key()).isNotEqualTo(old.key());
     assertThat(first.decrypt(current)).isEqualTo(PLAINTEXT);
     assertThat(first.decrypt(old)).isEqualTo(PLAINTEXT);
+  }
+
+  @Test
+  void a_member_that_cannot_unwrap_a_new_key_still_decrypts_under_the_old_one() {
+    bootstrap();
+    BoundEnvelope old = encryptOn(second);
+    secondKek.isDown = true;
+
+    commit(first.generator().rotate(Purpose.STORAGE, first.state()));
+    BoundEnvelope current = encryptOn(first);
+
+    assertFails(() -> second.decrypt(current), KekError.KEK_UNAVAILABLE);
+    assertThat(second.decrypt(old)).isEqualTo(PLAINTEXT);
+    assertThat(second.cipher(() -> {}).decrypt(old, Threads.DIRECT))
+        .isCompletedWithValue(PLAINTEXT);
   }
 
   @Test
@@ -99,14 +121,14 @@ final class ReplicaTest {
     assertThat(List.of(first, second)).allMatch(replica -> replica.log().readBarrier().join());
   }
 
-  private Replica open(Member member) {
+  private Replica open(Member member, Kek kek) {
     Replica.Settings settings =
         new Replica.Settings(
             CATALOG,
             new ClusterId(1, 2),
             member.name(),
             member.equals(N1),
-            new InMemoryKek(1),
+            kek,
             entropy,
             time::millis,
             0,
@@ -133,5 +155,21 @@ final class ReplicaTest {
     assertThatThrownBy(call)
         .isInstanceOfSatisfying(
             Fault.class, fault -> assertThat(fault.sentinel()).isEqualTo(expected));
+  }
+
+  private static final class RemoteKek extends InMemoryKek {
+    boolean isDown;
+
+    RemoteKek() {
+      super(1);
+    }
+
+    @Override
+    public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
+      if (isDown) {
+        throw new Fault(KekError.KEK_UNAVAILABLE, "");
+      }
+      return super.unwrap(binding, wrapped);
+    }
   }
 }

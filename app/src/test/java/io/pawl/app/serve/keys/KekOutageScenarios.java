@@ -5,6 +5,7 @@ import static io.pawl.app.harness.TestCluster.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.Output;
+import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestKeyService;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -32,11 +34,17 @@ abstract class KekOutageScenarios<S extends TestKeyService> {
     this.service = service;
     cluster =
         new TestCluster(directory, TestCluster.Kind.IN_PROCESS, "mvstore", "rocksdb", "mvstore");
+    admitAll();
+    cluster.replaceKek(new KekSource.InFile(cluster.node(0).kek), this::kekOf);
+    assertThat(cluster.member(0).put("old", SECRET).statusCode()).isEqualTo(204);
+  }
+
+  /** Keeps a test that has failed during a lockout from failing the others. */
+  @AfterEach
+  final void admitAll() throws IOException {
     for (int i = 0; i < cluster.size(); i++) {
       service.admit(cluster.node(i).name);
     }
-    cluster.replaceKek(new KekSource.InFile(cluster.node(0).kek), this::kekOf);
-    assertThat(cluster.member(0).put("old", SECRET).statusCode()).isEqualTo(204);
   }
 
   @AfterAll
@@ -47,13 +55,14 @@ abstract class KekOutageScenarios<S extends TestKeyService> {
   }
 
   @Test
-  void a_member_that_misses_a_new_storage_key_still_reads_older_values() throws IOException {
+  void a_member_that_misses_a_new_storage_key_refuses_only_what_needs_it() throws IOException {
     int follower = follower();
     service.lockOut(cluster.node(follower).name);
     rotate("storage");
     awaitReason(follower, "KEK_UNAVAILABLE");
+    awaitReencryption();
 
-    assertThat(cluster.member(follower).get("/v1/values/old").body()).isEqualTo(SECRET);
+    assertThat(cluster.member(follower).get("/v1/values/old").body()).contains("KEK_UNAVAILABLE");
     assertThat(cluster.member(follower).put("new", SECRET).body()).contains("KEK_UNAVAILABLE");
     assertThat(cluster.member(follower).send("POST", "/v1/snapshot", "").statusCode())
         .isEqualTo(200);
@@ -127,6 +136,12 @@ abstract class KekOutageScenarios<S extends TestKeyService> {
     String leader = cluster.member(cluster.leader()).url();
     Output rotated = Output.of("rotate", "--purpose", purpose, "--addr", leader);
     assertThat(rotated.code()).as(rotated.err()).isZero();
+  }
+
+  private void awaitReencryption() {
+    try (PawlClient pawl = cluster.client(cluster.leader())) {
+      Deadline.await(() -> pawl.keys().leftToReencrypt() == 0);
+    }
   }
 
   private void awaitReason(int member, String reason) {
