@@ -1,5 +1,5 @@
 apiVersion: v2
 name: pawl
 description: A replicated store for secrets and an encryption service that Vault's clients can use
-version: 1.1.0
-appVersion: 1.1.0
+version: 2.0.0
+appVersion: 2.0.0

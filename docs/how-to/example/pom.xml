@@ -16,7 +16,7 @@
     <dependency>
       <groupId>io.pawl</groupId>
       <artifactId>pawl-client</artifactId>
-      <version>1.1.0</version>
+      <version>2.0.0</version>
     </dependency>
   </dependencies>
 

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * What a node is assembled from, as opposed to how it is {@linkplain NodeSettings configured}.
  *
- * @param release such as {@code 1.1.0}
+ * @param release such as {@code 2.0.0}
  * @param catalog has the slices of the server and of the features
  */
 public record Build(String release, List<Feature> features, Catalog catalog, LogEngine log) {}
