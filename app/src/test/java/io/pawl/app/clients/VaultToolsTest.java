@@ -82,6 +82,10 @@ final class VaultToolsTest {
     this.shell = servers.pawl().shell(home);
   }
 
+  /**
+   * The agent reads again shortly before a lease ends, and discards a response that arrives in the
+   * same second as the previous one. A lease of one second would allow that.
+   */
   @Test
   void vault_agent_picks_up_a_changed_secret_in_kv_version_1() throws IOException {
     Files.writeString(home.resolve("agent.hcl"), AGENT_CONFIG);
@@ -89,7 +93,7 @@ final class VaultToolsTest {
         """
         set -e
         vault secrets enable -path=agent-kv1 -version=1 kv
-        vault kv put agent-kv1/db password=first ttl=1s
+        vault kv put agent-kv1/db password=first ttl=2s
         echo 'path "agent-kv1/db" { capabilities = ["read"] }' | vault policy write agent-kv1 -
         vault token create -policy=agent-kv1 -display-name=agent -field=token > token
         touch rendered
