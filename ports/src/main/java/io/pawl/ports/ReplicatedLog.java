@@ -94,7 +94,14 @@ public interface ReplicatedLog extends AutoCloseable {
   /** Returns why this member's log makes too little progress to serve, if so. Never blocks. */
   Optional<String> problem();
 
-  /** Writes a snapshot of every entry applied so far, and then deletes what it replaces. */
+  /**
+   * Writes a snapshot of every entry applied so far, and then deletes what it replaces, except for
+   * the last file of the log that it covers. Fails with {@code LOG_NOT_PURGED} if the log keeps
+   * more.
+   *
+   * <p>After a restart has interrupted a purge, it may have to append an entry first, and fails
+   * with {@code NO_LEADER} without a quorum.
+   */
   CompletableFuture<LogPosition> takeSnapshot();
 
   /**

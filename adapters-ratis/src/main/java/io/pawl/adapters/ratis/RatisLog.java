@@ -39,11 +39,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
-import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.protocol.SnapshotManagementRequest;
-import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
@@ -68,9 +65,6 @@ public final class RatisLog implements ReplicatedLog {
           + "java.util.concurrent.RejectedExecutionException;java.util.concurrent.TimeoutException;"
           + "!org.apache.ratis.thirdparty.**;org.apache.ratis.**;!*";
 
-  private static final long PURGE_TIMEOUT_MILLIS = 10_000;
-  private static final long PURGE_AFTER_ENTRIES = 1;
-
   private static final String EVENT_LOOPS = "org.apache.ratis.thirdparty.io.netty.eventLoopThreads";
 
   static {
@@ -89,7 +83,7 @@ public final class RatisLog implements ReplicatedLog {
   private final ReadBarrier barrier;
   private final LogHook logHook;
   private final HealthMonitor health;
-  private final ClientId clientId = ClientId.randomId();
+  private final LogCompactor compactor;
 
   /** Completes with the first fatal error, or is cancelled by a normal shutdown. */
   private final CompletableFuture<Fault> halted = new CompletableFuture<>();
@@ -148,6 +142,7 @@ public final class RatisLog implements ReplicatedLog {
     barrier =
         new ReadBarrier(() -> route().readIndex(), stateMachine.appliedIndex(), Timeouts.RELAY);
     health = new HealthMonitor(stateMachine, division, logHook, local, remote::readIndex);
+    compactor = new LogCompactor(this, division, stateMachine.snapshotter(), groupDirectory);
   }
 
   /** Returns whether the state is empty, or has just been restored from a backup. */
@@ -335,10 +330,7 @@ public final class RatisLog implements ReplicatedLog {
 
   @Override
   public CompletableFuture<LogPosition> takeSnapshot() {
-    Snapshotter snapshotter = stateMachine.snapshotter();
-    return snapshotter
-        .take()
-        .thenCompose(written -> snapshotter.switchTo(written, this::requestPurge));
+    return compactor.takeSnapshot();
   }
 
   @Override
@@ -346,7 +338,7 @@ public final class RatisLog implements ReplicatedLog {
     if (local.isReady()) {
       local.renewConfiguration();
     }
-    new LogCompactor(this, division.getRaftLog(), groupDirectory).compact();
+    compactor.compact();
   }
 
   @Override
@@ -363,19 +355,6 @@ public final class RatisLog implements ReplicatedLog {
   @Override
   public boolean needsKey(DekId key) {
     return RequiredKeys.of(new StoredLog(groupDirectory)).contains(key);
-  }
-
-  /** Ratis' response does not tell whether it has purged anything. */
-  private void requestPurge() {
-    var unused =
-        server.snapshotManagementAsync(
-            SnapshotManagementRequest.newCreate(
-                clientId,
-                division.getId(),
-                division.getMemberId().getGroupId(),
-                CallId.getAndIncrement(),
-                PURGE_TIMEOUT_MILLIS,
-                PURGE_AFTER_ENTRIES));
   }
 
   /** Returns this member's Ratis division. Visible for testing. */

@@ -8,6 +8,7 @@ import com.google.common.util.concurrent.MoreExecutors;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
+import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.Applier;
 import io.pawl.ports.error.LogError;
@@ -35,7 +36,7 @@ final class Snapshotter implements AutoCloseable {
   private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
   private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
-  private static final Duration PURGE_TIMEOUT = Duration.ofSeconds(10);
+  static final Duration PURGE_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration PURGE_INTERVAL = Duration.ofMillis(10);
 
   private static final long MIN_LOG_BYTES = 32L << 20;
@@ -47,6 +48,7 @@ final class Snapshotter implements AutoCloseable {
   private final Applier applier;
   private final ReadConfirmation followers;
   private final SnapshotDirectory directory;
+  private final StoredLog storedLog;
   private final Path tempFile;
   private final long maxEntries;
   private final ExecutorService executor =
@@ -76,6 +78,7 @@ final class Snapshotter implements AutoCloseable {
     this.applier = applier;
     this.followers = followers;
     this.directory = directory;
+    this.storedLog = new StoredLog(settings.groupDirectory());
     this.tempFile = settings.directory().resolve(".pawl-snapshot.new");
     this.maxEntries = settings.snapshotEvery();
     deleteTempFile();
@@ -195,30 +198,52 @@ final class Snapshotter implements AutoCloseable {
   }
 
   /**
-   * Waits until Ratis has switched to a requested snapshot, and deletes the older ones. A follower
-   * that is still receiving one would need the latest anyway, because the log is purged up to that.
+   * Returns whether the reported snapshot is current, but the log has not been purged up to it, as
+   * when a restart came in between. Ratis purges only when it switches to a later snapshot, and
+   * there can be none without a later entry.
+   */
+  CompletableFuture<Boolean> needsEntryToPurge() {
+    long index = reportedIndex();
+    return applier.applied().index() > index
+        ? CompletableFuture.completedFuture(false)
+        : CompletableFuture.supplyAsync(() -> !isPurgedUpTo(index), executor);
+  }
+
+  /**
+   * Waits until Ratis has purged the log up to a requested snapshot, and deletes the older
+   * snapshots. A follower that is still receiving one would need the latest anyway.
    *
    * @param requestPoll asks Ratis to call {@link #poll}. It is repeated, because Ratis may answer
    *     with a poll that began earlier, and a poll reports nothing while the log is being replayed
    */
-  CompletableFuture<LogPosition> switchTo(LogPosition snapshot, Runnable requestPoll) {
+  CompletableFuture<LogPosition> purge(LogPosition snapshot, Runnable requestPoll) {
     return CompletableFuture.supplyAsync(
         () -> {
-          awaitReported(snapshot.index(), requestPoll);
+          awaitPurge(snapshot.index(), requestPoll);
           deleteReplaced();
           return snapshot;
         },
         executor);
   }
 
-  private void awaitReported(long index, Runnable requestPoll) {
+  /** Ratis deletes the segments in the background, and does not report when it has finished. */
+  private void awaitPurge(long index, Runnable requestPoll) {
     long deadline = System.nanoTime() + PURGE_TIMEOUT.toNanos();
-    while (reportedIndex() < index) {
+    while (reportedIndex() < index || !isPurgedUpTo(index)) {
       if (executor.isShutdown() || System.nanoTime() - deadline > 0) {
         throw LogError.LOG_NOT_PURGED.fault("The snapshot ends at entry %s.", index);
       }
       requestPoll.run();
       Uninterruptibles.sleepUninterruptibly(PURGE_INTERVAL);
+    }
+  }
+
+  /** Ignores the segment that contains the entry, which may have been open during the purge. */
+  private boolean isPurgedUpTo(long index) {
+    try {
+      return !storedLog.hasSegmentBefore(index);
+    } catch (IOException e) {
+      throw LogError.LOG_FAILED.fault(e, "Cannot read %s.", storedLog.directory());
     }
   }
 

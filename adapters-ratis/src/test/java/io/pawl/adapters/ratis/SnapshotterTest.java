@@ -3,10 +3,13 @@ package io.pawl.adapters.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.adapters.ratis.patched.reflect.OpenSegment;
+import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.error.LogError;
 import io.pawl.ports.testkit.Deadline;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +43,7 @@ final class SnapshotterTest {
   }
 
   @Test
-  void a_requested_snapshot_waits_until_the_log_can_be_purged() {
+  void a_requested_snapshot_waits_until_the_log_can_be_purged() throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, 2)) {
       LogPosition lastWrite = restartWithoutQuorum(cluster);
 
@@ -53,38 +56,105 @@ final class SnapshotterTest {
     }
   }
 
+  @Test
+  void a_requested_snapshot_completes_a_purge_that_a_restart_interrupted() throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory, 2)) {
+      LogPosition lastWrite = interruptPurge(cluster);
+      assertFailsWith(LogError.NO_LEADER, cluster.log("n1").takeSnapshot());
+      cluster.start("n2");
+      Deadline.await(() -> cluster.log("n1").readBarrier().join());
+
+      LogPosition snapshot = Deadline.join(cluster.log("n1").takeSnapshot());
+
+      assertThat(firstIndex(cluster)).isGreaterThanOrEqualTo(lastWrite.index());
+      assertOnlySnapshotIsAt(cluster, snapshot);
+    }
+  }
+
+  /** Ratis loses track of a segment if it installs a snapshot just before closing it. */
   @Tag("faults")
   @Test
-  void a_requested_snapshot_fails_if_the_log_cannot_be_purged() {
+  void a_requested_snapshot_fails_until_a_restart_if_ratis_has_lost_a_segment() throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory, 1)) {
+      cluster.append(1);
+      Path segment =
+          cluster
+              .settings("n1", null)
+              .groupDirectory()
+              .resolve(StoredLog.SEGMENT_DIRECTORY)
+              .resolve("log_inprogress_0");
+      byte[] entries = Files.readAllBytes(segment);
+      cluster.log("n1").compact();
+      Files.write(segment, entries);
+
+      assertFailsWith(LogError.LOG_NOT_PURGED, cluster.log("n1").takeSnapshot());
+
+      cluster.stop("n1");
+      cluster.start("n1");
+      cluster.append(2);
+      cluster.log("n1").compact();
+      assertThat(segment).doesNotExist();
+    }
+  }
+
+  @Tag("faults")
+  @Test
+  void a_requested_snapshot_fails_if_the_log_cannot_be_purged() throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, 2)) {
       var unused = restartWithoutQuorum(cluster);
 
-      assertThat(cluster.log("n1").takeSnapshot())
-          .failsWithin(Deadline.TIMEOUT)
-          .withThrowableThat()
-          .havingCause()
-          .isInstanceOfSatisfying(
-              Fault.class,
-              fault -> assertThat(fault.sentinel()).isEqualTo(LogError.LOG_NOT_PURGED));
+      assertFailsWith(LogError.LOG_NOT_PURGED, cluster.log("n1").takeSnapshot());
     }
   }
 
   /**
-   * Leaves n1 with a snapshot and a later write. Ratis purges nothing until it has replayed that
-   * write, for which it needs a leader.
+   * Restarts n1 after it has written a snapshot, but before it has purged its log.
+   *
+   * @return the position of the snapshot, which is that of the last write
+   */
+  private static LogPosition interruptPurge(TestCluster cluster) throws IOException {
+    LogPosition lastWrite = restartWithoutQuorum(cluster);
+    CompletableFuture<LogPosition> interrupted = cluster.log("n1").takeSnapshot();
+    Deadline.await(() -> snapshotFiles(cluster).anyMatch(isAt(lastWrite)));
+    cluster.stop("n1");
+    assertThat(interrupted).isCompletedExceptionally();
+    cluster.start("n1");
+    assertThat(firstIndex(cluster)).isLessThan(lastWrite.index());
+    return lastWrite;
+  }
+
+  /**
+   * Leaves n1 with a snapshot, and with a later write at the start of a new segment. Ratis purges
+   * nothing until it has replayed that write, for which it needs a leader.
    *
    * @return the position of the write
    */
-  private static LogPosition restartWithoutQuorum(TestCluster cluster) {
+  private static LogPosition restartWithoutQuorum(TestCluster cluster) throws IOException {
     cluster.append(1);
     cluster.awaitSameState();
     var unused = Deadline.join(cluster.log("n1").takeSnapshot());
     cluster.append(2);
     cluster.awaitSameState();
+    var unusedIndex = OpenSegment.close(cluster.log("n1").division().getRaftLog());
+    cluster.append(3);
+    cluster.awaitSameState();
     cluster.stop("n1");
     cluster.stop("n2");
     cluster.start("n1");
     return cluster.applier("n1").applied();
+  }
+
+  private static void assertFailsWith(LogError error, CompletableFuture<LogPosition> snapshot) {
+    assertThat(snapshot)
+        .failsWithin(Deadline.TIMEOUT)
+        .withThrowableThat()
+        .havingCause()
+        .isInstanceOfSatisfying(
+            Fault.class, fault -> assertThat(fault.sentinel()).isEqualTo(error));
+  }
+
+  private static long firstIndex(TestCluster cluster) {
+    return RaftDirectory.of(cluster.directory("n1"), TestCluster.CLUSTER).firstIndex();
   }
 
   private static void assertOnlySnapshotIsAt(TestCluster cluster, LogPosition position) {

@@ -19,7 +19,7 @@ public enum LogError implements Sentinel {
   LOG_NOT_PURGED(
       Kind.CONFLICT,
       "The member wrote a snapshot, but has not purged its log.",
-      "Wait until `pawl members list` shows that the member has caught up, then retry."),
+      "Wait until `pawl members list` shows that the member has caught up, then retry. If that fails, restart the member."),
   LOG_UNSUPPORTED(
       Kind.ENVIRONMENT,
       "The class path has an unsupported release of the Raft library.",

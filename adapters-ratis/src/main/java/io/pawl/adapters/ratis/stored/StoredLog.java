@@ -147,6 +147,12 @@ public record StoredLog(Path directory) {
         : OptionalLong.empty();
   }
 
+  /** Returns whether a segment ends before this index, judging by its name or by its successor. */
+  public boolean hasSegmentBefore(long index) throws IOException {
+    List<Segment> begun = segments().stream().filter(segment -> segment.first() <= index).toList();
+    return begun.size() > 1 || begun.stream().anyMatch(segment -> segment.last() < index);
+  }
+
   /** Lists until the result is stable, because a listing can miss a file that is being renamed. */
   List<Segment> segments() throws IOException {
     List<Segment> previous = List.of();
