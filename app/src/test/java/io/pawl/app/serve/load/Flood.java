@@ -7,6 +7,8 @@ import static java.util.stream.Collectors.joining;
 
 import com.google.common.net.InetAddresses;
 import com.google.common.primitives.Bytes;
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.app.harness.Jvm;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -20,6 +22,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
@@ -51,6 +57,9 @@ final class Flood {
 
   /** The statuses seen so far, as "attack status", or "attack closed" if there was no response. */
   private final Set<String> outcomes = ConcurrentHashMap.newKeySet();
+
+  private final ExecutorService senders =
+      Executors.newCachedThreadPool(new ThreadFactoryBuilder().setDaemon(true).build());
 
   /** A flood in progress. It also ends if this JVM does. */
   record Running(Process process) implements AutoCloseable {
@@ -155,18 +164,36 @@ final class Flood {
 
   private void connect(String attack, SocketFactory factory, int port, byte[] request, Then then) {
     try (Socket socket = factory.createSocket("127.0.0.1", port, SOURCE, 0)) {
-      socket.getOutputStream().write(request);
-      BufferedReader in =
-          new BufferedReader(new InputStreamReader(socket.getInputStream(), ISO_8859_1));
-      while (then == Then.REPEAT) {
-        outcomes.add(attack + " " + readResponse(in));
-        socket.getOutputStream().write(request);
+      if (then == Then.REPEAT) {
+        repeat(attack, socket, request);
       }
+      socket.getOutputStream().write(request);
       // Paced, because the clients share their cores with the cluster.
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(then == Then.STALL ? 10_000 : 300));
-    } catch (IOException closed) {
+    } catch (IOException | ExecutionException closed) {
       outcomes.add(attack + " closed");
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(300));
+    }
+  }
+
+  /**
+   * Sends a request again and again, until the connection fails. It reads while it sends, because a
+   * node refuses an upload after its head. On a busy machine, the rest may not arrive before the
+   * node gives up on the connection.
+   */
+  private void repeat(String attack, Socket socket, byte[] request)
+      throws IOException, ExecutionException {
+    BufferedReader in =
+        new BufferedReader(new InputStreamReader(socket.getInputStream(), ISO_8859_1));
+    while (true) {
+      Future<?> sent =
+          senders.submit(
+              () -> {
+                socket.getOutputStream().write(request);
+                return null;
+              });
+      outcomes.add(attack + " " + readResponse(in));
+      var unused = Uninterruptibles.getUninterruptibly(sent);
     }
   }
 
