@@ -166,10 +166,11 @@ final class Flood {
     try (Socket socket = factory.createSocket("127.0.0.1", port, SOURCE, 0)) {
       if (then == Then.REPEAT) {
         repeat(attack, socket, request);
+      } else {
+        socket.getOutputStream().write(request);
+        // Paced, because the clients share their cores with the cluster.
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(then == Then.STALL ? 10_000 : 300));
       }
-      socket.getOutputStream().write(request);
-      // Paced, because the clients share their cores with the cluster.
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(then == Then.STALL ? 10_000 : 300));
     } catch (IOException | ExecutionException closed) {
       outcomes.add(attack + " closed");
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(300));
