@@ -23,8 +23,11 @@ public record ClusterVersion(int value) {
   /** The version of Pawl 2.0. */
   public static final ClusterVersion V3 = new ClusterVersion(3);
 
+  /** The version of Pawl 3.0. */
+  public static final ClusterVersion V4 = new ClusterVersion(4);
+
   /** The highest version that this release supports. */
-  public static final ClusterVersion SUPPORTED = V3;
+  public static final ClusterVersion SUPPORTED = V4;
 
   public ClusterVersion {
     checkArgument(value >= 1 && value <= 0xffff, "Invalid cluster version %s.", value);
