@@ -978,8 +978,8 @@ components:
       name: Idempotency-Key
       in: header
       description: >-
-        Makes a retry take effect at most once. The form is `REVISION-RANDOM`, with a revision from the last few seconds
-        and 8 to 64 random letters and digits.
+        Makes a retry take effect at most once. The form is `REVISION-RANDOM`, with the result of `GET /v1/revision`
+        from the last few seconds, and 8 to 64 random letters and digits.
       schema: {type: string}
       example: 17-f81d4fae
 

@@ -40,7 +40,7 @@ public record RequestId(long seenRevision, long high, long low) {
     checkArgument(
         parts.matches(),
         "Idempotency-Key must have the form REVISION-RANDOM, such as 17-f81d4fae. Take REVISION"
-            + " from the Pawl-Revision header, and use 8 to 64 random characters.");
+            + " from GET /v1/revision, and use 8 to 64 random characters.");
     String digested = scope + "\n" + parts.group(2);
     ByteBuffer digest =
         ByteBuffer.wrap(Hashing.sha256().hashString(digested, StandardCharsets.UTF_8).asBytes());

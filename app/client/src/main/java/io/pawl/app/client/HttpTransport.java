@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -60,8 +61,8 @@ final class HttpTransport implements AutoCloseable {
   private static final int MAX_DOUBLINGS = 5;
 
   /**
-   * How long an observed revision is reused in idempotency keys. The cluster remembers the result
-   * of a write for at least a minute after the revision in its key.
+   * How long a confirmed revision is reused in idempotency keys. The cluster remembers the result
+   * of a write for two minutes after the revision in its key.
    */
   private static final long MAX_REVISION_AGE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -69,10 +70,14 @@ final class HttpTransport implements AutoCloseable {
   private final Endpoints endpoints;
   private final Optional<Session> session;
   private volatile @Nullable HttpClient http;
-  private volatile @Nullable ObservedRevision observed;
 
-  /** The revision in the latest response, and when it was received. */
-  private record ObservedRevision(long revision, long nanoTime) {}
+  /**
+   * The last confirmed revision, or a later one from any response. -1 before the first of those.
+   */
+  private final AtomicLong latestRevision = new AtomicLong(-1);
+
+  /** When a quorum last confirmed the revision. That of a lagging member may have expired. */
+  private volatile long confirmedAtNanos = System.nanoTime() - MAX_REVISION_AGE_NANOS;
 
   HttpTransport(ClientSettings settings) {
     this.settings = settings;
@@ -190,18 +195,17 @@ final class HttpTransport implements AutoCloseable {
   }
 
   private String newIdempotencyKey() {
-    ObservedRevision last = observed;
-    long revision =
-        last != null && System.nanoTime() - last.nanoTime() < MAX_REVISION_AGE_NANOS
-            ? last.revision()
-            : revision();
-    return revision + "-" + UUID.randomUUID();
+    if (System.nanoTime() - confirmedAtNanos >= MAX_REVISION_AGE_NANOS) {
+      latestRevision.set(revision());
+      confirmedAtNanos = System.nanoTime();
+    }
+    return latestRevision.get() + "-" + UUID.randomUUID();
   }
 
-  /** Returns the latest revision known to the member that responds. */
+  /** Returns the latest revision of the cluster. */
   long revision() {
-    HttpResponse<byte[]> status = sendQuery(Call.get("/v1/status"));
-    return revisionOf(status).orElseThrow(() -> Problems.fromResponse(status));
+    HttpResponse<byte[]> response = sendQuery(Call.get("/v1/revision"));
+    return revisionOf(response).orElseThrow(() -> Problems.fromResponse(response));
   }
 
   private static Optional<Long> revisionOf(HttpResponse<?> response) {
@@ -241,7 +245,7 @@ final class HttpTransport implements AutoCloseable {
         }
       } catch (IOException e) {
         failure =
-            observed == null && Failures.serverRequiresTls(member, e)
+            latestRevision.get() < 0 && Failures.serverRequiresTls(member, e)
                 ? RequestError.TLS_REQUIRED.fault(e, "%s requires TLS.", member)
                 : Failures.of(member, e, isRead);
       }
@@ -290,7 +294,7 @@ final class HttpTransport implements AutoCloseable {
     try {
       HttpResponse<byte[]> response = http().send(request, BodyHandlers.ofByteArray());
       revisionOf(response)
-          .ifPresent(revision -> observed = new ObservedRevision(revision, System.nanoTime()));
+          .ifPresent(revision -> latestRevision.accumulateAndGet(revision, Math::max));
       return response;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -94,6 +94,25 @@ class PawlClientTest {
     }
   }
 
+  @Test
+  void an_idempotency_key_never_has_the_revision_of_a_lagging_member() {
+    Queue<String> keys = new ConcurrentLinkedQueue<>();
+    try (ScriptedMember member =
+            ScriptedMember.start(
+                request -> {
+                  keys.add(idempotencyKey(request));
+                  ScriptedMember.committed(request, 1);
+                });
+        PawlClient pawl = PawlClient.connect(member.address())) {
+      member.applied = 3;
+
+      pawl.put(PATH, "a");
+      pawl.put(PATH, "b");
+
+      assertThat(keys).hasSize(2).allMatch(key -> key.startsWith(ScriptedMember.REVISION + "-"));
+    }
+  }
+
   private static String idempotencyKey(HttpExchange request) {
     return request.getRequestHeaders().getFirst("Idempotency-Key");
   }

@@ -37,7 +37,10 @@ public final class ScriptedMember implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<String> requests = new CopyOnWriteArrayList<>();
 
-  /** Handles every request except {@code /v1/status}. */
+  /** The revision that this member reports, unless it is asked for the latest one. */
+  volatile long applied = REVISION;
+
+  /** Handles every request except {@code /v1/status} and {@code /v1/revision}. */
   public interface Script {
     void respond(HttpExchange request) throws IOException;
   }
@@ -91,8 +94,12 @@ public final class ScriptedMember implements AutoCloseable {
   }
 
   private void respond(HttpExchange request, Script script) throws IOException {
-    request.getResponseHeaders().set("Pawl-Revision", Long.toString(REVISION));
-    if (request.getRequestURI().getPath().equals("/v1/status")) {
+    String path = request.getRequestURI().getPath();
+    boolean catchesUp = path.equals("/v1/revision");
+    request
+        .getResponseHeaders()
+        .set("Pawl-Revision", Long.toString(catchesUp ? REVISION : applied));
+    if (catchesUp || path.equals("/v1/status")) {
       json(request, 200, "{}");
       return;
     }
