@@ -30,7 +30,6 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.RecordedSchema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.Slices;
-import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.wire.Bytes;
@@ -90,10 +89,10 @@ class FormatsPageTest {
     SignOnFixtures.commands(
             state.view().revision() + 1, UnencryptedEnvelope.of(KeyFixtures.STORAGE, Bytes.EMPTY))
         .forEach(command -> state.execute(command).orThrow());
-    Stream.of("!transit-restored", "!group-root|", "!group-operators|")
+    Stream.of("!results-from", "!transit-restored", "!group-root|", "!group-operators|")
         .forEach(key -> state.putCounter(key, 1));
     // Triggers a cleanup, which writes its cursor.
-    state.skipTo(StateMachine.RESULT_RETENTION + 999);
+    state.skipTo(1_000_999);
     state.apply(
         List.of(
             new Proposal(

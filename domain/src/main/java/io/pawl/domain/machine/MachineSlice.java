@@ -11,6 +11,7 @@ final class MachineSlice implements Slice {
   public void declare(Schema schema) {
     schema.command(Command.Noop.OPCODE, Command.Noop::read);
     schema.command(Command.Upgrade.OPCODE, Command.Upgrade::read);
+    schema.command(ExpireResults.OPCODE, ExpireResults::read);
     schema.guard(Guard.None.KIND, in -> Guard.NONE);
     schema.tables(
         Table.Content.CLUSTER,
@@ -18,6 +19,7 @@ final class MachineSlice implements Slice {
             new Table(State.APPLIED, (key, row) -> State.readApplied(row)),
             Table.of(State.CLUSTER_VERSION, ClusterVersion::read),
             Table.ofNumbers(State.REVISION),
+            Table.ofNumbers(ResultTable.REFUSED_BEFORE),
             new Table(ResultTable.RESULTS, (key, row) -> ResultTable.decode(row, schema.slices())),
             new Table(
                 ResultTable.LAST_REMOVED, (key, row) -> ResultTable.describeLastRemoved(row))));

@@ -4,6 +4,7 @@ package io.pawl.domain.machine;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
@@ -16,11 +17,16 @@ import java.util.Optional;
  * <pre>
  * "!forgotten"                       the key of the last result that was removed
  * "!result|" seen u64 | digest 16    the result of a proposal, see {@link StoredResult}
+ * "!results-from"                    u64; request ids that name an earlier revision are refused
  * </pre>
  */
 final class ResultTable {
   static final Bytes RESULTS = Bytes.utf8("!result|");
   static final Bytes LAST_REMOVED = Bytes.utf8("!forgotten");
+  static final Bytes REFUSED_BEFORE = Bytes.utf8("!results-from");
+
+  /** Bounds the table however fast clients write, and even if no leader expires results. */
+  static final long MAX_REVISIONS = 1_000_000;
 
   private ResultTable() {}
 
@@ -40,21 +46,39 @@ final class ResultTable {
     tx.put(key(id), result.encode());
   }
 
+  /** The oldest revision that a request id may name. The results of all such ids are retained. */
+  static long oldestRetained(State state) {
+    return Math.max(state.counter(REFUSED_BEFORE), state.revision() - MAX_REVISIONS);
+  }
+
+  /** Raises the {@linkplain #oldestRetained oldest revision}, which never decreases. */
+  static void refuseBefore(Transaction tx, long revision) {
+    if (revision > tx.counter(REFUSED_BEFORE)) {
+      tx.put(REFUSED_BEFORE, Rows.u64(revision));
+    }
+  }
+
   /** Removes up to {@code limit} results whose ids precede a revision, oldest first. */
   static void removeBefore(Transaction tx, long revision, int limit) {
-    if (revision <= 0) {
-      return;
-    }
-    Bytes end = key(new RequestId(revision, 0, 0));
-    List<Bytes> removed = new ArrayList<>();
-    // Resume where the last cleanup stopped, because skipping tombstones is slow in an LSM tree.
-    tx.scan(
-        tx.get(LAST_REMOVED).orElse(RESULTS),
-        (key, row) -> key.compareTo(end) < 0 && removed.size() < limit && removed.add(key));
+    List<Bytes> removed = keysBefore(tx, revision, limit);
     removed.forEach(tx::remove);
     if (!removed.isEmpty()) {
       tx.put(LAST_REMOVED, removed.get(removed.size() - 1));
     }
+  }
+
+  /** The keys of up to {@code limit} results whose ids precede a revision, oldest first. */
+  static List<Bytes> keysBefore(State state, long revision, int limit) {
+    if (revision == 0) {
+      return List.of();
+    }
+    Bytes end = key(new RequestId(revision, 0, 0));
+    List<Bytes> keys = new ArrayList<>();
+    // Resume where the last cleanup stopped, because skipping tombstones is slow in an LSM tree.
+    state.scan(
+        state.get(LAST_REMOVED).orElse(RESULTS),
+        (key, row) -> key.compareTo(end) < 0 && keys.size() < limit && keys.add(key));
+    return keys;
   }
 
   private static Bytes key(RequestId id) {

@@ -29,12 +29,11 @@ import java.util.function.Consumer;
  *
  * <p>Each new proposal gets the next revision, and takes effect at most once however often it is
  * retried. Its result is part of the state, so deduplication survives restarts, snapshots and
- * leader changes. A result is retained for {@value #RESULT_RETENTION} revisions after the one in
- * its {@link RequestId}. A later retry is refused, because it can no longer be told from a first
- * attempt.
+ * leader changes. A result is retained until the leader {@linkplain ExpireResults expires} the
+ * revision in its {@link RequestId}, or a million others have followed that one. A later retry is
+ * refused, because it can no longer be told from a first attempt.
  */
 public final class StateMachine {
-  public static final long RESULT_RETENTION = 1_000_000;
 
   private static final int CLEANUP_INTERVAL = 1000;
 
@@ -151,7 +150,7 @@ public final class StateMachine {
               "The idempotency key refers to revision %s, but the latest is %s."
                   .formatted(id.seenRevision(), revision)));
     }
-    if (id.seenRevision() < revision - RESULT_RETENTION) {
+    if (id.seenRevision() < ResultTable.oldestRetained(state)) {
       return Optional.of(
           new Refused(
               CoreError.REQUEST_FORGOTTEN,
@@ -207,7 +206,7 @@ public final class StateMachine {
     slices().forEach(slice -> slice.cleanUp(tx, CLEANUP_INTERVAL));
     // A scan misses the results of the current entry, so the bound must exclude them too.
     // Removing more results than an interval adds lets the cleanup catch up with a backlog.
-    ResultTable.removeBefore(tx, committed.revision() - RESULT_RETENTION, 2 * CLEANUP_INTERVAL);
+    ResultTable.removeBefore(tx, ResultTable.oldestRetained(committed), 2 * CLEANUP_INTERVAL);
   }
 
   /** Records the position and digest. Call it last, so that the digest covers all other writes. */

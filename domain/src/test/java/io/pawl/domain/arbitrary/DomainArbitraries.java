@@ -8,6 +8,7 @@ import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.ExpireResults;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.KeyChange.Bootstrap;
 import io.pawl.domain.registry.KeyChange.Rewrap;
@@ -94,6 +95,7 @@ public class DomainArbitraries extends DomainContextBase {
     return Arbitraries.frequencyOf(
         Tuple.of(4, registrations().map(Register::new)),
         Tuple.of(1, Arbitraries.just(new Command.Noop())),
+        Tuple.of(1, Arbitraries.longs().greaterOrEqual(0).map(it -> new ExpireResults(it, it / 2))),
         Tuple.of(1, bootstraps(Arbitraries.just(Incarnation.ABSENT), unrecorded())),
         Tuple.of(1, bootstraps(presentIncarnations(), recorded())),
         Tuple.of(1, rotations(Arbitraries.just(Incarnation.ABSENT), unrecorded())),

@@ -6,7 +6,7 @@ import static io.pawl.domain.arbitrary.KeyFixtures.STORAGE;
 import static io.pawl.domain.arbitrary.KeyFixtures.bootstrap;
 import static io.pawl.domain.arbitrary.KeyFixtures.registration;
 import static io.pawl.domain.arbitrary.KeyFixtures.rotation;
-import static io.pawl.domain.machine.StateMachine.RESULT_RETENTION;
+import static io.pawl.domain.machine.ResultTable.MAX_REVISIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -37,11 +37,11 @@ class StateMachineTest {
 
   @Test
   void a_request_id_must_name_a_retained_revision() {
-    machine.skipTo(RESULT_RETENTION + 5);
+    machine.skipTo(MAX_REVISIONS + 5);
 
-    assertRefused(noop(RESULT_RETENTION + 6), CoreError.INPUT_MALFORMED);
+    assertRefused(noop(MAX_REVISIONS + 6), CoreError.INPUT_MALFORMED);
     assertRefused(noop(4), CoreError.REQUEST_FORGOTTEN);
-    assertThat(machine.apply(List.of(noop(5)))).containsExactly(new Done(RESULT_RETENTION + 6, 0));
+    assertThat(machine.apply(List.of(noop(5)))).containsExactly(new Done(MAX_REVISIONS + 6, 0));
   }
 
   @Test
@@ -114,9 +114,9 @@ class StateMachineTest {
   void cleanup_keeps_the_oldest_result_that_a_retry_can_still_ask_for() {
     machine.skipTo(1000);
     machine.apply(List.of(noop(1000)));
-    machine.skipTo(RESULT_RETENTION + 999);
+    machine.skipTo(MAX_REVISIONS + 999);
 
-    machine.apply(List.of(noop(RESULT_RETENTION)));
+    machine.apply(List.of(noop(MAX_REVISIONS)));
 
     assertThat(machine.apply(List.of(noop(1000)))).containsExactly(new Done(1001, 0));
   }
@@ -128,9 +128,9 @@ class StateMachineTest {
       machine.execute(NOOP);
     }
     List<Bytes> expired = List.copyOf(machine.rows("!result|").keySet());
-    machine.skipTo(RESULT_RETENTION + 999);
+    machine.skipTo(MAX_REVISIONS + 999);
 
-    machine.apply(List.of(noop(RESULT_RETENTION)));
+    machine.apply(List.of(noop(MAX_REVISIONS)));
 
     assertThat(expired.stream().filter(machine.rows()::containsKey))
         .containsExactly(expired.get(2000));
@@ -140,7 +140,7 @@ class StateMachineTest {
   /** The worst case: a thousand ids share each revision, and it is about to be forgotten. */
   @Test
   void cleanup_removes_results_as_fast_as_they_expire() {
-    machine.skipTo(RESULT_RETENTION);
+    machine.skipTo(MAX_REVISIONS);
     Command refused = new Register(registration(STORAGE, 1));
     long requests = 0;
     while (requests < 20_000) {

@@ -31,6 +31,7 @@ import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.service.background.Job;
 import io.pawl.app.server.service.background.LeaderLoop;
 import io.pawl.app.server.service.background.Reencryption;
+import io.pawl.app.server.service.background.ResultExpiry;
 import io.pawl.app.server.service.background.RingRotation;
 import io.pawl.app.server.service.background.Sweeper;
 import io.pawl.app.server.service.cluster.BackupService;
@@ -168,6 +169,7 @@ public final class Server implements Host, AutoCloseable {
             new BackupService(replica.log(), platform.backups()))
         .addTo(nativeRoutes);
     new InitRoutes(platform.init()).addTo(nativeRoutes);
+    onLeader(JOB_INTERVAL, new ResultExpiry(environment.scheduler()::nanos));
   }
 
   private void installMonitors(ClusterView cluster, Platform platform) {

@@ -11,9 +11,9 @@ import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.Login;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient;
+import io.pawl.app.features.kv.state.ChangeTable;
 import io.pawl.app.harness.Background;
 import io.pawl.app.harness.TestCluster;
-import io.pawl.domain.machine.StateMachine;
 import io.pawl.ports.testkit.Deadline;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -85,12 +85,11 @@ final class SoakLoad implements AutoCloseable {
   }
 
   /**
-   * Writes as fast as possible until the retained results and changes are at their limits. Until
-   * then, the state grows by design, which would go on for hours at the normal pace and hide a
-   * leak.
+   * Writes as fast as possible until the retained changes are at their limit. Until then, the state
+   * grows by design, which would go on for hours at the normal pace and hide a leak.
    */
   void fillHistory() {
-    long writes = LongMath.divide(StateMachine.RESULT_RETENTION, applications.size(), CEILING);
+    long writes = LongMath.divide(ChangeTable.RETENTION, applications.size(), CEILING);
     Background.forEach(
         IntStream.range(0, FILLING_THREADS).boxed().toList(),
         thread -> {

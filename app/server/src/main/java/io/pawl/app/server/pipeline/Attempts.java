@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.pipeline;
 
-import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind.Retry;
 import io.pawl.domain.log.RequestId;
@@ -51,19 +50,29 @@ final class Attempts {
   Result observe(RequestId id, Result result) {
     if (result instanceof Result.Unknown) {
       unresolved.add(id);
-    } else if (result instanceof Refused refused
-        && refused.sentinel().kind().retry() != Retry.NEVER) {
-      // Such a refusal is not stored, so it says nothing about earlier attempts with the same id.
-      if (refused.sentinel() == CoreError.REQUEST_FORGOTTEN && !mayHaveTakenEffect()) {
-        // This member lagged so far behind that the revision in its key was already too old.
-        generatedKey = null;
-      }
-    } else {
+    } else if (isStored(result)) {
       isConfirmed = true;
       unresolved.remove(id);
       mayHaveApplied |= result instanceof Done;
     }
     return result;
+  }
+
+  /** A refusal that is not stored says nothing about earlier attempts with the same id. */
+  private static boolean isStored(Result result) {
+    return !(result instanceof Refused refused) || refused.sentinel().kind().retry() == Retry.NEVER;
+  }
+
+  /**
+   * Makes the next attempt generate another key. Returns false if the key is the client's, or if
+   * the request could then take effect twice.
+   */
+  boolean discardGeneratedKey() {
+    if (generatedKey == null || mayHaveTakenEffect()) {
+      return false;
+    }
+    generatedKey = null;
+    return true;
   }
 
   /** Records how a step that is not a proposal ended. */

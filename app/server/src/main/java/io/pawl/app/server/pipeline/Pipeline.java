@@ -16,7 +16,6 @@ import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Guard;
 import io.pawl.domain.machine.Proposal;
@@ -228,6 +227,11 @@ public final class Pipeline {
                       isCurrent ? attempt(execution, operation, false) : failedFuture(fault))
           : failedFuture(fault);
     }
+    if (fault.sentinel() == CoreError.REQUEST_FORGOTTEN
+        && execution.attempts().discardGeneratedKey()) {
+      // This member lagged so far behind that the revision in its key had already expired.
+      return attempt(execution, operation, true);
+    }
     return switch (fault.sentinel().kind().retry()) {
       // After a change of its mount, the request must be routed again first.
       case IMMEDIATELY ->
@@ -256,11 +260,27 @@ public final class Pipeline {
 
   /** Commits one use of the token. Only the log can decide which requests get the last ones. */
   private CompletableFuture<Void> spendTokenUse(Execution execution) {
+    // The request id needs a recent revision, because that of a lagging member may have expired.
+    return execution
+        .catchUp()
+        .thenCompose(
+            isCurrent ->
+                isCurrent
+                    ? spend(execution, tokenUse(execution))
+                    : pauseSpending(execution).thenCompose(elapsed -> spendTokenUse(execution)));
+  }
+
+  private Proposal tokenUse(Execution execution) {
     TokenChange use =
         new TokenChange.Use(
             execution.authorization().token().orElseThrow().digest(), execution.time().estimate());
-    RequestId id = environment.entropy().requestId(execution.state().revision());
-    return spend(execution, new Proposal(id, use));
+    return new Proposal(environment.entropy().requestId(execution.state().revision()), use);
+  }
+
+  private static CompletableFuture<Void> pauseSpending(Execution execution) {
+    return execution.isOverdue()
+        ? failedFuture(LogError.NO_LEADER.fault("The use of the token could not be counted."))
+        : execution.after(RETRY_DELAY);
   }
 
   private static CompletableFuture<Void> spend(Execution execution, Proposal use) {
@@ -271,10 +291,7 @@ public final class Pipeline {
               if (result instanceof Result.Unknown
                   || (result instanceof Result.Refused refused
                       && refused.sentinel() == LogError.NO_LEADER)) {
-                return execution.isOverdue()
-                    ? failedFuture(
-                        LogError.NO_LEADER.fault("The use of the token could not be counted."))
-                    : execution.after(RETRY_DELAY).thenCompose(elapsed -> spend(execution, use));
+                return pauseSpending(execution).thenCompose(elapsed -> spend(execution, use));
               }
               result.orThrow();
               execution.authorization().useSpent();

@@ -297,8 +297,11 @@ public final class InMemoryApi {
   public void commit(List<Command> commands) {
     Entropy entropy = new SystemEntropy();
     InMemoryLog log = nodes.get(0).log();
+    long revision = nodes.get(0).applier().revision();
     List<Proposal> batch =
-        commands.stream().map(command -> new Proposal(entropy.requestId(0), command)).toList();
+        commands.stream()
+            .map(command -> new Proposal(entropy.requestId(revision), command))
+            .toList();
     proposals.addAll(batch);
     List<CompletableFuture<Result>> results = batch.stream().map(log::propose).toList();
     results.forEach(result -> time.await(result).orThrow());

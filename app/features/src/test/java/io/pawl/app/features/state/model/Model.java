@@ -29,6 +29,7 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.ExpireResults;
 import io.pawl.domain.machine.Guard;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
@@ -68,6 +69,7 @@ final class Model {
   private final RowCheck rowCheck = new RowCheck(CATALOG);
   private long revision;
   private long rulesVersion;
+  private long expiredBefore;
   private int clusterVersion = 1;
 
   long revision() {
@@ -96,7 +98,8 @@ final class Model {
       return new Refused(CoreError.UPGRADE_REQUIRED, "");
     }
     if ((needsVersion2(proposal.command()) && clusterVersion < 2)
-        || (tunesTokenMethod(proposal.command()) && clusterVersion < 3)) {
+        || (tunesTokenMethod(proposal.command()) && clusterVersion < 3)
+        || (proposal.command() instanceof ExpireResults && clusterVersion < 4)) {
       Coverage.record(Scenario.COMMAND_NEWER_THAN_CLUSTER);
       return new Refused(CoreError.UPGRADE_REQUIRED, "");
     }
@@ -179,7 +182,7 @@ final class Model {
   }
 
   private boolean isForgotten(RequestId id) {
-    return revision - id.seenRevision() > RETRY_WINDOW;
+    return id.seenRevision() < expiredBefore || revision - id.seenRevision() > RETRY_WINDOW;
   }
 
   private Result remember(RequestId id, Result result) {
@@ -208,6 +211,8 @@ final class Model {
       keys.schedule(schedule.period());
     } else if (command instanceof Command.Upgrade upgrade) {
       clusterVersion = Math.max(clusterVersion, upgrade.target().value());
+    } else if (command instanceof ExpireResults expiry) {
+      expiredBefore = Math.max(expiredBefore, Math.min(expiry.refuseBefore(), revision));
     } else if (command instanceof KeyChange.Retire retire) {
       keys.retire(
           retire.key(),

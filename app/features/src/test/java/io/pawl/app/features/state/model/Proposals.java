@@ -9,6 +9,7 @@ import io.pawl.app.server.state.access.AccessGuard;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.ExpireResults;
 import io.pawl.domain.machine.Guard;
 import io.pawl.domain.machine.Proposal;
 import java.util.List;
@@ -97,6 +98,7 @@ final class Proposals {
             Tuple.of(1, KeyCommands.schedules()),
             Tuple.of(3, KeyCommands.retirements()),
             Tuple.of(1, KeyCommands.bootstraps()),
+            Tuple.of(1, expiries()),
             // A real store would refuse any version that this release does not support.
             Tuple.of(
                 1,
@@ -113,8 +115,14 @@ final class Proposals {
                         .resolve(model));
   }
 
+  /** These remove nothing, because a template cannot tell which ids an earlier entry refused. */
+  private static Arbitrary<Template<Command>> expiries() {
+    return Arbitraries.of(-1, 2, 20)
+        .map(age -> model -> new ExpireResults(Math.max(0, model.revision() - age), 0));
+  }
+
   private static Arbitrary<Template<Proposal>> requests() {
-    // How far the revision in the id lags. Ids leave the window only after a restore skips ahead.
+    // How far the revision in the id lags. The longest lags need a restore to have skipped ahead.
     Arbitrary<Long> lags =
         frequency(
             Tuple.of(20, 0L),

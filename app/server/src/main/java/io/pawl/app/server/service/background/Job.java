@@ -6,8 +6,10 @@ import io.pawl.app.server.state.restore.RestoreTable;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +29,13 @@ public interface Job {
   default boolean mayRunIn(Environment environment) {
     return environment.clock().problem().isEmpty()
         && RestoreTable.current(environment.state()).isEmpty();
+  }
+
+  /** The plan that proposes commands until there is none, each after the last has succeeded. */
+  static Stream<Step> proposeEach(Supplier<Optional<? extends Command>> next) {
+    return Stream.generate(next)
+        .takeWhile(Optional::isPresent)
+        .map(command -> propose -> propose.apply(command.orElseThrow()).thenApply(Result::orThrow));
   }
 
   /** A bounded amount of work. If it fails, the rest of the plan is abandoned. */

@@ -2,7 +2,6 @@
 package io.pawl.app.server.service.background;
 
 import io.pawl.app.server.state.Sweepable;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
 import java.util.Optional;
@@ -16,9 +15,7 @@ public final class Sweeper implements Job {
 
   @Override
   public Stream<Step> plan(State state, long now) {
-    return Stream.generate(() -> next(state, now))
-        .takeWhile(Optional::isPresent)
-        .map(batch -> propose -> propose.apply(batch.orElseThrow()).thenApply(Result::orThrow));
+    return Job.proposeEach(() -> next(state, now));
   }
 
   private static Optional<Command> next(State state, long now) {

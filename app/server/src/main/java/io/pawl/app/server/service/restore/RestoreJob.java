@@ -7,7 +7,6 @@ import io.pawl.app.server.state.restore.Restore;
 import io.pawl.app.server.state.restore.RestoreChange;
 import io.pawl.app.server.state.restore.RestoreChange.Action;
 import io.pawl.app.server.state.restore.RestoreTable;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
 import java.time.Duration;
@@ -42,9 +41,7 @@ public final class RestoreJob implements Job {
 
   @Override
   public Stream<Step> plan(State state, long now) {
-    return Stream.generate(() -> RestoreTable.current(state).flatMap(this::next))
-        .takeWhile(Optional::isPresent)
-        .map(step -> propose -> propose.apply(step.orElseThrow()).thenApply(Result::orThrow));
+    return Job.proposeEach(() -> RestoreTable.current(state).flatMap(this::next));
   }
 
   private Optional<Command> next(Restore restore) {

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.machine;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
+import java.util.Optional;
+
+/**
+ * Stops accepting old request ids, and removes a batch of the results that are no longer needed.
+ * The state machine has no clock, so the leader chooses the revisions. A wrong choice can get a
+ * request refused, but never applied twice.
+ *
+ * <pre>
+ * 1f expire    refuse_before u64 | remove_before u64
+ * </pre>
+ *
+ * @param refuseBefore the oldest revision that a request id may name from now on
+ * @param removeBefore the same bound as of an earlier log entry. The removal scans, and would miss
+ *     a result that is stored in its own entry
+ */
+public record ExpireResults(long refuseBefore, long removeBefore) implements Command {
+  static final int OPCODE = 0x1f;
+
+  /** This command stores a result too, so without a minimum, an idle cluster would keep writing. */
+  private static final int MIN_RESULTS = 1000;
+
+  private static final int BATCH_SIZE = 2000;
+
+  public ExpireResults {
+    checkArgument(
+        0 <= removeBefore && removeBefore <= refuseBefore,
+        "Only the results of refused ids can be removed.");
+  }
+
+  /**
+   * Returns the next step toward dropping the results before a revision, or empty if too few are
+   * left to be worth an entry. Scans the store.
+   */
+  public static Optional<ExpireResults> next(State state, long before) {
+    long oldest = ResultTable.oldestRetained(state);
+    ExpireResults step = new ExpireResults(Math.max(before, oldest), oldest);
+    boolean isDue =
+        state.clusterVersion().isAtLeast(step.since())
+            && ResultTable.keysBefore(state, step.refuseBefore(), MIN_RESULTS).size()
+                == MIN_RESULTS;
+    return isDue ? Optional.of(step) : Optional.empty();
+  }
+
+  @Override
+  public StoredResult decide(Transaction tx) {
+    // An id with the current revision stays valid, or no further command could be proposed.
+    ResultTable.refuseBefore(tx, Math.min(refuseBefore, tx.revision()));
+    ResultTable.removeBefore(tx, Math.min(removeBefore, tx.revision()), BATCH_SIZE);
+    return tx.done();
+  }
+
+  @Override
+  public ClusterVersion since() {
+    return ClusterVersion.V4;
+  }
+
+  @Override
+  public int applyWeight() {
+    return BATCH_SIZE * 256;
+  }
+
+  @Override
+  public Priority priority() {
+    return Priority.SWEEP;
+  }
+
+  @Override
+  public boolean outlastsRestore(State state) {
+    return true;
+  }
+
+  @Override
+  public void writeTo(ByteWriter out) {
+    out.u8(OPCODE).u64(refuseBefore).u64(removeBefore);
+  }
+
+  static ExpireResults read(ByteReader in) {
+    return new ExpireResults(in.u64("refuse_before"), in.u64("remove_before"));
+  }
+}
