@@ -20,7 +20,8 @@ final class MachineSlice implements Slice {
             Table.of(State.CLUSTER_VERSION, ClusterVersion::read),
             Table.ofNumbers(State.REVISION),
             Table.ofNumbers(ResultTable.REFUSED_BEFORE),
-            new Table(ResultTable.RESULTS, (key, row) -> ResultTable.decode(row, schema.slices())),
+            new Table(ResultTable.RESULTS, (key, row) -> ResultTable.decode(row, schema.slices()))
+                .omittedFromBackups(),
             new Table(
                 ResultTable.LAST_REMOVED, (key, row) -> ResultTable.describeLastRemoved(row))));
   }

@@ -12,9 +12,14 @@ import java.util.function.Function;
  * @param decoder receives the rest of the key, and the row. Tools print its result, which must
  *     therefore reveal no secret
  * @param hasSecretKeys see {@link #withSecretKeys}
+ * @param isBackedUp see {@link #omittedFromBackups}
  */
 public record Table(
-    Bytes prefix, BiFunction<Bytes, Bytes, ?> decoder, boolean hasSecretKeys, Content content) {
+    Bytes prefix,
+    BiFunction<Bytes, Bytes, ?> decoder,
+    boolean hasSecretKeys,
+    Content content,
+    boolean isBackedUp) {
   /** What a table holds, which decides what a restore does with it. */
   public enum Content {
     /** Replaced with the backup's rows. */
@@ -29,7 +34,7 @@ public record Table(
 
   /** A table whose keys are names, and so may be stored unencrypted. */
   public Table(Bytes prefix, BiFunction<Bytes, Bytes, ?> decoder) {
-    this(prefix, decoder, false, Content.DATA);
+    this(prefix, decoder, false, Content.DATA, true);
   }
 
   /** A table whose rows can be decoded without their keys. */
@@ -51,11 +56,16 @@ public record Table(
    * sorts all of it in memory, so it must be small, and is meant for lookups.
    */
   public Table withSecretKeys() {
-    return new Table(prefix, decoder, true, content);
+    return new Table(prefix, decoder, true, content, isBackedUp);
   }
 
   public Table holding(Content other) {
-    return new Table(prefix, decoder, hasSecretKeys, other);
+    return new Table(prefix, decoder, hasSecretKeys, other, isBackedUp);
+  }
+
+  /** Returns this table as one whose rows every restore discards, even into a new cluster. */
+  public Table omittedFromBackups() {
+    return new Table(prefix, decoder, hasSecretKeys, content, false);
   }
 
   /** The prefix up to its first separator, such as {@code !result}. */

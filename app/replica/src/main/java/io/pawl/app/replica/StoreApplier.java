@@ -17,6 +17,7 @@ import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Applier;
 import io.pawl.ports.WriterRegistryStore;
@@ -172,15 +173,17 @@ public final class StoreApplier implements Applier {
   }
 
   /**
-   * Like {@link #writeSnapshot}, but with only the rows that pass a filter. Fails rather than leave
-   * less than this disk space free.
+   * Like {@link #writeSnapshot}, but with only the rows that a restore uses and that pass a filter.
+   * Fails rather than leave less than this disk space free.
    */
   public void writeBackup(Path file, BiPredicate<Bytes, Bytes> filter, long freeBytes) {
+    BiPredicate<Bytes, Bytes> isIncluded =
+        filter.and((key, row) -> catalog.slices().tableOf(key).map(Table::isBackedUp).orElse(true));
     OrderedBytes filtered =
         new ConsistentView() {
           @Override
           public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
-            super.scan(from, filter.negate().or(visitor));
+            super.scan(from, isIncluded.negate().or(visitor));
           }
         };
     var unused = SnapshotFile.write(file, cluster, filtered, snapshotKeys, freeBytes);

@@ -41,7 +41,7 @@ final class BackupReaderProperties {
     store.commit(Map.of(Bytes.utf8("large"), Optional.of(Bytes.wrap(new byte[bytes]))));
     Path file = Files.createTempFile("pawl", ".backup");
     try {
-      applier.writeBackup(file, (key, row) -> true, 0);
+      var unused = applier.writeSnapshot(file);
       return Bytes.wrap(Files.readAllBytes(file));
     } finally {
       Files.delete(file);

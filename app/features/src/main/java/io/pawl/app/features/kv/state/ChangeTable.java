@@ -51,7 +51,8 @@ public final class ChangeTable {
 
   static List<Table> tables() {
     return List.of(
-        new Table(CHANGES, ChangeTable::decode), Table.of(LARGE_CHANGES, LargeChanges::read));
+        new Table(CHANGES, ChangeTable::decode).omittedFromBackups(),
+        Table.of(LARGE_CHANGES, LargeChanges::read));
   }
 
   /** Whether every change after a revision is still retained. */
