@@ -779,6 +779,10 @@ paths:
           x-selects-route: true
           description: After `freeze`, a backup has every acknowledged write. Repeat it until you can `commit`.
           schema: {type: string, enum: [freeze, commit]}
+        - name: destroy_keys
+          in: query
+          description: Destroy the transit key versions that cannot be kept. Without it, either step names them in a 409.
+          schema: {type: boolean}
       responses:
         '200':
           description: The step has been taken.

@@ -302,6 +302,7 @@ final class MemberCommands {
       console.warn(
           "Permissions are as of the backup. Repeat any later `pawl deny` and rule changes. "
               + RestoreCommand.tokenWarning(keepTokens));
+      console.warn(RestoreCommand.TRANSIT_WARNING);
       return Stream.of(Initialized.of(restored, pawl));
     }
   }
@@ -367,6 +368,7 @@ final class MemberCommands {
       if (yes || force) {
         ClusterApi.InitResponse response =
             force ? pawl.cluster().forceRecovery() : pawl.cluster().recover();
+        console.warn(RestoreCommand.TRANSIT_WARNING);
         return Stream.of(new Recovered(response.cluster(), pawl.cluster().status().name()));
       }
       ClusterApi.MemberList survey = pawl.cluster().membersAfterElection();

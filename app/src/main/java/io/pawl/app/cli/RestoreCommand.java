@@ -5,6 +5,7 @@ import io.pawl.app.api.MemberStatus;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.Progress;
+import io.pawl.app.client.ClusterAdmin.RestoreOption;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.RestoreListener;
 import io.pawl.app.replica.SnapshotFile;
@@ -16,6 +17,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,6 +32,9 @@ import picocli.CommandLine.Parameters;
     },
     footer = "pawl restore pawl.backup --yes")
 final class RestoreCommand extends ClusterCommand {
+  static final String TRANSIT_WARNING =
+      "Any transit key that was brought back rotates when it next encrypts, and then needs a new backup.";
+
   @Parameters(paramLabel = "FILE", description = "Backup to restore.")
   private Path backup = Path.of("");
 
@@ -52,6 +58,12 @@ final class RestoreCommand extends ClusterCommand {
       description =
           "Accept a backup of another cluster, or from before `pawl recover` or `pawl init`.")
   private boolean force;
+
+  @Option(
+      names = "--destroy-keys",
+      description =
+          "Destroy the transit key versions that cannot be kept. Without it, the restore names them and stops.")
+  private boolean destroyKeys;
 
   private record Restored(String cluster, String saved, String token) {
     @Override
@@ -105,12 +117,13 @@ final class RestoreCommand extends ClusterCommand {
           .restore(
               backup,
               save,
-              keepTokens,
+              options(),
               (step, bytes, total) -> progress.show(describe(step), bytes, total));
     }
     console.warn(
         "Denials were kept. Repeat any other change to permissions since the backup. "
             + tokenWarning(keepTokens));
+    console.warn(TRANSIT_WARNING);
     try {
       String token = MemberCommands.createOperatorToken(pawl);
       return Stream.of(new Restored(current.cluster().toString(), save.toString(), token));
@@ -120,6 +133,17 @@ final class RestoreCommand extends ClusterCommand {
               .formatted(save));
       throw e;
     }
+  }
+
+  private Set<RestoreOption> options() {
+    Set<RestoreOption> options = EnumSet.noneOf(RestoreOption.class);
+    if (keepTokens) {
+      options.add(RestoreOption.KEEP_TOKENS);
+    }
+    if (destroyKeys) {
+      options.add(RestoreOption.DESTROY_KEYS);
+    }
+    return options;
   }
 
   /** Rejects another cluster's backup, which would decrypt if the two clusters share a KEK. */

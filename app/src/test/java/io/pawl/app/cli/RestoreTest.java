@@ -85,7 +85,8 @@ final class RestoreTest {
 
     assertThat(check.err()).startsWith("SNAPSHOT_MALFORMED: ");
     assertThat(rejected.err()).startsWith("SNAPSHOT_MALFORMED: ");
-    assertThat(restored.err()).contains("Permissions are as of the backup.", "tokens were dropped");
+    assertThat(restored.err())
+        .contains("Permissions are as of the backup.", "tokens were dropped", "needs a new backup");
     assertThat(readWith(revoked)).isEqualTo(401);
     assertThat(TestDirectories.filesContaining("fired", node.data))
         .as("files from which the token's row could be replayed")

@@ -100,7 +100,7 @@ class FormatsPageTest {
                 new Register(KeyFixtures.registration(KeyFixtures.STORAGE, 2)))));
 
     // These rows never exist all at once, and a restore holds other commands back.
-    Stream.of("state", "batch|", "batches", "envelopes", "taken", "cursor", "fence")
+    Stream.of("state", "batch|", "batches", "envelopes", "taken", "cursor", "kept", "fence")
         .forEach(table -> state.putCounter("!restore-" + table, 1));
     Stream.of("!restored", "!predecessors", "!successor").forEach(key -> state.putCounter(key, 1));
     String layouts = String.join("\n", layoutsLinkedFrom(page()));

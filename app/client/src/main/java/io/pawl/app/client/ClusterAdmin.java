@@ -5,12 +5,15 @@ import com.google.errorprone.annotations.CheckReturnValue;
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.KeyApi;
 import io.pawl.app.api.error.ClusterError;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 
 /** Manages the cluster itself: its members, writers, initialization, recovery and backups. */
 @CheckReturnValue
@@ -135,18 +138,30 @@ public final class ClusterAdmin {
         : initialize(Call.of("POST", BACKUP, new ClusterApi.InitRequest(keepTokens, denied)));
   }
 
+  /** What {@link #restore} does only on request. */
+  public enum RestoreOption {
+    /** Keeps the backup's tokens and secret IDs valid, including any that were revoked since. */
+    KEEP_TOKENS,
+    /** Destroys the transit key versions that cannot be kept, instead of refusing the restore. */
+    DESTROY_KEYS
+  }
+
   /**
    * Replaces all data of the running cluster with a backup, and returns once it serves again. The
-   * members, the key ring and every denial are kept.
+   * members, the key ring, the transit keys and every denial are kept.
    *
    * @param undo a new file for a backup with every write that was acknowledged before the restore
-   * @param keepTokens as for {@link #init(Path, boolean)}
    * @throws Fault {@code OUTCOME_UNKNOWN} if the restore may have been committed, in which case it
    *     finishes by itself. After any other failure, the data is unchanged
    */
-  public void restore(Path backup, Path undo, boolean keepTokens, RestoreListener listener)
+  public void restore(Path backup, Path undo, Set<RestoreOption> options, RestoreListener listener)
       throws IOException {
-    new LiveRestore(transport, listener).run(backup, undo, keepTokens);
+    if (!options.contains(RestoreOption.DESTROY_KEYS)
+        && ClusterVersion.V4.isAfter(status().toStatus().versions().supported())) {
+      throw CoreError.UPGRADE_REQUIRED.fault(
+          "Nothing was restored. This member's release destroys any transit key version that the backup lacks. Upgrade it, or accept that with --destroy-keys.");
+    }
+    new LiveRestore(transport, options, listener).run(backup, undo);
   }
 
   /**

@@ -7,6 +7,7 @@ import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.ClusterApi.RestoreStatus;
 import io.pawl.app.api.Problems;
 import io.pawl.app.api.error.ClusterError;
+import io.pawl.app.client.ClusterAdmin.RestoreOption;
 import io.pawl.app.client.RestoreListener.Step;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -15,18 +16,20 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /** Takes a running cluster through the steps of a restore (ADR 0090). */
-record LiveRestore(HttpTransport transport, RestoreListener listener) {
+record LiveRestore(HttpTransport transport, Set<RestoreOption> options, RestoreListener listener) {
   private static final String RESTORES = "/v1/cluster/restores";
 
   /** Well below the time after which the leader abandons a restore that makes no progress. */
   private static final long KEEP_ALIVE_SECONDS = 5;
 
-  void run(Path backup, Path undo, boolean keepTokens) throws IOException {
+  void run(Path backup, Path undo) throws IOException {
+    boolean keepTokens = options.contains(RestoreOption.KEEP_TOKENS);
     long length = Files.size(backup);
     String restore = RESTORES + "/" + begin(new ClusterApi.RestoreRequest(length, keepTokens));
     try {
@@ -67,7 +70,7 @@ record LiveRestore(HttpTransport transport, RestoreListener listener) {
    * the backup, so it ends if either that member or this client fails.
    */
   private void saveFrozen(String restore, Path undo) throws IOException {
-    post(restore + "?step=freeze");
+    step(restore, "freeze");
     ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     try {
       var unused =
@@ -82,7 +85,7 @@ record LiveRestore(HttpTransport transport, RestoreListener listener) {
 
   private void renewFreeze(String restore) {
     try {
-      post(restore + "?step=freeze");
+      step(restore, "freeze");
     } catch (Fault e) {
       // The next attempt may succeed. If the freeze has ended, the commit is refused.
     }
@@ -91,7 +94,7 @@ record LiveRestore(HttpTransport transport, RestoreListener listener) {
   /** Throws only if the restore is certainly not committed. */
   private void commit(String restore) {
     try {
-      post(restore + "?step=commit");
+      step(restore, "commit");
     } catch (Fault e) {
       // The response may have been lost. Only a restore that is not committed can be abandoned.
       if (e.sentinel() == ClusterError.RESTORE_INTERRUPTED || abandon(restore)) {
@@ -100,7 +103,9 @@ record LiveRestore(HttpTransport transport, RestoreListener listener) {
     }
   }
 
-  private void post(String target) {
+  private void step(String restore, String step) {
+    boolean destroyKeys = options.contains(RestoreOption.DESTROY_KEYS);
+    String target = "%s?step=%s&destroy_keys=%s".formatted(restore, step, destroyKeys);
     var unused = transport.readWithoutFailover(Api.WriteResponse.class, Call.of("POST", target));
   }
 

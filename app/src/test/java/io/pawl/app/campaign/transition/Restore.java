@@ -7,12 +7,14 @@ import io.pawl.app.campaign.check.Workload;
 import io.pawl.app.campaign.cluster.Machine;
 import io.pawl.app.campaign.cluster.Operator;
 import io.pawl.app.campaign.cluster.Testbed;
+import io.pawl.app.client.ClusterAdmin.RestoreOption;
 import io.pawl.app.client.PawlClient;
 import io.pawl.domain.fault.Fault;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A backup replaces the state. The usual workloads pause, so that the backup has all their writes,
@@ -71,7 +73,8 @@ public final class Restore implements Transition {
   private boolean tryRestore() {
     Path undo = cluster.newFile();
     try (PawlClient pawl = coordinator.http().withTimeout(TIMEOUT).pawlClient()) {
-      pawl.cluster().restore(backup, undo, /* keepTokens= */ true, (step, bytes, total) -> {});
+      pawl.cluster()
+          .restore(backup, undo, Set.of(RestoreOption.KEEP_TOKENS), (step, bytes, total) -> {});
       return true;
     } catch (Fault | IOException interrupted) {
       lastFailure = interrupted.toString();

@@ -82,7 +82,7 @@ final class LargeRestoreTest {
         .restore(
             backup,
             directory.resolve("undo"),
-            /* keepTokens= */ false,
+            Set.of(),
             (step, bytes, total) -> {
               if (begun.add(step)) {
                 System.out.printf("%s began after %s.%n", step, elapsed);

@@ -24,6 +24,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,6 +84,36 @@ final class LiveRestoreTest {
   }
 
   @Test
+  void a_restore_names_the_transit_keys_that_it_would_destroy_and_needs_an_option()
+      throws IOException {
+    try (TestCluster cluster = new TestCluster(directory, Kind.IN_PROCESS, "mvstore");
+        PawlClient pawl = cluster.client(0)) {
+      TestHttpClient http = cluster.member(0);
+      String ciphertext = encryptInNewMount(pawl, http);
+      Path backup = backUpAndChange(pawl);
+      var unused = encryptInNewMount(pawl, http);
+
+      Output refused = restore(http, backup, "undo", "--yes", "--force");
+
+      assertThat(refused.code()).isNotZero();
+      assertThat(refused.err())
+          .contains("Nothing was restored", "transit/keys/k (version 1)", "--destroy-keys");
+      assertThat(http.get(VALUE).body()).isEqualTo("later");
+
+      Output restored = restore(http, backup, "undo", "--yes", "--destroy-keys");
+
+      assertThat(restored.err()).contains("needs a new backup");
+      assertThat(pawl.transitCipher("transit", "k").decrypt(ciphertext)).containsExactly(7);
+    }
+  }
+
+  private static String encryptInNewMount(PawlClient pawl, TestHttpClient http) {
+    http.send("DELETE", "/v1/sys/mounts/transit", "");
+    pawl.vaultApi().write("sys/mounts/transit", Map.of("type", "transit"));
+    return pawl.transitCipher("transit", "k").encrypt(new byte[] {7});
+  }
+
+  @Test
   @Tag("faults")
   void the_cluster_keeps_its_members_and_one_that_was_down_catches_up() throws IOException {
     try (TestCluster cluster =
@@ -92,7 +124,8 @@ final class LiveRestoreTest {
       cluster.node(2).awaitAccepted();
       cluster.stop(2);
 
-      pawl.cluster().restore(backup, directory.resolve("undo"), false, (step, bytes, total) -> {});
+      pawl.cluster()
+          .restore(backup, directory.resolve("undo"), Set.of(), (step, bytes, total) -> {});
       pawl.put("secret/new", "acknowledged");
       cluster.stop(1);
       cluster.start(2);
@@ -120,7 +153,8 @@ final class LiveRestoreTest {
           };
       assertThatThrownBy(
               () ->
-                  pawl.cluster().restore(backup, directory.resolve("undo"), false, stopAfterCommit))
+                  pawl.cluster()
+                      .restore(backup, directory.resolve("undo"), Set.of(), stopAfterCommit))
           .isInstanceOf(CancellationException.class);
       TestDirectories.copy(cluster.node(0).data, directory.resolve("moved"));
       cluster.node(0).data = directory.resolve("moved");

@@ -58,6 +58,11 @@ public enum ClusterError implements Sentinel {
       Kind.CONFLICT,
       "The restore was interrupted before it changed anything.",
       "Run `pawl restore` again, against one member rather than a load balancer."),
+  RESTORE_DESTROYS_KEYS(
+      Kind.CONFLICT,
+      "The restore would destroy transit keys, and make their ciphertexts unreadable.",
+      "To recover single secrets instead, use `pawl backup get`. To accept the loss, add"
+          + " --destroy-keys and keep the file that the restore saves."),
   UPGRADE_BLOCKED(
       Kind.CONFLICT,
       "Not every member is known to support the new cluster version, so it was not raised.",

@@ -5,6 +5,10 @@ import static io.pawl.app.features.TestFeatures.TRANSIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.api.json.Json;
+import io.pawl.app.features.transit.state.TransitChange;
+import io.pawl.app.features.transit.state.TransitName;
+import io.pawl.app.features.transit.state.TransitTable;
+import io.pawl.app.features.transit.state.TransitVersion;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.http.InMemoryApi;
 import io.pawl.app.server.http.InMemoryApi.Client;
@@ -30,6 +34,7 @@ import io.pawl.ports.testkit.InMemoryKek;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,8 +54,11 @@ class TransitRestoreTest {
     original = encrypt();
   }
 
+  /** Loses the key, and gets it back from a backup. */
   private void restore() {
-    InMemoryRestore.run(api, InMemoryRestore.backUp(api), /* keepTokens= */ false);
+    Bytes backup = InMemoryRestore.backUp(api);
+    operator.send("DELETE", "sys/mounts/transit", "").expect(204);
+    InMemoryRestore.run(api, backup, /* keepTokens= */ false);
   }
 
   private String encrypt() {
@@ -163,6 +171,32 @@ class TransitRestoreTest {
     operator.send("DELETE", "transit/keys/k", "").expect(204);
 
     register(id, 0).expect(409, "EPOCH_ROLLBACK");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_restored_version_with_the_id_of_a_live_one_does_not_share_its_writers(
+      boolean deleteLiveFirst) {
+    DekId id = keyOf(original);
+    operator.post("transit/keys/k/config", "deletion_allowed", true).expect(200);
+    Bytes backup = InMemoryRestore.backUp(api);
+    TransitVersion old =
+        TransitTable.allVersions(api.states().get(0), Optional.empty()).items().get(0);
+    operator.send("DELETE", "transit/keys/k", "").expect(204);
+    TransitName live = new TransitName(old.name().mount(), "live");
+    api.commit(List.of(new TransitChange.Create(live, 0, old.material())));
+    operator.post("transit/keys/live/config", "deletion_allowed", true).expect(200);
+    register(id, 7).expect(200);
+
+    InMemoryRestore.run(api, backup, /* keepTokens= */ false);
+
+    if (deleteLiveFirst) {
+      operator.send("DELETE", "transit/keys/live", "").expect(204);
+    }
+    assertDecrypts(original);
+    assertDoesNotEncrypt(1);
+    operator.send("DELETE", "transit/keys/k", "").expect(204);
+    register(id, 0).expect(409, deleteLiveFirst ? "KEY_UNKNOWN" : "EPOCH_ROLLBACK");
   }
 
   private void rotateStorageKeyTo(DekId id) {

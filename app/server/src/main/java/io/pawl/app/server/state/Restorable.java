@@ -4,6 +4,7 @@ package io.pawl.app.server.state;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.Bytes;
+import java.util.Optional;
 
 /**
  * A slice that takes part in restoring a backup on a running cluster. Most need not, because their
@@ -20,6 +21,11 @@ public interface Restorable {
    * counters. Tables are cleared in key order, so a counter must sort before a row that survives.
    */
   void countRestored(Transaction tx, Bytes key, Bytes row);
+
+  /** Takes over some tables from the methods above, from cluster version 4. */
+  default Optional<Merge> merge() {
+    return Optional.empty();
+  }
 
   /** Called once every row has been replaced, just before the cluster serves again. */
   default void finishRestore(Transaction tx) {}

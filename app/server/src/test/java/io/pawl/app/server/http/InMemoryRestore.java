@@ -89,6 +89,12 @@ public final class InMemoryRestore {
     return api.operator.post(path + "?step=commit");
   }
 
+  /** Freezes and commits, even if that destroys transit keys. */
+  public Reply commitDestroyingKeys() {
+    api.operator.post(path + "?step=freeze&destroy_keys=true").expect(200);
+    return api.operator.post(path + "?step=commit&destroy_keys=true");
+  }
+
   public Reply abandon() {
     return api.operator.send("DELETE", path, "");
   }

@@ -14,6 +14,7 @@ import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -59,7 +60,7 @@ final class TransitKeyHandle {
   private CompletableFuture<Sealer> sealer(Unlocked material) {
     TransitVersion version = material.version();
     checkArgument(
-        TransitTable.acceptsWriters(context.state(), version.id()),
+        TransitTable.encrypts(context.state(), version),
         "Version %s was restored from a backup, so it only decrypts. Use the latest version.",
         version.number());
     return cipher.sealer(material, context);
@@ -86,10 +87,17 @@ final class TransitKeyHandle {
     return unlocked.computeIfAbsent(number, missing -> cipher.unlock(version(number), context));
   }
 
-  /** Looks up a version. Throws if it has been trimmed or deleted since the key was read. */
+  /**
+   * Looks up a version. Throws if it has been destroyed since the key was read, or if a restore has
+   * brought back only older ones.
+   */
   private TransitVersion version(long number) {
-    return TransitTable.version(context.state(), key.name(), number)
-        .orElseThrow(TransitKeyService::unknownKey);
+    Optional<TransitVersion> version = TransitTable.version(context.state(), key.name(), number);
+    checkArgument(
+        version.isPresent(),
+        "Version %s was destroyed. Only a backup that has it can bring it back.",
+        number);
+    return version.get();
   }
 
   private void zero() {

@@ -27,6 +27,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Encrypts and decrypts for clients. These are reads: each passes a barrier, and none writes to the
@@ -36,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * if its supplier throws. Any other failure fails the batch.
  */
 public record TransitService(TransitCipher cipher, Entropy entropy) {
+  private static final Logger LOG = LoggerFactory.getLogger(TransitService.class);
   private static final Set<Sentinel> ITEM_FAULTS =
       Set.of(CoreError.INPUT_MALFORMED, CoreError.INTEGRITY);
 
@@ -63,7 +66,8 @@ public record TransitService(TransitCipher cipher, Entropy entropy) {
             key -> each(items, key::encrypt))
         .withPrerequisite(
             context ->
-                createIfMissing(path, context).thenCompose(key -> rotateIfRestored(key, context)));
+                createIfMissing(path, context)
+                    .thenCompose(key -> rotateIfRestored(path, key, context)));
   }
 
   public Operation<List<Outcome<Bytes>>> decrypt(
@@ -83,7 +87,7 @@ public record TransitService(TransitCipher cipher, Entropy entropy) {
             path,
             path.permission("rewrap/%s", Capability.UPDATE),
             key -> each(items, key::rewrap))
-        .withPrerequisite(context -> rotateIfRestored(path.existing(context), context));
+        .withPrerequisite(context -> rotateIfRestored(path, path.existing(context), context));
   }
 
   /**
@@ -107,7 +111,7 @@ public record TransitService(TransitCipher cipher, Entropy entropy) {
               return key.encrypt(bits.with(secret))
                   .thenApply(wrapped -> new DataKey(revealed, wrapped));
             })
-        .withPrerequisite(context -> rotateIfRestored(path.existing(context), context));
+        .withPrerequisite(context -> rotateIfRestored(path, path.existing(context), context));
   }
 
   /** A read that looks up a key, works with it, and zeroes its material. */
@@ -146,7 +150,8 @@ public record TransitService(TransitCipher cipher, Entropy entropy) {
   }
 
   /** Adds a version if the latest one was restored from a backup, and so only decrypts. */
-  private CompletableFuture<Void> rotateIfRestored(TransitKey key, Context.Prerequisite context) {
+  private CompletableFuture<Void> rotateIfRestored(
+      TransitKeyPath path, TransitKey key, Context.Prerequisite context) {
     Optional<DekId> restored = TransitTable.latestIfRestored(context.state(), key);
     if (restored.isEmpty()) {
       return completedFuture(null);
@@ -155,7 +160,15 @@ public record TransitService(TransitCipher cipher, Entropy entropy) {
         .generate(key.name(), context)
         .thenCompose(
             material -> context.commit(new TransitChange.Rotate(key.name(), restored, material)))
-        .thenAccept(done -> {});
+        .thenAccept(
+            done -> {
+              if (done.version() > 0) {
+                LOG.warn(
+                    "Rotated {} to version {} after a restore or a recovery. No backup has that version, so take a new one with `pawl backup create`.",
+                    path,
+                    done.version());
+              }
+            });
   }
 
   /** Processes one item after another, because a context is not thread-safe. */

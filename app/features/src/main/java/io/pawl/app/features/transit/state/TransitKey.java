@@ -81,6 +81,18 @@ public record TransitKey(
         autoRotatePeriod);
   }
 
+  /** Extends the range of versions to cover those of another key, which may leave a gap. */
+  TransitKey withVersionsOf(TransitKey other) {
+    return new TransitKey(
+        name,
+        Math.max(latestVersion, other.latestVersion),
+        Math.min(minAvailableVersion, other.minAvailableVersion),
+        minDecryptionVersion,
+        minEncryptionVersion,
+        deletionAllowed,
+        autoRotatePeriod);
+  }
+
   /** The result may not be {@linkplain #isConsistent consistent}. */
   public TransitKey with(Update update) {
     return new TransitKey(

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.transit.state;
 
+import io.pawl.app.server.state.Merge;
 import io.pawl.app.server.state.Reencryptable;
 import io.pawl.app.server.state.mount.MountData;
 import io.pawl.app.server.state.mount.MountType;
 import io.pawl.app.server.state.mount.Mountable;
+import io.pawl.app.server.state.restore.ClientKeyOwner;
+import io.pawl.app.server.state.restore.RestoreTable;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Schema;
@@ -25,7 +28,7 @@ import java.util.stream.Stream;
 
 /** Transit keys. Each version is stored in an envelope, and has writers of its own. */
 public final class TransitSlice
-    implements Slice, Mountable, MountData.Owner, KeyOwner, Reencryptable {
+    implements Slice, Mountable, MountData.Owner, KeyOwner, ClientKeyOwner, Reencryptable {
   public static final MountType TYPE = MountType.engine(3, "transit", ClusterVersion.INITIAL);
 
   @Override
@@ -42,7 +45,24 @@ public final class TransitSlice
 
   @Override
   public void finishRestore(Transaction tx) {
-    TransitTable.markRestored(tx);
+    if (!RestoreTable.isMerging(tx)) {
+      TransitTable.markRestored(tx);
+    }
+  }
+
+  @Override
+  public Optional<Merge> merge() {
+    return Optional.of(new TransitMerge());
+  }
+
+  @Override
+  public Bytes versionTable() {
+    return TransitTable.VERSIONS;
+  }
+
+  @Override
+  public ClientKeyOwner.KeyVersion versionIn(Bytes row) {
+    return Rows.parse(row, TransitCodec::readVersion).identity();
   }
 
   @Override

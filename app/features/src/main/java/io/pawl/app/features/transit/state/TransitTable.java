@@ -27,7 +27,7 @@ import java.util.Optional;
  *                                             | slot u16 of each writer that has registered
  * "!transit-bytes|" mount u64                 u64, the size of the mount's keys and versions
  * "!transit-count|" dek_id u32                u64, the number of versions under a storage key
- * "!transit-restored"                         u64, the revision of the last restore
+ * "!transit-restored"                         u64, the revision up to which versions only decrypt
  * name                                        mount u64 | name
  * </pre>
  */
@@ -35,6 +35,7 @@ public final class TransitTable {
   /** About 50,000 versions, or 30,000 keys with one version each. */
   static final long MAX_BYTES_PER_MOUNT = 8L << 20;
 
+  static final Bytes NAMESPACE = Bytes.utf8("!transit-");
   static final Bytes KEYS = Bytes.utf8("!transit-key|");
   static final Bytes VERSIONS = Bytes.utf8("!transit-version|");
   private static final Bytes IDS = Bytes.utf8("!transit-id|");
@@ -96,18 +97,33 @@ public final class TransitTable {
    * Whether writers may register under this id. A version from a backup only decrypts, because the
    * backup may lack its latest epochs.
    */
-  public static boolean acceptsWriters(State state, DekId id) {
+  static boolean acceptsWriters(State state, DekId id) {
     return state
         .get(withId(IDS, id))
         .filter(row -> Rows.number(row.prefix(Long.BYTES)) > state.counter(RESTORED))
         .isPresent();
   }
 
+  /** Whether a version may encrypt, which one from a backup may not. */
+  public static boolean encrypts(State state, TransitVersion version) {
+    return version.revision() > state.counter(RESTORED) && idRowOf(state, version).isPresent();
+  }
+
+  /**
+   * The row of a version's id, unless another version owns it. Ids are random, so a version that is
+   * merged from a backup can have that of a live one.
+   */
+  private static Optional<Bytes> idRowOf(State state, TransitVersion version) {
+    return state
+        .get(withId(IDS, version.id()))
+        .filter(row -> Rows.number(row.prefix(Long.BYTES)) == version.revision());
+  }
+
   /** The id of the key's latest version, if that only decrypts. The key then needs a new one. */
   public static Optional<DekId> latestIfRestored(State state, TransitKey key) {
     return version(state, key.name(), key.latestVersion())
-        .map(TransitVersion::id)
-        .filter(id -> !acceptsWriters(state, id));
+        .filter(latest -> !encrypts(state, latest))
+        .map(TransitVersion::id);
   }
 
   static void markRestored(Transaction tx) {
@@ -132,7 +148,9 @@ public final class TransitTable {
   }
 
   static void add(Transaction tx, TransitVersion version) {
-    tx.put(withId(IDS, version.id()), Rows.u64(version.revision()));
+    if (!hasId(tx, version.id())) {
+      tx.put(withId(IDS, version.id()), Rows.u64(version.revision()));
+    }
     write(tx, version);
   }
 
@@ -156,7 +174,11 @@ public final class TransitTable {
   /** Removes a key with all its versions. */
   static void remove(Transaction tx, TransitKey key) {
     removeVersionsBelow(tx, key, key.latestVersion() + 1);
-    tx.removeCounted(KEYS.concat(key.name().toBytes()), sizeKey(key.name().mount()));
+    removeWithoutVersions(tx, key.name());
+  }
+
+  static void removeWithoutVersions(Transaction tx, TransitName name) {
+    tx.removeCounted(KEYS.concat(name.toBytes()), sizeKey(name.mount()));
   }
 
   static void removeVersionsBelow(Transaction tx, TransitKey key, long end) {
@@ -167,18 +189,18 @@ public final class TransitTable {
 
   /** Removes a version and its writers: no nonce can repeat under a key that no longer exists. */
   private static void remove(Transaction tx, TransitVersion version) {
-    Bytes idKey = withId(IDS, version.id());
-    Bytes slots = tx.get(idKey).orElseThrow().suffix(Long.BYTES);
-    // Only a restored version can have the id of a key in the ring, whose writers must stay.
-    if (acceptsWriters(tx, version.id()) || KeyTable.get(tx, version.id()).isEmpty()) {
-      WriterTable.remove(
-          tx,
-          version.id(),
-          Rows.parse(slots, in -> in.listToEnd(each -> new NodeSlot(each.u16("slot")))));
-    }
-    tx.remove(idKey);
+    idRowOf(tx, version).ifPresent(row -> removeId(tx, version.id(), row.suffix(Long.BYTES)));
     tx.removeCounted(versionKey(version.name(), version.number()), sizeKey(version.name().mount()));
     tx.add(withId(COUNTS, version.material().storageKey()), -1);
+  }
+
+  private static void removeId(Transaction tx, DekId id, Bytes slots) {
+    // Only a restored version can have the id of a key in the ring, whose writers must stay.
+    if (acceptsWriters(tx, id) || KeyTable.get(tx, id).isEmpty()) {
+      WriterTable.remove(
+          tx, id, Rows.parse(slots, in -> in.listToEnd(each -> new NodeSlot(each.u16("slot")))));
+    }
+    tx.remove(withId(IDS, id));
   }
 
   static void purgeVersion(Transaction tx, Bytes rowKey) {

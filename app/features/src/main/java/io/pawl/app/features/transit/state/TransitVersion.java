@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.transit.state;
 
+import io.pawl.app.server.state.restore.ClientKeyOwner;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
@@ -10,11 +11,22 @@ import io.pawl.domain.seal.KeyBinding;
 /**
  * One version of a transit key.
  *
- * @param revision the revision that added it. Unlike a number or an id, it is never used again
+ * @param revision the revision that added it. Unlike a number or an id, it is never used again. 0
+ *     if the version was merged from a backup
  */
 public record TransitVersion(TransitName name, long number, long revision, KeyMaterial material) {
   public DekId id() {
     return material.id();
+  }
+
+  ClientKeyOwner.KeyVersion identity() {
+    return new ClientKeyOwner.KeyVersion(
+        name.mount(), name.value(), number, id(), material.createdAt());
+  }
+
+  /** This version with a revision that precedes every restore, so that it accepts no writers. */
+  TransitVersion decryptOnly() {
+    return new TransitVersion(name, number, 0, material);
   }
 
   public BoundEnvelope envelope() {

@@ -7,7 +7,6 @@ import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
 import io.pawl.app.server.service.restore.RestoreService;
-import io.pawl.app.server.state.restore.RestoreChange.Action;
 import io.pawl.domain.fault.CoreError;
 
 /** {@code /v1/cluster/restores}: replaces the state of a running cluster. */
@@ -25,14 +24,14 @@ public record RestoreRoutes(RestoreService restores) {
             restores
                 .upload(id(call), call.number("from").orElse(0L), call.body())
                 .map(Response::done));
-    routes.post("/v1/cluster/restores/*?step=freeze", step(Action.FREEZE));
-    routes.post("/v1/cluster/restores/*?step=commit", step(Action.COMMIT));
-    routes.delete("/v1/cluster/restores/*", step(Action.ABANDON));
+    routes.post(
+        "/v1/cluster/restores/*?step=freeze",
+        call -> restores.freeze(id(call), call.isTrue("destroy_keys")).map(Response::done));
+    routes.post(
+        "/v1/cluster/restores/*?step=commit",
+        call -> restores.commit(id(call), call.isTrue("destroy_keys")).map(Response::done));
+    routes.delete("/v1/cluster/restores/*", call -> restores.abandon(id(call)).map(Response::done));
     routes.get("/v1/cluster/restores/*", call -> restores.status(id(call)).map(Response::json));
-  }
-
-  private Routes.Handler step(Action action) {
-    return call -> restores.step(id(call), action).map(Response::done);
   }
 
   private static long id(Call call) {

@@ -5,7 +5,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.math.LongMath.saturatedAdd;
 import static com.google.common.math.LongMath.saturatedMultiply;
 
-import com.google.common.base.Ascii;
 import io.pawl.app.api.ClusterApi.RestoreStatus;
 import io.pawl.app.api.ClusterApi.RestoreStatus.Outcome;
 import io.pawl.app.api.DiskSpace;
@@ -24,6 +23,7 @@ import io.pawl.app.server.state.restore.RestoreTable;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.error.LogError;
 import io.pawl.ports.error.StoreError;
@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,11 +131,57 @@ public final class RestoreService implements AutoCloseable {
         .certificateOnly();
   }
 
-  public Operation<Done> step(long id, Action action) {
-    return Operation.proposing(
-            "restore." + Ascii.toLowerCase(action.name()),
+  /** Stops writes, or renews the freeze. A restore whose commit would be refused stops none. */
+  public Operation<Done> freeze(long id, boolean destroyKeys) {
+    return step(
+            "restore.freeze",
+            state -> {
+              boolean isFirst =
+                  RestoreTable.current(state)
+                      .filter(it -> it.id() == id && it.phase() == Restore.Phase.STAGED)
+                      .isPresent();
+              if (isFirst && !destroyKeys) {
+                new KeyComparison(state).requireNoLoss();
+              }
+              return new RestoreChange.Step(id, Action.FREEZE);
+            })
+        .withResources(Long.toString(id));
+  }
+
+  /** Commits a frozen restore, unless that would destroy a client's key without consent. */
+  public Operation<Done> commit(long id, boolean destroyKeys) {
+    return step(
+            "restore.commit",
+            state -> {
+              // Refuses a restore that is not frozen yet, because its keys can still change.
+              StateMachine.dryRun(state, new RestoreChange.Step(id, Action.COMMIT))
+                  .result()
+                  .toResult()
+                  .orThrow();
+              KeyComparison keys = new KeyComparison(state);
+              if (!destroyKeys) {
+                keys.requireNoLoss();
+              }
+              return keys.commit(id);
+            })
+        .withResources(Long.toString(id), destroyKeys ? "may destroy keys" : "keeps keys");
+  }
+
+  private static Operation<Done> step(String name, Function<State, RestoreChange> prepare) {
+    return Operation.readThenWrite(
+            name,
             Permission.OPERATOR,
-            new RestoreChange.Step(id, action))
+            context ->
+                context
+                    .blocking(() -> prepare.apply(context.unguardedState()))
+                    .thenCompose(context::propose)
+                    .thenApply(Result::orThrow))
+        .certificateOnly();
+  }
+
+  public Operation<Done> abandon(long id) {
+    return Operation.proposing(
+            "restore.abandon", Permission.OPERATOR, new RestoreChange.Step(id, Action.ABANDON))
         .withResources(Long.toString(id))
         .certificateOnly();
   }

@@ -5,11 +5,13 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static io.pawl.domain.machine.CommandHeader.requireVersion2;
 
 import io.pawl.app.server.state.AccessRefusal;
+import io.pawl.app.server.state.Merge;
 import io.pawl.app.server.state.Restorable;
 import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.Sweepable;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.mount.MountCodec;
+import io.pawl.app.server.state.mount.MountMerge;
 import io.pawl.app.server.state.mount.MountTable;
 import io.pawl.app.server.state.mount.MountType;
 import io.pawl.app.server.state.mount.Mountable;
@@ -88,6 +90,11 @@ public final class AccessSlice implements Slice, Rules.Owner, Sweepable, Restora
   @Override
   public void countRestored(Transaction tx, Bytes key, Bytes row) {
     PolicyTable.count(tx, key, row);
+  }
+
+  @Override
+  public Optional<Merge> merge() {
+    return Optional.of(new MountMerge());
   }
 
   @Override

@@ -28,8 +28,8 @@ public final class MountTable {
 
   public static final Bytes MOUNTS = Bytes.utf8("!mount|");
 
-  private static final Bytes COUNTS = Bytes.utf8("!mount-count|");
-  private static final Bytes REMOVED = Bytes.utf8("!mount-removed|");
+  static final Bytes COUNTS = Bytes.utf8("!mount-count|");
+  static final Bytes REMOVED = Bytes.utf8("!mount-removed|");
 
   private MountTable() {}
 
@@ -53,7 +53,7 @@ public final class MountTable {
     return get(state, path).filter(mount -> mount.id() == id);
   }
 
-  private static Optional<Mount> initial(State state) {
+  static Optional<Mount> initial(State state) {
     for (Mountable slice : state.slices().implementing(Mountable.class)) {
       if (slice.initialMount().isPresent()) {
         return slice.initialMount();
@@ -151,11 +151,11 @@ public final class MountTable {
     }
   }
 
-  private static Bytes key(String path) {
+  static Bytes key(String path) {
     return MOUNTS.concat(Bytes.utf8(path));
   }
 
-  private static Optional<Mount> decode(Bytes row, Slices slices) {
+  static Optional<Mount> decode(Bytes row, Slices slices) {
     return row.isEmpty()
         ? Optional.empty()
         : Optional.of(Rows.parse(row, in -> MountCodec.read(in, slices)));

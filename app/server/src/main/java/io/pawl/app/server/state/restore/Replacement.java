@@ -2,6 +2,7 @@
 package io.pawl.app.server.state.restore;
 
 import com.google.common.collect.Comparators;
+import io.pawl.app.server.state.Merge;
 import io.pawl.app.server.state.Restorable;
 import io.pawl.app.server.state.restore.Restore.Phase;
 import io.pawl.domain.machine.Transaction;
@@ -49,13 +50,14 @@ final class Replacement {
    * Clears tables up to the end of the first full page, and returns where to continue, if at all.
    */
   private static Optional<Bytes> clearPage(Transaction tx, Bytes cursor) {
+    List<Long> keptMounts = RestoreTable.keptMounts(tx);
     for (Table table : tx.slices().tables()) {
       Bytes prefix = table.prefix();
       Bytes from = Comparators.max(prefix, cursor);
       if (table.content() != Table.Content.CLUSTER && from.startsWith(prefix)) {
         Page<Row> page =
             tx.page(prefix, from, Page.MAX_ITEMS, (rest, row) -> new Row(prefix.concat(rest), row));
-        page.items().forEach(row -> removeUnlessItSurvives(tx, row));
+        page.items().forEach(row -> removeUnlessItSurvives(tx, row, keptMounts));
         if (page.hasMore()) {
           return page.next(last -> Rows.successor(last.key()));
         }
@@ -64,8 +66,12 @@ final class Replacement {
     return Optional.empty();
   }
 
-  private static void removeUnlessItSurvives(Transaction tx, Row row) {
-    if (slices(tx).stream().anyMatch(slice -> slice.survivesRestore(row.key(), row.value()))) {
+  private static void removeUnlessItSurvives(Transaction tx, Row row, List<Long> keptMounts) {
+    Optional<Merge> merge = mergeOf(tx, row);
+    if (merge.isPresent()) {
+      merge.get().clear(tx, row.key(), row.value(), keptMounts);
+    } else if (slices(tx).stream()
+        .anyMatch(slice -> slice.survivesRestore(row.key(), row.value()))) {
       count(tx, row);
     } else {
       tx.remove(row.key());
@@ -81,11 +87,21 @@ final class Replacement {
     }
     for (Row row : batch.get()) {
       boolean hasSurvivor = tx.get(row.key()).isPresent();
-      if (!hasSurvivor) {
+      Optional<Merge> merge = mergeOf(tx, row);
+      if (merge.isPresent()) {
+        merge.get().load(tx, row.key(), row.value());
+      } else if (!hasSurvivor) {
         tx.put(row.key(), row.value());
         count(tx, row);
       }
     }
+  }
+
+  private static Optional<Merge> mergeOf(Transaction tx, Row row) {
+    return slices(tx).stream()
+        .flatMap(slice -> slice.merge().stream())
+        .filter(merge -> merge.covers(row.key()) && RestoreTable.isMerging(tx))
+        .findFirst();
   }
 
   private static void count(Transaction tx, Row row) {

@@ -38,6 +38,7 @@ import java.util.function.Function;
  *           stage 2   id u64 | number u64 | is_last u8 | [backup_revision u64]
  *                     | rows, each: key_len u32 | key | row_len u32 | row
  *           step 3    id u64 | action u8: freeze 1, commit 2, abandon 3, advance 4
+ *           merge 4   id u64 | id u64 of each kept mount; from cluster version 4
  * </pre>
  */
 public sealed interface RestoreChange extends Command {
@@ -221,6 +222,30 @@ public sealed interface RestoreChange extends Command {
     }
   }
 
+  /**
+   * Commits a restore that keeps some live mounts, and merges their keys with those of the backup.
+   *
+   * @param keptMounts must have been compared with the backup while the restore was frozen
+   */
+  record MergingCommit(long id, List<Long> keptMounts) implements RestoreChange {
+    @Override
+    public ClusterVersion since() {
+      return ClusterVersion.V4;
+    }
+
+    @Override
+    public StoredResult decide(Transaction tx) {
+      RestoreTable.keepMounts(tx, keptMounts);
+      return new Step(id, Action.COMMIT).decide(tx);
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) {
+      CommandHeader.write(out, OPCODE).u8(4).u64(id);
+      keptMounts.forEach(out::u64);
+    }
+  }
+
   /** Takes a step unless the restore has been committed or abandoned. */
   private static StoredResult ifUndecided(
       Transaction tx, long id, Function<Restore, StoredResult> step) {
@@ -247,6 +272,7 @@ public sealed interface RestoreChange extends Command {
       case 3 ->
           new Step(
               in.u64("id"), Restore.readConstant(in, "action", Action.values(), it -> it.code));
+      case 4 -> new MergingCommit(in.u64("id"), RestoreTable.readMounts(in));
       default -> throw CoreError.ENTRY_MALFORMED.fault("Unknown restore change %s.", kind);
     };
   }

@@ -9,6 +9,7 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.Table;
+import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.Optional;
  * "!restore-envelopes"          u64, the number of envelopes in them
  * "!restore-taken"              u64, the number of batches that were loaded or discarded
  * "!restore-cursor"             the key at which clearing continues
+ * "!restore-kept"               id u64 of each live mount that is kept; absent unless merging
  * "!restored"                   u64, the id of the last restore that was committed
  * </pre>
  */
@@ -34,12 +36,13 @@ public final class RestoreTable {
   static final Bytes ENVELOPES = Bytes.utf8("!restore-envelopes");
   static final Bytes LAST_COMMITTED = Bytes.utf8("!restored");
 
+  private static final Bytes KEPT = Bytes.utf8("!restore-kept");
   private static final Bytes STATE = Bytes.utf8("!restore-state");
   private static final Bytes BATCHES = Bytes.utf8("!restore-batch|");
   private static final Bytes STAGED = Bytes.utf8("!restore-batches");
   private static final Bytes TAKEN = Bytes.utf8("!restore-taken");
 
-  /** The single rows that exist only during a restore. */
+  /** The single rows that track the progress of every restore. */
   private static final List<Bytes> PROGRESS = List.of(STATE, STAGED, ENVELOPES, TAKEN, CURSOR);
 
   private RestoreTable() {}
@@ -50,6 +53,7 @@ public final class RestoreTable {
         Table.of(STATE, Restore::read),
         Table.of(BATCHES, in -> Row.readAll(in).size() + " staged rows"),
         new Table(CURSOR, (key, row) -> row.length() + " bytes"),
+        Table.of(KEPT, RestoreTable::readMounts),
         Table.ofNumbers(STAGED),
         Table.ofNumbers(ENVELOPES),
         Table.ofNumbers(TAKEN),
@@ -71,6 +75,30 @@ public final class RestoreTable {
 
   public static long batchesTaken(State state) {
     return state.counter(TAKEN);
+  }
+
+  /** The rows of a batch, in key order. None if it has been loaded or discarded. */
+  public static List<Row> batch(State state, long number) {
+    return state.get(batchKey(number), Row::readAll).orElse(List.of());
+  }
+
+  /** Whether the restore was committed by a {@link RestoreChange.MergingCommit}. */
+  public static boolean isMerging(State state) {
+    return state.get(KEPT).isPresent();
+  }
+
+  static List<Long> keptMounts(State state) {
+    return state.get(KEPT, RestoreTable::readMounts).orElse(List.of());
+  }
+
+  static void keepMounts(Transaction tx, List<Long> mounts) {
+    ByteWriter out = new ByteWriter();
+    mounts.forEach(out::u64);
+    tx.put(KEPT, out.toBytes());
+  }
+
+  static List<Long> readMounts(ByteReader in) {
+    return in.listToEnd(each -> each.u64("mount"));
   }
 
   /** Why this state serves no client, if a restore is replacing it. Anyone may read it. */
@@ -135,6 +163,10 @@ public final class RestoreTable {
   /** Removes what is left of a restore whose batches have all been taken. */
   static void end(Transaction tx) {
     PROGRESS.forEach(tx::remove);
+    // Even removing an absent row changes the digest, which must match that of cluster version 3.
+    if (isMerging(tx)) {
+      tx.remove(KEPT);
+    }
   }
 
   private static Bytes batchKey(long number) {

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.service.restore;
+
+import static java.util.stream.Collectors.toMap;
+
+import com.google.common.collect.Iterators;
+import com.google.common.collect.Maps;
+import com.google.common.collect.PeekingIterator;
+import io.pawl.app.api.error.ClusterError;
+import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.mount.MountMerge;
+import io.pawl.app.server.state.mount.MountTable;
+import io.pawl.app.server.state.restore.ClientKeyOwner;
+import io.pawl.app.server.state.restore.ClientKeyOwner.KeyVersion;
+import io.pawl.app.server.state.restore.RestoreChange;
+import io.pawl.app.server.state.restore.Row;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.row.Page;
+import io.pawl.domain.row.Rows;
+import io.pawl.domain.wire.Bytes;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Compares the live {@linkplain ClientKeyOwner keys of clients} with a staged backup. No mount or
+ * key changes between the freeze and the commit, so a comparison of a frozen restore still holds
+ * when its commit is applied. Scans the store.
+ */
+final class KeyComparison {
+  private final State state;
+  private final StagedRows backup;
+  private final List<ClientKeyOwner> owners;
+  private final boolean canMerge;
+  private final Map<Long, Mount> liveMounts;
+  private final List<Long> compatibleMounts;
+
+  KeyComparison(State state) {
+    this.state = state;
+    backup = new StagedRows(state);
+    owners = state.slices().implementing(ClientKeyOwner.class);
+    canMerge = state.clusterVersion().isAtLeast(ClusterVersion.V4);
+    List<Mount> live = MountTable.all(state).stream().filter(this::holdsKeys).toList();
+    liveMounts = Maps.uniqueIndex(live, Mount::id);
+    compatibleMounts =
+        MountMerge.compatible(state, live, this::stagedTable).stream().map(Mount::id).toList();
+  }
+
+  private boolean holdsKeys(Mount mount) {
+    return owners.stream().anyMatch(owner -> owner.mountTypes().contains(mount.type()));
+  }
+
+  private Map<Bytes, Bytes> stagedTable(Bytes prefix) {
+    return backup.table(prefix).collect(toMap(Row::key, Row::value));
+  }
+
+  /** The commit that keeps as much as the cluster version allows. */
+  RestoreChange commit(long id) {
+    return canMerge
+        ? new RestoreChange.MergingCommit(id, compatibleMounts)
+        : new RestoreChange.Step(id, RestoreChange.Action.COMMIT);
+  }
+
+  /** Throws a fault that names the versions which the {@link #commit} would destroy, if any. */
+  void requireNoLoss() {
+    LostKeys lost = new LostKeys();
+    owners.forEach(owner -> findLost(owner, lost));
+    if (!lost.isEmpty()) {
+      throw ClusterError.RESTORE_DESTROYS_KEYS.fault(
+          "The restore would destroy %s. %s",
+          lost,
+          canMerge
+              ? "The backup has another key or mount in their place."
+              : "To keep those that do not conflict with the backup, run `pawl upgrade` first.");
+    }
+  }
+
+  /** Walks the live and the staged versions side by side, so that neither must fit in memory. */
+  private void findLost(ClientKeyOwner owner, LostKeys lost) {
+    Bytes table = owner.versionTable();
+    PeekingIterator<Row> staged = Iterators.peekingIterator(backup.table(table).iterator());
+    Page.<Row>all(last -> livePage(table, last))
+        .flatMap(List::stream)
+        .forEachOrdered(
+            row -> {
+              KeyVersion live = owner.versionIn(row.value());
+              Mount mount = liveMounts.get(live.mount()); // Null if it has been removed.
+              if (mount != null
+                  && !survives(live, advanceTo(staged, row.key()).map(owner::versionIn))) {
+                lost.add(mount.path() + "keys/" + live.name(), live.number());
+              }
+            });
+  }
+
+  private boolean survives(KeyVersion live, Optional<KeyVersion> staged) {
+    return compatibleMounts.contains(live.mount()) && staged.map(live::equals).orElse(canMerge);
+  }
+
+  private Page<Row> livePage(Bytes table, Optional<Row> after) {
+    Bytes from = after.map(row -> Rows.successor(row.key())).orElse(table);
+    return state.page(table, from, Page.MAX_ITEMS, (rest, row) -> new Row(table.concat(rest), row));
+  }
+
+  /** Consumes the rows up to a key, and returns the one with that key. */
+  private static Optional<Bytes> advanceTo(PeekingIterator<Row> rows, Bytes key) {
+    while (rows.hasNext() && rows.peek().key().compareTo(key) <= 0) {
+      Row row = rows.next();
+      if (row.key().equals(key)) {
+        return Optional.of(row.value());
+      }
+    }
+    return Optional.empty();
+  }
+}
