@@ -21,7 +21,7 @@ import java.util.UUID;
 /** Crash-safe file operations. They also work on a thread whose interrupt flag is set. */
 public final class DurableFile {
   /** Stale files with this suffix are deleted, so it must be one that users would not choose. */
-  private static final String TEMP_SUFFIX = ".pawl-tmp";
+  static final String TEMP_SUFFIX = ".pawl-tmp";
 
   private static final Set<OpenOption> CREATE_OPTIONS =
       Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);

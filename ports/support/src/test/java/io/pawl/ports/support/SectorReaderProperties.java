@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.support;
+
+import static io.pawl.ports.support.SectorReader.SECTOR_BYTES;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.constraints.Size;
+import net.jqwik.api.lifecycle.AfterProperty;
+
+final class SectorReaderProperties {
+  private static final int LAST_SECTOR = 5;
+
+  private final byte[] content = new byte[LAST_SECTOR * SECTOR_BYTES + 100];
+  private final Path directory;
+  private final Path file;
+
+  SectorReaderProperties() throws IOException {
+    new Random(1).nextBytes(content);
+    directory = Files.createTempDirectory("pawl-sectors");
+    file = Files.write(directory.resolve("file"), content);
+  }
+
+  /** Fails if the reader has left a file behind. */
+  @AfterProperty
+  void delete() throws IOException {
+    Files.delete(file);
+    Files.delete(directory);
+  }
+
+  private SectorReader open(IntPredicate sectorFails) throws IOException {
+    RandomAccessFile faulty =
+        new RandomAccessFile(file.toFile(), "r") {
+          @Override
+          public int read(byte[] target, int from, int length) throws IOException {
+            int start = (int) getFilePointer();
+            int last = (start + length - 1) / SECTOR_BYTES;
+            if (length > 0
+                && IntStream.rangeClosed(start / SECTOR_BYTES, last).anyMatch(sectorFails)) {
+              throw new IOException("Input/output error");
+            }
+            return super.read(target, from, length);
+          }
+        };
+    return new SectorReader(file, faulty, Duration.ZERO);
+  }
+
+  @Property(tries = 25)
+  void exactly_the_bad_sectors_are_replaced(
+      @ForAll @Size(max = 3) Set<@IntRange(max = LAST_SECTOR) Integer> bad,
+      @ForAll @IntRange(max = LAST_SECTOR * SECTOR_BYTES) int start)
+      throws IOException {
+    byte[] expected = content.clone();
+    for (int sector : bad) {
+      int end = Math.min((sector + 1) * SECTOR_BYTES, content.length);
+      Arrays.fill(expected, sector * SECTOR_BYTES, end, SectorReader.FILLER);
+    }
+
+    try (SectorReader in = open(bad::contains)) {
+      in.seek(start);
+
+      assertThat(in.readAllBytes()).isEqualTo(Arrays.copyOfRange(expected, start, content.length));
+      assertThat(in.hasBadSectorSince(start))
+          .isEqualTo(bad.stream().anyMatch(sector -> sector >= start / SECTOR_BYTES));
+    }
+  }
+
+  @Property
+  void a_transient_error_changes_nothing(
+      @ForAll @IntRange(max = LAST_SECTOR) int flaky,
+      @ForAll @IntRange(min = 1, max = SectorReader.RETRIES) int failures)
+      throws IOException {
+    AtomicInteger left = new AtomicInteger(failures);
+
+    try (SectorReader in = open(sector -> sector == flaky && left.getAndDecrement() > 0)) {
+      assertThat(in.readAllBytes()).isEqualTo(content);
+      assertThat(in.hasBadSectorSince(0)).isFalse();
+    }
+  }
+
+  @Example
+  void a_file_that_cannot_be_opened_has_no_bad_sector() {
+    Path missing = directory.resolve("missing");
+
+    assertThatThrownBy(() -> SectorReader.readAll(missing)).isInstanceOf(NoSuchFileException.class);
+    assertThat(SectorReader.findBadSector(missing)).isEmpty();
+    assertThat(SectorReader.findBadSector(directory)).isEmpty();
+  }
+}
