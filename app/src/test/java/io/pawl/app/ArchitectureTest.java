@@ -27,6 +27,7 @@ import io.pawl.app.cli.command.CliError;
 import io.pawl.app.features.jwt.io.NimbusJwtVerifier;
 import io.pawl.app.features.login.io.ProviderClient;
 import io.pawl.app.features.oidc.io.NimbusOidcProvider;
+import io.pawl.app.repair.DiagnosingEngine;
 import io.pawl.app.replica.BatchWriter;
 import io.pawl.app.replica.CachedStore;
 import io.pawl.app.replica.EncryptedStore;
@@ -131,6 +132,7 @@ class ArchitectureTest {
               GuardedStore.class,
               CachedStore.class,
               MonitoredStore.class,
+              DiagnosingEngine.class,
               EncryptedStore.class)
           .and()
           .doNotHaveFullyQualifiedName("io.pawl.app.demo.StoreTampering")

@@ -16,6 +16,7 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.Applier;
 import io.pawl.ports.LogCipher;
 import io.pawl.ports.error.LogError;
+import io.pawl.ports.error.StoreError;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -236,6 +237,9 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
         throw LogError.SNAPSHOT_MALFORMED.fault("It is from another history.");
       }
     } catch (Fault unusable) {
+      if (unusable.sentinel() == StoreError.STORE_UNAVAILABLE) {
+        throw unusable; // The snapshot may be intact.
+      }
       LOG.warn("Replacing the snapshot with a new one from the store. {}", unusable.detail());
       var unused = snapshotter.write();
     }

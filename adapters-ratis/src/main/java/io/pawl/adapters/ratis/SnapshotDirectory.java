@@ -14,6 +14,7 @@ import io.pawl.ports.Applier;
 import io.pawl.ports.error.KekError;
 import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.SectorReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -135,11 +136,21 @@ final class SnapshotDirectory implements StateMachineStorage {
       return;
     }
     Path file = snapshot.getFile().getPath();
-    boolean isChanged =
-        Files.notExists(file) || !digestOf(file, pace).equals(snapshot.getFile().getFileDigest());
+    boolean isChanged = Files.notExists(file) || !isIntact(snapshot.getFile(), pace);
     // A missing file is not damage if a newer snapshot has replaced it in the meantime.
     if (isChanged && snapshot.equals(latest)) {
       throw LogError.SNAPSHOT_MALFORMED.fault("The snapshot %s has changed on disk.", file);
+    }
+  }
+
+  private static boolean isIntact(FileInfo file, IntConsumer pace) throws IOException {
+    try {
+      return digestOf(file.getPath(), pace).equals(file.getFileDigest());
+    } catch (IOException e) {
+      if (SectorReader.findBadSector(file.getPath()).isPresent()) {
+        return false;
+      }
+      throw e;
     }
   }
 

@@ -2,8 +2,11 @@
 package io.pawl.adapters.ratis.patched;
 
 import com.google.common.base.Throwables;
+import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.error.LogError;
+import io.pawl.ports.support.SectorReader;
+import java.io.IOException;
 import java.nio.file.Path;
 import org.apache.ratis.protocol.exceptions.ChecksumException;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
@@ -35,9 +38,14 @@ record ReplicationSource(StateMachine stateMachine) {
   }
 
   /** Reports a failed read if it proves corruption. A read also fails if its entry was purged. */
-  void onReadFailure(RaftLogIOException failure) {
+  void onReadFailure(RaftLogIOException failure, StoredLog log) {
     if (Throwables.getCausalChain(failure).stream().anyMatch(ChecksumException.class::isInstance)) {
       stateMachine.event().notifyLogFailed(failure, null);
+    } else if (Throwables.getRootCause(failure).getClass() == IOException.class) {
+      // The JDK has no subclass for an error of the device.
+      SectorReader.findBadSector(log.directory().resolve(StoredLog.SEGMENT_DIRECTORY))
+          .map(file -> LogError.LOG_DAMAGED.fault(failure, "%s has a bad sector.", file))
+          .ifPresent(damage -> stateMachine.event().notifyLogFailed(damage, null));
     }
   }
 }

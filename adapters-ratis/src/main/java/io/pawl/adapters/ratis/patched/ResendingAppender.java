@@ -2,6 +2,7 @@
 package io.pawl.adapters.ratis.patched;
 
 import io.pawl.adapters.ratis.patched.reflect.AppendStream;
+import io.pawl.adapters.ratis.patched.reflect.LogHook;
 import io.pawl.adapters.ratis.patched.reflect.Signal;
 import io.pawl.adapters.ratis.timing.AppendWindow;
 import java.io.IOException;
@@ -310,7 +311,7 @@ final class ResendingAppender extends GrpcLogAppender {
     try {
       request = super.newAppendEntriesRequest(callId, heartbeat || holdsEntries);
     } catch (RaftLogIOException e) {
-      source.onReadFailure(e);
+      source.onReadFailure(e, LogHook.storedLog(getServer()));
       throw e;
     }
     if (request == null) {

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patched;
 
+import io.pawl.ports.support.SectorReader;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.security.MessageDigest;
 import java.util.UUID;
@@ -29,7 +28,7 @@ final class SnapshotReader implements Closeable {
   private final FileInfo file;
   private final int chunkSize;
   private final ReplicationSource source;
-  private final InputStream in;
+  private final SectorReader in;
   private int index;
   private long offset;
 
@@ -40,7 +39,7 @@ final class SnapshotReader implements Closeable {
     this.chunkSize = chunkSize;
     this.source = source;
     try {
-      this.in = Files.newInputStream(file.getPath());
+      this.in = SectorReader.open(file.getPath());
     } catch (NoSuchFileException e) {
       source.onMissing(snapshot);
       throw e;
@@ -58,6 +57,7 @@ final class SnapshotReader implements Closeable {
     boolean isLast = offset + data.length == file.getFileSize();
     digest.update(data);
     if (isTruncated
+        || in.hasBadSectorSince(offset)
         || (isLast && !MD5Hash.newInstance(digest.digest()).equals(file.getFileDigest()))) {
       throw source.onChanged(file.getPath());
     }

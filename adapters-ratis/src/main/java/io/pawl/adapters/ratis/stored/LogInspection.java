@@ -15,16 +15,19 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.SectorReader;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +41,8 @@ import org.slf4j.LoggerFactory;
  *   harmless: the         corruption: the         a torn write: nothing
  *   member has the state  entry is lost here      was acknowledged
  * </pre>
+ *
+ * <p>An entry in a bad sector counts as synced, because nothing shows that it is incomplete.
  */
 public final class LogInspection {
   /** Ratis syncs the log after at most this many entries. */
@@ -56,10 +61,15 @@ public final class LogInspection {
   /** The last defect found in each damaged segment, up to the first lost entry. */
   private final Map<Segment, String> flaws = new HashMap<>();
 
+  private final Set<Segment> withBadSector = new HashSet<>();
+
   private String latestFlaw = "";
 
   /** The highest index of any intact entry, usable or not. */
   private long highest = -1;
+
+  /** The highest index of any entry that a bad sector is known to hide. */
+  private long highestUnreadable = -1;
 
   /**
    * Intact, consecutive entries in one segment, and the offsets of their bytes. A run that starts
@@ -112,8 +122,18 @@ public final class LogInspection {
         if (isUsable && (end.state() != State.COMPLETE || isMisnamed(segment, last))) {
           recordFlaw(segment, end, last + 1);
         }
-      } while (end.state() != State.COMPLETE && reader.skipToIntactEntry());
+      } while (end.state() != State.COMPLETE && skipFlaw(reader, end));
     }
+  }
+
+  /** Moves on to the next intact entry. Returns false if there is none. */
+  private boolean skipFlaw(SegmentReader reader, End end) throws IOException {
+    long flawed = reader.nextIndex();
+    boolean hasMore = reader.skipToIntactEntry();
+    if (end.state() == State.UNREADABLE_ENTRY) {
+      highestUnreadable = Longs.max(highestUnreadable, flawed, reader.nextIndex() - 1);
+    }
+    return hasMore;
   }
 
   private boolean continuesUsable(Segment segment, long index) {
@@ -137,6 +157,9 @@ public final class LogInspection {
         end.reason().isEmpty() ? "Entry %s is cut short.".formatted(index) : end.reason();
     latestFlaw = "%s, at offset %s: %s".formatted(segment.file(), end.offset(), reason);
     flaws.put(segment, latestFlaw);
+    if (end.state().isUnreadable()) {
+      withBadSector.add(segment);
+    }
   }
 
   /** Returns the first index in the log once it is repaired, even if there is no such entry yet. */
@@ -151,7 +174,7 @@ public final class LogInspection {
 
   /** Returns the highest index that any evidence shows to have been synced. */
   private long synced() {
-    long synced = Math.max(mark.orElse(-1), highest - MAX_UNSYNCED_ENTRIES);
+    long synced = Longs.max(mark.orElse(-1), highest - MAX_UNSYNCED_ENTRIES, highestUnreadable);
     for (Segment segment : segments) {
       synced = Math.max(synced, segment.isOpen() ? segment.first() - 1 : segment.last());
     }
@@ -211,30 +234,35 @@ public final class LogInspection {
   }
 
   private void keepCutBytes(Segment segment, Optional<Run> run) throws IOException {
-    ByteSource content = MoreFiles.asByteSource(segment.file());
+    ByteSource content = ByteSource.wrap(SectorReader.readAll(segment.file()));
     ByteSource cut =
         ByteSource.concat(
             content.slice(0, run.map(Run::start).orElse(0L)),
             content.slice(run.map(Run::end).orElse(0L), content.size()));
     Path copy = log.discarded().keep(segment, cut);
-    boolean isTornWrite = segment.isOpen() && first() <= segment.first();
+    boolean isTornWrite =
+        segment.isOpen() && first() <= segment.first() && !withBadSector.contains(segment);
     LOG.warn(
         isTornWrite
             ? "Cutting off a torn write, which was never acknowledged. {} Its bytes are kept in {}."
-            : "Dropping corrupt entries that the store already holds. Check the disk. {} Their bytes are kept in {}.",
+            : "Dropping a damaged part of the log that this member does not need. Check the disk. {} Its bytes are kept in {}.",
         flaws.get(segment),
         copy);
   }
 
-  /** Cuts off a torn write in place, which needs no disk space. */
+  /**
+   * Cuts off a torn write in place, which needs no disk space. A file with a bad sector is
+   * replaced, so that it does not grow over that sector again.
+   */
   private void reduceTo(Run run) throws IOException {
     Path file = run.segment().file();
-    if (run.start() == 0) {
+    if (run.start() == 0 && !withBadSector.contains(run.segment())) {
       try (FileChannel channel = FileChannel.open(file, WRITE, NOFOLLOW_LINKS)) {
         channel.truncate(run.end()).force(true);
       }
     } else {
-      ByteSource entries = MoreFiles.asByteSource(file).slice(run.start(), run.end() - run.start());
+      long start = Math.max(run.start(), StoredLog.SEGMENT_HEADER.length());
+      ByteSource entries = MoreFiles.asByteSource(file).slice(start, run.end() - start);
       DurableFile.create(
           replacement(), StoredLog.SEGMENT_HEADER.concat(Bytes.wrap(entries.read())));
       Files.move(replacement(), file, ATOMIC_MOVE);

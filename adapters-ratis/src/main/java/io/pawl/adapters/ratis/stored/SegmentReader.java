@@ -3,6 +3,7 @@ package io.pawl.adapters.ratis.stored;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.pawl.ports.support.SectorReader;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
@@ -10,10 +11,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
@@ -47,13 +45,13 @@ final class SegmentReader implements Closeable {
 
   private static final int INDEX_TAG = LogEntryProto.INDEX_FIELD_NUMBER << 3;
 
-  private final FileChannel file;
+  private final SectorReader file;
   private final CRC32C checksum = new CRC32C();
   private long offset;
   private long nextIndex;
 
   SegmentReader(Path file, long firstIndex) throws IOException {
-    this.file = FileChannel.open(file, StandardOpenOption.READ);
+    this.file = SectorReader.open(file);
     this.nextIndex = firstIndex;
   }
 
@@ -61,7 +59,15 @@ final class SegmentReader implements Closeable {
     COMPLETE,
     /** The last entry was only partially written. */
     INCOMPLETE,
-    DAMAGED
+    DAMAGED,
+    /** A bad sector hides the next entry, or whether there is one. */
+    UNREADABLE_ENTRY,
+    /** All entries were read, but a bad sector follows them. */
+    UNREADABLE_PADDING;
+
+    boolean isUnreadable() {
+      return this == UNREADABLE_ENTRY || this == UNREADABLE_PADDING;
+    }
   }
 
   /**
@@ -83,20 +89,29 @@ final class SegmentReader implements Closeable {
 
   /** Visits the remaining entries. Another call resumes where this one stopped. */
   End read(Consumer<LogEntryProto> visitor) throws IOException {
-    InputStream bytes = Channels.newInputStream(file.position(offset));
+    file.seek(offset);
     DataInputStream in =
         new DataInputStream(
-            new CheckedInputStream(new BufferedInputStream(bytes, BUFFER_LENGTH), checksum));
+            new CheckedInputStream(new BufferedInputStream(file, BUFFER_LENGTH), checksum));
     Optional<End> end = offset == 0 ? readHeader(in) : Optional.empty();
     while (end.isEmpty()) {
       end = readEntry(in, visitor);
     }
-    return end.get();
+    return file.hasBadSectorSince(offset) ? unreadable() : end.get();
+  }
+
+  private End unreadable() throws IOException {
+    file.seek(offset);
+    return file.read() == 0
+        ? new End(State.UNREADABLE_PADDING, offset, "The padding has a bad sector.")
+        : new End(
+            State.UNREADABLE_ENTRY, offset, "Entry %s has a bad sector.".formatted(nextIndex));
   }
 
   /** After damage, moves on to the next entry that is intact. Returns false if there is none. */
   boolean skipToIntactEntry() throws IOException {
-    byte[] rest = Channels.newInputStream(file.position(offset)).readNBytes(MAX_SKIPPED_BYTES);
+    file.seek(offset);
+    byte[] rest = file.readNBytes(MAX_SKIPPED_BYTES);
     for (int start = 0; start < rest.length; start++) {
       long index = indexOfEntryAt(rest, start);
       if (index > nextIndex || (index == nextIndex && start > 0)) {

@@ -7,6 +7,7 @@ import io.pawl.adapters.ratis.stored.SegmentReader.End;
 import io.pawl.adapters.ratis.stored.SegmentReader.State;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.SectorReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -105,7 +106,7 @@ public record StoredLog(Path directory) {
   public Optional<StoredEntry> readConfiguration() throws IOException {
     Path file = configurationFile();
     return Files.exists(file) && Files.size(file) > 0
-        ? Optional.of(new StoredEntry(LogEntryProto.parseFrom(Files.readAllBytes(file))))
+        ? Optional.of(new StoredEntry(LogEntryProto.parseFrom(SectorReader.readAll(file))))
         : Optional.empty();
   }
 
@@ -196,7 +197,7 @@ public record StoredLog(Path directory) {
         previous = end.offset();
         end = reader.read(entries);
       }
-      if (end.state() == State.DAMAGED) {
+      if (end.state() == State.DAMAGED || end.state().isUnreadable()) {
         visitor.damaged(end.offset(), end.reason());
       } else if (!segment.isOpen() && reader.nextIndex() <= segment.last()) {
         visitor.damaged(

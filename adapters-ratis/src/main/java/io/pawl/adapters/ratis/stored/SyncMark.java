@@ -5,7 +5,7 @@ import com.google.common.primitives.Longs;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
-import java.io.FileInputStream;
+import io.pawl.ports.support.SectorReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ public record SyncMark(Path file) {
       return OptionalLong.empty();
     }
     byte[] content;
-    try (InputStream in = new FileInputStream(file.toFile())) {
+    try (InputStream in = SectorReader.open(file)) {
       content = in.readNBytes(LENGTH);
     }
     return content.length == LENGTH

@@ -6,11 +6,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.primitives.Longs;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.SectorReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Properties;
@@ -42,7 +42,7 @@ public record VoteFile(Path file) {
   public boolean isIntact() throws IOException {
     Properties properties = new Properties();
     String content;
-    try (InputStream in = Files.newInputStream(file)) {
+    try (InputStream in = SectorReader.open(file)) {
       content = new String(in.readNBytes(MAX_BYTES), UTF_8);
       properties.load(new StringReader(content));
     } catch (NoSuchFileException | IllegalArgumentException missingOrMalformed) {

@@ -12,6 +12,7 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.OwnerOnly;
+import io.pawl.ports.support.SectorReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -132,8 +133,8 @@ final class BackupSeries {
     List<Entry> files = all();
     Map<String, Entry> own = new LinkedHashMap<>();
     // Every byte is valid in this charset, so damage only makes a line match no file.
-    List<String> lines = Files.exists(ledger) ? Files.readAllLines(ledger, ISO_8859_1) : List.of();
-    for (String line : lines) {
+    String text = Files.exists(ledger) ? new String(SectorReader.readAll(ledger), ISO_8859_1) : "";
+    for (String line : text.lines().toList()) {
       files.stream().filter(it -> matches(line, it.file())).forEach(it -> own.put(line, it));
     }
     return own;

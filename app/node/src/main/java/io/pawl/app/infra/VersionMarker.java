@@ -7,6 +7,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.SectorReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -56,7 +57,7 @@ public final class VersionMarker {
   }
 
   private synchronized void read() {
-    try (InputStream in = Files.newInputStream(file)) {
+    try (InputStream in = SectorReader.open(file)) {
       content = new String(in.readNBytes(MAX_BYTES), UTF_8);
     } catch (IOException e) {
       throw DiskFaults.unavailable(file, e);

@@ -18,6 +18,7 @@ import io.pawl.ports.Member;
 import io.pawl.ports.error.LogError;
 import io.pawl.ports.support.DirectoryLock;
 import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.SectorReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -137,7 +138,7 @@ final class DataDirectory implements AutoCloseable {
     Optional<Fault> malformed = Optional.empty();
     try {
       if (Files.exists(file)) {
-        manifest = Bytes.wrap(Files.readAllBytes(file));
+        manifest = Bytes.wrap(SectorReader.readAll(file));
         stored = Optional.of(NodeManifest.decode(manifest));
       }
     } catch (Fault fault) {

@@ -14,6 +14,7 @@ import io.pawl.app.infra.HttpPeers;
 import io.pawl.app.infra.PrometheusMetrics;
 import io.pawl.app.infra.SystemScheduler;
 import io.pawl.app.kek.KekSource;
+import io.pawl.app.repair.DiagnosingEngine;
 import io.pawl.app.server.http.HttpServer;
 import io.pawl.app.server.pipeline.Authenticator;
 import io.pawl.app.server.pipeline.Environment;
@@ -82,7 +83,7 @@ public final class Node implements AutoCloseable {
 
   private void open(Build build, Consumer<Fault> halt, InstantSource wallClock) {
     build.log().check();
-    var engine = Engines.named(settings.engine());
+    var engine = new DiagnosingEngine(Engines.named(settings.engine()));
     MemberCredentials memberCredentials = loadCredentials();
     if (memberCredentials == null
         && !settings.isLoopbackOnly()

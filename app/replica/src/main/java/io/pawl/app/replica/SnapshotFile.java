@@ -17,6 +17,7 @@ import io.pawl.ports.error.LogError;
 import io.pawl.ports.error.StoreError;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.OwnerOnly;
+import io.pawl.ports.support.SectorReader;
 import io.pawl.ports.support.StreamingCipher;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -97,7 +98,7 @@ public final class SnapshotFile {
   }
 
   private static SnapshotHeader readHeader(Path file) {
-    try (InputStream in = Files.newInputStream(file)) {
+    try (InputStream in = SectorReader.open(file)) {
       return SnapshotHeader.read(file, in);
     } catch (IOException e) {
       throw failure(file, "read", e);
@@ -132,7 +133,7 @@ public final class SnapshotFile {
 
   /** Passes every row to the visitor, and reports how many bytes of the file have been read. */
   public void forEachRow(BiConsumer<Bytes, Bytes> visitor, LongConsumer progress) {
-    try (CountingInputStream ciphertext = new CountingInputStream(Files.newInputStream(file))) {
+    try (CountingInputStream ciphertext = new CountingInputStream(SectorReader.open(file))) {
       var unused = ciphertext.readNBytes(header.encode().length());
       readRows(
           cipher.decrypt(ciphertext),

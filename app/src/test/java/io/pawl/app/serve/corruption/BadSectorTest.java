@@ -1,0 +1,238 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve.corruption;
+
+import static io.pawl.ports.testkit.Deadline.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.adapters.ratis.stored.SyncMark;
+import io.pawl.app.cli.command.ExitCode;
+import io.pawl.app.harness.TestCluster;
+import io.pawl.app.harness.TestNode;
+import io.pawl.app.replica.FileDamage;
+import io.pawl.app.replica.TestDirectories;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An unreadable sector is repaired like a flipped bit, and no other read error is. */
+@Tag("faults")
+@Execution(ExecutionMode.CONCURRENT)
+@SuppressWarnings("NullAway.Init") // Each test calls prepare().
+final class BadSectorTest {
+  /** Too large for the row cache, so that reads reach the engine. */
+  private static final String CONTENT = "x".repeat(200_000);
+
+  private static final String TABLE = ".*\\.sst";
+  private static final String SNAPSHOT = "snapshot\\.[0-9_]+";
+  private static final String SEGMENT = "log_inprogress_.*";
+  private static final String REPAIR = "Repairing this member";
+
+  @TempDir Path directory;
+
+  private TestCluster cluster;
+  private TestNode node;
+  private FaultyDisk disk;
+
+  /** Starts a single node, with one value in its snapshot and another in its log. */
+  private void prepare(String engine) throws IOException {
+    cluster = new TestCluster(directory, TestCluster.Kind.IN_PROCESS, engine);
+    node = cluster.node(0);
+    disk = new FaultyDisk(node);
+    put("a");
+    takeSnapshot();
+    put("b");
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    cluster.close();
+    disk.close();
+  }
+
+  private void put(String name) {
+    assertThat(node.http().put(name, CONTENT).statusCode()).isEqualTo(204);
+  }
+
+  private void takeSnapshot() {
+    assertThat(node.http().send("POST", "/v1/snapshot", "").statusCode()).isEqualTo(200);
+  }
+
+  private void restartOnFaultyDisk(String... arguments) {
+    node.stop();
+    node.arguments = List.of(arguments);
+    node.launch();
+    node.awaitReady();
+  }
+
+  private Path file(String name) throws IOException {
+    return TestDirectories.largestFile(node.data, name);
+  }
+
+  private void loseSectorOf(String name) throws IOException {
+    disk.loseSector(file(name), FileDamage.usedLength(file(name)) * 2L / 3);
+  }
+
+  private void awaitOutput(int from, String text) {
+    await(node::output, () -> node.output().indexOf(text, from) >= 0);
+  }
+
+  private static void assertServesEverything(TestNode member) {
+    member.awaitSettled();
+    assertThat(member.http().get("/v1/values/a").body()).isEqualTo(CONTENT);
+    assertThat(member.http().get("/v1/values/b").body()).isEqualTo(CONTENT);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "rocksdb," + TABLE,
+    "mvstore,rows.mv",
+    "rocksdb," + SEGMENT,
+    "rocksdb," + SNAPSHOT,
+    "rocksdb,version"
+  })
+  void a_node_repairs_itself_at_startup(String engine, String name) throws IOException {
+    prepare(engine);
+    node.stop();
+    loseSectorOf(name);
+
+    node.launch();
+
+    assertServesEverything(node);
+    assertThat(node.output()).contains("is unreadable").doesNotContain("torn write");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"node", "raft-meta", "raft-meta.conf"})
+  void a_node_without_its_metadata_is_suspended(String name) throws IOException {
+    prepare("rocksdb");
+    node.stop();
+    loseSectorOf(name);
+
+    assertStartsSuspended();
+  }
+
+  private void assertStartsSuspended() {
+    node.launch();
+    await(node::output, () -> node.http().isUp() || !node.isRunning());
+    assertThat(node.http().notReadyReason()).as(node::output).contains("pawl recover");
+  }
+
+  @Test
+  void unreadable_entries_after_the_sync_mark_are_not_a_torn_write() throws IOException {
+    prepare("rocksdb");
+    long earlier = new SyncMark(file("sync-mark")).read().orElseThrow();
+    put("acknowledged");
+    cluster.crashAll();
+    new SyncMark(file("sync-mark")).write(earlier); // As after a power failure.
+    disk.loseSector(file(SEGMENT), FileDamage.usedLength(file(SEGMENT)) - 1);
+
+    assertStartsSuspended();
+  }
+
+  @Test
+  void unreadable_padding_is_dropped() throws IOException {
+    prepare("rocksdb");
+    cluster.crashAll();
+    disk.loseSector(file(SEGMENT), FileDamage.usedLength(file(SEGMENT)) + 2L * FaultyDisk.SECTOR);
+
+    node.launch();
+
+    assertServesEverything(node);
+    assertThat(node.output()).contains("is unreadable").doesNotContain("torn write");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"rocksdb," + TABLE + "," + SEGMENT, "mvstore,rows.mv," + SNAPSHOT})
+  void the_scrub_starts_a_repair(String engine, String store, String other) throws IOException {
+    prepare(engine);
+    restartOnFaultyDisk("--scrub-interval=1s");
+
+    for (String name : List.of(store, other, "sync-mark")) {
+      int from = node.output().length();
+      loseSectorOf(name);
+
+      awaitOutput(from, REPAIR);
+      awaitOutput(node.output().lastIndexOf(REPAIR), "All are intact");
+      assertServesEverything(node);
+    }
+  }
+
+  @Test
+  void a_request_starts_a_repair() throws IOException {
+    prepare("rocksdb");
+    restartOnFaultyDisk();
+    List.of("c", "d", "e", "f").forEach(this::put);
+    takeSnapshot(); // Writes a table that is not in the block cache.
+    loseSectorOf(TABLE);
+
+    assertThat(node.http().send("POST", "/v1/backup", "").body()).contains("STORE_CORRUPTED");
+
+    assertServesEverything(node);
+  }
+
+  @Test
+  void a_leader_replaces_a_snapshot_that_it_cannot_send() throws IOException {
+    prepare("rocksdb");
+    restartOnFaultyDisk();
+    loseSectorOf(SNAPSHOT);
+
+    cluster.start(cluster.add("mvstore"));
+
+    assertServesEverything(cluster.node(1));
+  }
+
+  @Test
+  void a_leader_drops_a_segment_that_it_cannot_send() throws IOException {
+    prepare("rocksdb");
+    restartOnFaultyDisk();
+    // Enough to evict the first segment from Ratis' cache, but not for another snapshot.
+    for (int i = 0; i < 30; i++) {
+      assertThat(node.http().put("large", CONTENT.repeat(5)).statusCode()).isEqualTo(204);
+    }
+    loseSectorOf("log_\\d-\\d\\d");
+
+    cluster.start(cluster.add("mvstore"));
+
+    assertServesEverything(cluster.node(1));
+    assertThat(node.output()).contains(REPAIR);
+  }
+
+  @Test
+  void a_transient_error_in_the_only_copy_is_not_damage() throws IOException {
+    prepare("mvstore");
+    cluster.crashAll(); // The store must be rebuilt from the snapshot.
+    disk.failSector(file(SNAPSHOT), CONTENT.length() / 2, 1, 3);
+
+    node.launch();
+
+    assertServesEverything(node);
+  }
+
+  @Test
+  void a_disk_that_has_failed_as_a_whole_loses_no_file() throws IOException {
+    prepare("rocksdb");
+    restartOnFaultyDisk("--scrub-interval=1s");
+    node.awaitSettled();
+    List<Path> files = TestDirectories.listRecursively(node.data);
+
+    disk.failEveryRead();
+    awaitOutput(0, "The scrub could not read");
+    node.kill();
+    node.launch();
+
+    assertThat(node.awaitExit()).isEqualTo(ExitCode.DISK.code());
+    assertThat(node.output()).doesNotContain(REPAIR, "is unreadable");
+    assertThat(TestDirectories.listRecursively(node.data)).hasSameElementsAs(files);
+    disk.close();
+    assertServesEverything(node.start());
+  }
+}

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve.corruption;
+
+import com.google.common.io.Resources;
+import io.pawl.app.harness.Programs;
+import io.pawl.app.harness.TestNode;
+import io.pawl.ports.support.ResourceStack;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Makes a node's reads fail with {@code EIO}, including those of native code. It has one fault at a
+ * time, and needs Linux and gcc.
+ */
+final class FaultyDisk implements AutoCloseable {
+  static final int SECTOR = 4096;
+
+  private static final long EVERY_FILE = 0;
+
+  private final TestNode node;
+  private final Path rule;
+  private final ResourceStack pinned = new ResourceStack();
+
+  /** Takes effect at the node's next start, which is in a child process. */
+  FaultyDisk(TestNode node) throws IOException {
+    Path home = Files.createTempDirectory(node.data.resolve("..").normalize(), "faulty-disk");
+    Path source = home.resolve("faulty-disk.c");
+    Path library = home.resolve("faulty-disk.so");
+    Files.write(source, Resources.toByteArray(Resources.getResource("faulty-disk.c")));
+    Programs.run("gcc", "-shared", "-fPIC", "-o", library, source);
+    this.node = node;
+    this.rule = home.resolve("rule");
+    node.jvmOptions = List.of("-Djava.io.tmpdir=" + home);
+    node.wrapper =
+        List.of(
+            "env",
+            "LD_PRELOAD=" + library,
+            "FAULTY_DISK_ROOT=" + node.data.toRealPath(),
+            "FAULTY_DISK_RULE=" + rule);
+  }
+
+  /** Makes the sector at an offset unreadable, until the file is replaced. */
+  void loseSector(Path file, long offset) throws IOException {
+    failSector(file, offset, 1, Long.MAX_VALUE);
+  }
+
+  /** Fails some reads of the sector at an offset. Each process numbers them from 1. */
+  void failSector(Path file, long offset, long first, long last) throws IOException {
+    pinned.add(Files.newInputStream(file)); // Keeps another file from getting its inode.
+    long start = offset - offset % SECTOR;
+    fail((Long) Files.getAttribute(file, "unix:ino"), start, start + SECTOR, first, last);
+  }
+
+  void failEveryRead() throws IOException {
+    fail(EVERY_FILE, 0, Long.MAX_VALUE, 1, Long.MAX_VALUE);
+  }
+
+  private void fail(long inode, long start, long end, long first, long last) throws IOException {
+    heal();
+    Files.createSymbolicLink(
+        rule, Path.of("%s %s %s %s %s".formatted(inode, start, end, first, last)));
+  }
+
+  void heal() throws IOException {
+    Files.deleteIfExists(rule);
+  }
+
+  /** Heals the disk. The node's next start is in this JVM. */
+  @Override
+  public void close() throws IOException {
+    heal();
+    pinned.close();
+    node.jvmOptions = null;
+    node.wrapper = List.of();
+  }
+}
