@@ -22,8 +22,7 @@ public enum FileDamage {
   /** Damages a file in place, somewhere before its padding, and describes the result. */
   public String inflict(Path file, Random random) throws IOException {
     int used = usedLength(file);
-    int offset =
-        random.nextInt(Math.max(1, random.nextInt(4) == 0 ? Math.min(used, HEADER) : used));
+    int offset = chooseOffset(used, random);
     if (this == DELETION) {
       Files.delete(file);
     } else if (used > 0) {
@@ -32,6 +31,11 @@ public enum FileDamage {
       }
     }
     return "%s of %s at offset %s of %s".formatted(this, file, offset, used);
+  }
+
+  /** Chooses where to damage a file of this length. */
+  public static int chooseOffset(int length, Random random) {
+    return random.nextInt(Math.max(1, random.nextInt(4) == 0 ? Math.min(length, HEADER) : length));
   }
 
   private void change(RandomAccessFile bytes, int offset, Random random) throws IOException {

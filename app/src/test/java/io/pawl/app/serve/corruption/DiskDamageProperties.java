@@ -7,15 +7,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
+import io.pawl.app.harness.TestNode;
 import io.pawl.app.replica.FileDamage;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.domain.fault.Fault;
+import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
@@ -29,6 +32,7 @@ import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
 import net.jqwik.api.lifecycle.AfterProperty;
+import net.jqwik.api.lifecycle.AfterTry;
 import net.jqwik.api.lifecycle.AroundPropertyHook;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import net.jqwik.api.lifecycle.PropertyExecutor;
@@ -45,6 +49,7 @@ final class DiskDamageProperties {
   private static final int NAMES = 30;
 
   private final Map<String, String> acknowledged = new HashMap<>();
+  private final ResourceStack faultyDisks = new ResourceStack();
   private @Nullable Path home;
   private @Nullable TestCluster cluster;
 
@@ -63,13 +68,16 @@ final class DiskDamageProperties {
     }
   }
 
-  record Trial(Part part, FileDamage damage, boolean isKilled, long seed) {}
+  /**
+   * @param damage how the file's content changes, or empty if one of its sectors becomes unreadable
+   */
+  record Trial(Part part, Optional<FileDamage> damage, boolean isKilled, long seed) {}
 
   @Provide
   Arbitrary<Trial> trials() {
     return Combinators.combine(
             Arbitraries.of(Part.class),
-            Arbitraries.of(FileDamage.class),
+            Arbitraries.of(FileDamage.class).optional(/* presenceProbability= */ 0.75),
             Arbitraries.of(true, false),
             Arbitraries.randomValue(Random::nextLong))
         .as(Trial::new);
@@ -174,7 +182,7 @@ final class DiskDamageProperties {
     }
   }
 
-  private static String stopAndDamage(TestCluster members, int victim, Trial trial, Random random)
+  private String stopAndDamage(TestCluster members, int victim, Trial trial, Random random)
       throws IOException {
     if (trial.isKilled()) {
       members.crashAll();
@@ -191,7 +199,20 @@ final class DiskDamageProperties {
     // The open segment sorts last, and holds the writes that are most at risk.
     boolean isOpenSegment = trial.part() == Part.SEGMENT && random.nextBoolean();
     Path file = files.get(isOpenSegment ? files.size() - 1 : random.nextInt(files.size()));
-    return trial.damage().inflict(file, random);
+    return trial.damage().isPresent()
+        ? trial.damage().get().inflict(file, random)
+        : loseSector(members.node(victim), file, random);
+  }
+
+  private String loseSector(TestNode node, Path file, Random random) throws IOException {
+    int offset = FileDamage.chooseOffset(FileDamage.usedLength(file), random);
+    faultyDisks.add(new FaultyDisk(node)).loseSector(file, offset);
+    return "a bad sector in %s at offset %s".formatted(file, offset);
+  }
+
+  @AfterTry
+  void healDisks() {
+    faultyDisks.close();
   }
 
   private void assertHasEveryWrite(TestCluster members, String damage) {
