@@ -159,7 +159,37 @@ final class TransitMergeTest {
   }
 
   @Test
-  void trimmed_versions_return_if_the_backup_has_them_and_an_undo_only_disables_them() {
+  void a_version_that_was_enabled_after_the_backup_still_decrypts() {
+    String first = mountAndEncrypt();
+    String second = rotateAndEncrypt();
+    configure("min_decryption_version", 2);
+    Bytes backup = backUp(api);
+    restore(backup);
+    decrypt(first).expect(400, "too old");
+    configure("min_decryption_version", 1);
+
+    restore(backup);
+
+    List.of(first, second).forEach(this::assertDecrypts);
+  }
+
+  @Test
+  void a_key_still_decrypts_if_the_backup_has_a_trimmed_one_of_the_same_name() {
+    mountAndEncrypt();
+    String old = rotateAndEncrypt();
+    configure("min_decryption_version", 2, "min_encryption_version", 2);
+    api.operator.post("transit/keys/k/trim", "min_available_version", 2).expect(200);
+    Bytes backup = backUp(api);
+    deleteKey();
+    String live = encrypt();
+
+    restore(backup);
+
+    List.of(old, live, encrypt()).forEach(this::assertDecrypts);
+  }
+
+  @Test
+  void trimmed_versions_return_if_the_backup_has_them_and_outlast_an_undo() {
     String first = mountAndEncrypt();
     Bytes backup = backUp(api);
     String second = rotateAndEncrypt();
@@ -172,8 +202,6 @@ final class TransitMergeTest {
     List.of(first, third).forEach(this::assertDecrypts);
     decrypt(second).expect(400, "Version 2 was destroyed");
     restore(undo);
-    decrypt(first).expect(400, "too old");
-    configure("min_decryption_version", 1);
     assertDecrypts(first);
     deleteKey();
     assertThat(TransitTable.allVersions(state(), Optional.empty()).items()).isEmpty();

@@ -81,13 +81,13 @@ public record TransitKey(
         autoRotatePeriod);
   }
 
-  /** Extends the range of versions to cover those of another key, which may leave a gap. */
+  /** Also stores and decrypts the versions that another key does, which may leave a gap. */
   TransitKey withVersionsOf(TransitKey other) {
     return new TransitKey(
         name,
         Math.max(latestVersion, other.latestVersion),
         Math.min(minAvailableVersion, other.minAvailableVersion),
-        minDecryptionVersion,
+        Math.min(minDecryptionVersion, other.minDecryptionVersion),
         minEncryptionVersion,
         deletionAllowed,
         autoRotatePeriod);
