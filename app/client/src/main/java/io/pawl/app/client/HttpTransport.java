@@ -71,9 +71,7 @@ final class HttpTransport implements AutoCloseable {
   private final Optional<Session> session;
   private volatile @Nullable HttpClient http;
 
-  /**
-   * The last confirmed revision, or a later one from any response. -1 before the first of those.
-   */
+  /** The last confirmed revision, or a later one that a member has reported. Initially -1. */
   private final AtomicLong latestRevision = new AtomicLong(-1);
 
   /** When a quorum last confirmed the revision. That of a lagging member may have expired. */
@@ -227,6 +225,9 @@ final class HttpTransport implements AutoCloseable {
       try {
         HttpResponse<byte[]> response = attempt(call, member, Math.min(remaining, attemptTimeout));
         boolean isSameCluster = endpoints.update(response.headers());
+        if (isSameCluster) {
+          revisionOf(response).ifPresent(it -> latestRevision.accumulateAndGet(it, Math::max));
+        }
         if (isSameCluster && mayHaveCommitted && INCONCLUSIVE.contains(response.statusCode())) {
           throw CoreError.OUTCOME_UNKNOWN.fault(
               Problems.fromResponse(response), "The response was lost, and a retry was refused.");
@@ -292,10 +293,7 @@ final class HttpTransport implements AutoCloseable {
       throws IOException {
     HttpRequest request = call.toRequest(member).timeout(Duration.ofNanos(timeoutNanos)).build();
     try {
-      HttpResponse<byte[]> response = http().send(request, BodyHandlers.ofByteArray());
-      revisionOf(response)
-          .ifPresent(revision -> latestRevision.accumulateAndGet(revision, Math::max));
-      return response;
+      return http().send(request, BodyHandlers.ofByteArray());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw CoreError.OUTCOME_UNKNOWN.fault(e, "The request was interrupted.");

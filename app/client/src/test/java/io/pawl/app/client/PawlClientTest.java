@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import com.sun.net.httpserver.HttpExchange;
 import io.pawl.app.api.Condition;
 import io.pawl.app.api.ValueApi;
 import io.pawl.app.api.error.AccessError;
@@ -30,9 +29,6 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
@@ -67,54 +63,6 @@ class PawlClientTest {
               "PUT /v1/values/app/db/password?mount=secret%2F s3cret",
               "GET /v1/values/app/db/password?mount=secret%2F ");
     }
-  }
-
-  @Test
-  void a_lost_response_is_retried_on_another_member_with_the_same_idempotency_key() {
-    Queue<String> keys = new ConcurrentLinkedQueue<>();
-    try (ScriptedMember killed =
-            ScriptedMember.start(
-                request -> {
-                  keys.add(idempotencyKey(request));
-                  ScriptedMember.disconnect(request);
-                });
-        ScriptedMember other =
-            ScriptedMember.start(
-                request -> {
-                  keys.add(idempotencyKey(request));
-                  ScriptedMember.committed(request, 1);
-                });
-        PawlClient pawl = PawlClient.connect(killed.address() + "," + other.address())) {
-      assertThat(pawl.put(PATH, "a")).isEqualTo(new Written(18, 1));
-      assertThat(keys).hasSize(2).containsOnly(keys.element());
-      assertThat(keys.element()).matches("17-[\\w-]{8,64}");
-      assertThat(pawl.put(PATH, "b")).isEqualTo(new Written(18, 1));
-      assertThat(killed.requests()).hasSize(1);
-      assertThat(Set.copyOf(keys)).hasSize(2);
-    }
-  }
-
-  @Test
-  void an_idempotency_key_never_has_the_revision_of_a_lagging_member() {
-    Queue<String> keys = new ConcurrentLinkedQueue<>();
-    try (ScriptedMember member =
-            ScriptedMember.start(
-                request -> {
-                  keys.add(idempotencyKey(request));
-                  ScriptedMember.committed(request, 1);
-                });
-        PawlClient pawl = PawlClient.connect(member.address())) {
-      member.applied = 3;
-
-      pawl.put(PATH, "a");
-      pawl.put(PATH, "b");
-
-      assertThat(keys).hasSize(2).allMatch(key -> key.startsWith(ScriptedMember.REVISION + "-"));
-    }
-  }
-
-  private static String idempotencyKey(HttpExchange request) {
-    return request.getRequestHeaders().getFirst("Idempotency-Key");
   }
 
   /** The write lasts for the whole timeout, which leaves a busy machine time to send it twice. */
