@@ -61,9 +61,9 @@ final class RocksStore implements WriterRegistryStore {
   public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
     try (RocksIterator iterator = db.newIterator(options.scanOptions())) {
       iterator.seek(from.toArray());
-      boolean more = true;
-      while (more && iterator.isValid()) {
-        more = visitor.test(Bytes.wrap(iterator.key()), Bytes.wrap(iterator.value()));
+      // Advance only if the visitor continues, because any number of tombstones may follow a row.
+      while (iterator.isValid()
+          && visitor.test(Bytes.wrap(iterator.key()), Bytes.wrap(iterator.value()))) {
         iterator.next();
       }
       iterator.status();

@@ -23,6 +23,10 @@ import java.util.Optional;
 final class ResultTable {
   static final Bytes RESULTS = Bytes.utf8("!result|");
   static final Bytes LAST_REMOVED = Bytes.utf8("!forgotten");
+
+  /**
+   * Sorts just before the results, so a scan of an earlier table stops short of the removed ones.
+   */
   static final Bytes REFUSED_BEFORE = Bytes.utf8("!results-from");
 
   /** Bounds the table however fast clients write, and even if no leader expires results. */
