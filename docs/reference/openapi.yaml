@@ -644,7 +644,7 @@ paths:
           schema: {type: boolean}
         - name: force
           in: query
-          description: With `from=data`, recover even if that could lose a write.
+          description: With `from=data`, accept the loss of writes and revocations that only unreachable or damaged members have.
           schema: {type: boolean}
       responses:
         '200':

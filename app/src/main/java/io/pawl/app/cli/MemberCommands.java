@@ -3,7 +3,6 @@ package io.pawl.app.cli;
 
 import com.google.common.collect.Iterables;
 import io.pawl.app.api.ClusterApi;
-import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.ExitCode;
@@ -17,7 +16,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +29,7 @@ import picocli.CommandLine.IExitCodeGenerator;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Commands that initialize or recover a cluster and manage its members. */
+/** Commands that initialize a cluster and manage its members. */
 final class MemberCommands {
   private MemberCommands() {}
 
@@ -304,91 +302,6 @@ final class MemberCommands {
               + RestoreCommand.tokenWarning(keepTokens));
       console.warn(RestoreCommand.TRANSIT_WARNING);
       return Stream.of(Initialized.of(restored, pawl));
-    }
-  }
-
-  @Command(
-      description = {
-        "Restart a cluster from one member's data, after a move or the loss of its quorum.",
-        "The first node in --addr becomes the first member of a new cluster, with all values and"
-            + " tokens. It refuses if that could lose an acknowledged write. The members that it can"
-            + " reach leave the old cluster for good, and join the new one."
-      },
-      footer = "pawl recover --addr http://127.0.0.1:8001 --yes")
-  static final class Recover extends ClusterCommand {
-    @Option(
-        names = "--yes",
-        description = "Perform the recovery. Without --yes, only compare the members' logs.")
-    private boolean yes;
-
-    @Option(
-        names = "--force",
-        description =
-            "Recover even if the node's log is stale or damaged, or too few members are reachable"
-                + " to tell. Writes that it does not have are lost. Afterwards, start the other"
-                + " nodes with empty data directories. Implies --yes.")
-    private boolean force;
-
-    private record RecoveryPlan(
-        String member, String address, LogPosition last, List<String> missing) {
-      @Override
-      public String toString() {
-        return """
-        %s has the newest log of the reachable members. It ends at %s. Unreachable members: %s.
-        To recover from it, run again with --yes, and with %s first in --addr.\
-        """
-            .formatted(
-                member, last, missing.isEmpty() ? "none" : String.join(", ", missing), address);
-      }
-    }
-
-    private record Recovered(String cluster, String member) {
-      @Override
-      public String toString() {
-        return "%s is the first member of cluster %s. Existing tokens remain valid."
-            .formatted(member, cluster);
-      }
-    }
-
-    private record NothingToRecover(String leader) {
-      @Override
-      public String toString() {
-        return "The cluster has a leader. There is nothing to recover.";
-      }
-    }
-
-    /** Sends no token, because without a quorum no node can tell whether it was revoked. */
-    @Override
-    protected boolean usesToken() {
-      return false;
-    }
-
-    @Override
-    protected Stream<? extends Record> run(PawlClient pawl, Console console) {
-      if (yes || force) {
-        ClusterApi.InitResponse response =
-            force ? pawl.cluster().forceRecovery() : pawl.cluster().recover();
-        console.warn(RestoreCommand.TRANSIT_WARNING);
-        return Stream.of(new Recovered(response.cluster(), pawl.cluster().status().name()));
-      }
-      ClusterApi.MemberList survey = pawl.cluster().membersAfterElection();
-      if (survey.leader().isPresent()) {
-        return Stream.of(new NothingToRecover(survey.leader().get()));
-      }
-      List<ClusterApi.Member> members = survey.members();
-      ClusterApi.Member newest =
-          withNewestLog(members).stream()
-              .min(Comparator.comparing(member -> !member.toStatus().log().role().hasCompleteLog()))
-              .orElseThrow(() -> ClusterError.NOT_INITIALIZED.fault("No reachable node has data."));
-      return Stream.of(
-          new RecoveryPlan(
-              newest.name(),
-              newest.address(),
-              newest.last().orElseThrow(),
-              members.stream()
-                  .filter(peer -> peer.state().equals("down"))
-                  .map(ClusterApi.Member::name)
-                  .toList()));
     }
   }
 }

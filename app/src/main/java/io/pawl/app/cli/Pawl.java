@@ -110,7 +110,7 @@ public final class Pawl extends PawlCommand {
           .put(CLUSTER, "restore", RestoreCommand.class)
           .put(CLUSTER, "import", ImportCommand.class)
           .put(CLUSTER, "snapshot", MemberCommands.Snapshot.class)
-          .put(CLUSTER, "recover", MemberCommands.Recover.class)
+          .put(CLUSTER, "recover", RecoverCommand.class)
           .put(KEYS, "keys", KeyCommands.Keys.class)
           .put(KEYS, "rotate", KeyCommands.Rotate.class)
           .put(KEYS, "compact", KeyCommands.Compact.class)

@@ -174,7 +174,12 @@ public final class ClusterAdmin {
     return initialize("data");
   }
 
-  /** Like {@link #recover}, but accepts the loss of writes that the node does not have. */
+  /**
+   * Like {@link #recover}, but accepts the loss of the writes that only unreachable or damaged
+   * members have. They may include revocations.
+   *
+   * @throws Fault {@code RECOVERY_UNSAFE}, which names a reachable node with a complete, newer log
+   */
   public ClusterApi.InitResponse forceRecovery() {
     return initialize("data&force=true");
   }

@@ -14,6 +14,7 @@ import io.pawl.app.replica.UnwrappedKeys;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.Keystore;
@@ -46,6 +47,9 @@ record FirstMembers(NodeResources node) {
   /** Binds the key of a scratch store to an id that no cluster has. */
   private static final ClusterId NO_CLUSTER = new ClusterId(0, 0);
 
+  /** How much of a log was replayed. */
+  private record Extent(LogPosition applied, boolean isComplete) {}
+
   MemberIdentity empty() {
     MemberIdentity first = allocate();
     node.directory().logOf(first).create();
@@ -68,9 +72,12 @@ record FirstMembers(NodeResources node) {
   }
 
   /** Implements {@link Platform#replay}. */
-  MemberIdentity fromMember(MemberIdentity stopped, boolean force, Consumer<State> authorization) {
-    writeBackup(stopped, force, authorization);
-    return fromBackup(new Platform.Backup(/* keepTokens= */ true, List.of(), state -> {}));
+  Platform.Rebuilt fromMember(
+      MemberIdentity stopped, boolean force, Consumer<State> authorization) {
+    Extent extent = writeBackup(stopped, force, authorization);
+    MemberIdentity first =
+        fromBackup(new Platform.Backup(/* keepTokens= */ true, List.of(), state -> {}));
+    return new Platform.Rebuilt(first, extent.applied(), extent.isComplete());
   }
 
   private MemberIdentity allocate() {
@@ -149,7 +156,7 @@ record FirstMembers(NodeResources node) {
    * @param authorization checks the caller against the replayed state. After a crash, the store
    *     alone may be missing a revocation
    */
-  private void writeBackup(MemberIdentity member, boolean force, Consumer<State> authorization) {
+  private Extent writeBackup(MemberIdentity member, boolean force, Consumer<State> authorization) {
     DataDirectory directory = node.directory();
     MemberIdentity scratch = directory.allocateMember(member.clusterId(), false);
     try (WriterRegistryStore replayed = node.openStore(scratch);
@@ -181,6 +188,7 @@ record FirstMembers(NodeResources node) {
             "The entries that were not recovered remain in {}. Delete that directory when you no longer need them.",
             directory.filesOf(member).home());
       }
+      return new Extent(replay.applied(), isComplete);
     } finally {
       directory.discard(scratch);
     }

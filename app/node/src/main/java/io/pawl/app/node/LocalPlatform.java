@@ -59,8 +59,7 @@ final class LocalPlatform implements Platform {
   }
 
   @Override
-  public MemberIdentity replay(
-      MemberIdentity stopped, boolean force, Consumer<State> authorization) {
+  public Rebuilt replay(MemberIdentity stopped, boolean force, Consumer<State> authorization) {
     return firstMembers.fromMember(stopped, force, authorization);
   }
 

@@ -22,7 +22,7 @@ public final class OptionHints {
           RequestError.TLS_FAILED,
           "Check --addr, --tls-ca (such as members-ca.pem) and --tls-cert.",
           ClusterError.RECOVERY_UNSAFE,
-          "To force it, add --force.",
+          "On that node, --force accepts the loss of what only unreachable or damaged members have.",
           KvError.CONDITION_REQUIRED,
           "On the command line, pass --if-version.",
           StoreError.DISK_SPACE_LOW,

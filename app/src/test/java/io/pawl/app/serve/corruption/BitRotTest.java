@@ -96,6 +96,25 @@ final class BitRotTest {
   }
 
   @Test
+  void a_forced_recovery_that_stops_at_damage_defers_to_a_complete_log() throws IOException {
+    try (TestCluster cluster = start(2)) {
+      Place place = write(cluster, 0, "k");
+      cluster.crashAll();
+      place.flip();
+      cluster.start(0);
+      cluster.start(1);
+      var unused = awaitSuspended(cluster.member(0));
+      String force = "/v1/cluster?from=data&force=true";
+
+      assertThat(cluster.member(0).send("POST", force, "").body()).contains("Recover on n2");
+      assertThat(cluster.member(1).send("POST", force, "").statusCode()).isEqualTo(200);
+
+      cluster.node(1).awaitReady();
+      assertThat(cluster.member(1).get("/v1/values/k" + (WRITES - 1)).body()).isEqualTo("v");
+    }
+  }
+
+  @Test
   void a_member_with_a_flipped_bit_does_not_elect_a_lagging_one() throws IOException {
     try (TestCluster cluster = start(3)) {
       cluster.stop(2);

@@ -91,23 +91,50 @@ final class MovedDataTest {
   }
 
   @Test
-  void after_a_forced_recovery_from_a_stale_copy_the_newer_copies_keep_their_data() {
+  void a_forced_recovery_names_a_newer_copy_and_warns_when_it_succeeds_there() {
+    cluster.start(0);
+    cluster.start(2);
+    String address = cluster.node(0).httpAddress().toString();
+
+    assertThat(Output.of("recover", "--addr", cluster.member(2).url()).out())
+        .contains("n1 has the newest log", address);
+    assertThat(force(2).err()).contains("RECOVERY_UNSAFE", "Recover on n1 instead, at " + address);
+
+    assertThat(force(0).out()).contains("may have been lost", "revoked access may be back");
+    assertThat(cluster.member(0).get("/v1/values/late").body()).isEqualTo(SECRET);
+    assertThat(cluster.member(2).members())
+        .extracting(ClusterApi.Member::role)
+        .contains(Optional.of("fenced"));
+  }
+
+  @Test
+  void the_members_that_a_forced_recovery_has_fenced_do_not_start_a_second_one() {
     for (int i = 0; i < 3; i++) {
       cluster.start(i);
     }
+
+    assertThat(force(1).code()).isZero();
+
+    assertThat(cluster.member(0).send("POST", RECOVER, "").body())
+        .contains("n2 has started a recovery too");
+  }
+
+  private Output force(int member) {
+    return Output.of("recover", "--force", "--addr", cluster.member(member).url());
+  }
+
+  @Test
+  void after_a_forced_recovery_from_a_stale_copy_the_newer_copies_keep_their_data() {
+    cluster.start(2);
     try (PawlClient stale = cluster.member(2).pawlClient();
         PawlClient newer = cluster.member(0).pawlClient()) {
       assertThatThrownBy(stale.cluster()::recover).hasMessageContaining("RECOVERY_UNSAFE");
-      assertThat(Output.of("recover", "--force", "--addr", cluster.member(2).url()).out())
-          .contains("n3 is the first member");
+      assertThat(force(2).out()).contains("n3 is the first member");
       String forced = stale.keys().cluster();
       assertThat(stale.get("secret/late")).isEmpty();
 
-      assertThat(cluster.member(0).members())
-          .extracting(ClusterApi.Member::role)
-          .contains(Optional.of("fenced"));
-      assertThatThrownBy(newer.cluster()::recover)
-          .hasMessageContaining("n3 has started a recovery too");
+      cluster.start(0);
+      cluster.member(0).awaitNotReady("Decide which cluster to keep");
       assertThat(newer.cluster().forceRecovery().cluster()).isNotEqualTo(forced);
 
       assertThat(newer.get("secret/late").orElseThrow().text()).isEqualTo(SECRET);

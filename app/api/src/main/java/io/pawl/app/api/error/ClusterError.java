@@ -38,7 +38,7 @@ public enum ClusterError implements Sentinel {
       Kind.CONFLICT,
       "Recovering from this node could lose acknowledged writes.",
       "Start every node that still has its data, and recover from the one that `pawl"
-          + " recover` names. A forced recovery accepts the loss."),
+          + " recover` names."),
   MEMBER_UNKNOWN(
       Kind.NOT_FOUND, "There is no such member.", "List the members with `pawl members list`."),
   MEMBER_SUSPENDED(

@@ -39,8 +39,8 @@ public sealed interface Effect {
   record Replay(MemberIdentity member, Event.Recover request) implements Query {
     @Override
     public Event perform(Platform platform) {
-      MemberIdentity first = platform.replay(member, request.force(), request.authorization());
-      return new Event.Replayed(first, platform.summarize(member));
+      Platform.Rebuilt rebuilt = platform.replay(member, request.force(), request.authorization());
+      return new Event.Replayed(rebuilt, platform.summarize(member));
     }
   }
 

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node.lifecycle;
 
+import com.google.common.collect.Comparators;
 import io.pawl.app.api.ClusterApi.Promise;
 import io.pawl.app.api.MemberStatus;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.machine.State;
 import io.pawl.ports.LogSummary;
 import java.util.List;
@@ -77,7 +79,14 @@ public sealed interface Event {
   record Prepared(MemberIdentity member) implements Event {}
 
   /** Like {@link Prepared}, for a member that was built from the given log. */
-  record Replayed(MemberIdentity first, LogSummary log) implements Event {}
+  record Replayed(Platform.Rebuilt rebuilt, LogSummary log) implements Event {
+    /** The last entry recovered. After damage, that can be before or after the end of the log. */
+    LogPosition end() {
+      return rebuilt.isComplete()
+          ? Comparators.max(rebuilt.applied(), log.last(), LogPosition.BY_RECENCY)
+          : rebuilt.applied();
+    }
+  }
 
   record Started() implements Event {}
 

@@ -94,17 +94,21 @@ public sealed interface NodeState {
   /**
    * The members are being asked, one at a time, to promise that they leave the old cluster.
    *
-   * @param first the member that starts if the promises suffice
+   * @param replayed has the member that starts if the promises suffice
    * @param fenced this node's member in the old cluster
    * @param unasked the members that remain after the one that is being asked
    */
   record Fencing(
-      MemberIdentity first,
+      Event.Recover request,
+      Event.Replayed replayed,
       Suspension fenced,
-      boolean force,
       List<Member> unasked,
       List<Promise> promises)
       implements NodeState {
+    Fencing with(List<Member> newUnasked, List<Promise> newPromises) {
+      return new Fencing(request, replayed, fenced, newUnasked, newPromises);
+    }
+
     @Override
     public Optional<Suspension> suspended() {
       return Optional.of(fenced);

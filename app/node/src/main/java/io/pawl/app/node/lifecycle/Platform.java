@@ -3,6 +3,7 @@ package io.pawl.app.node.lifecycle;
 
 import io.pawl.app.api.ClusterApi.Promise;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
 import io.pawl.ports.LogSummary;
@@ -29,6 +30,14 @@ public interface Platform {
   /** Creates the files of a member that will join a cluster. */
   MemberIdentity allocate(ClusterId cluster);
 
+  /**
+   * The result of a {@link #replay}.
+   *
+   * @param applied the last entry that has changed the new member's state
+   * @param isComplete false if the replay stopped at damage
+   */
+  record Rebuilt(MemberIdentity first, LogPosition applied, boolean isComplete) {}
+
   /** Creates the files of a new cluster's first member. */
   MemberIdentity initialize(Optional<Backup> backup);
 
@@ -38,7 +47,7 @@ public interface Platform {
    * @param force whether to keep the entries before any damage in the log, instead of failing
    * @param authorization must accept the replayed state
    */
-  MemberIdentity replay(MemberIdentity stopped, boolean force, Consumer<State> authorization);
+  Rebuilt replay(MemberIdentity stopped, boolean force, Consumer<State> authorization);
 
   /** Deletes the files of a member that is not in the manifest. */
   void discard(MemberIdentity member);

@@ -26,6 +26,7 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.Member;
+import io.pawl.ports.ReplicatedLog;
 import io.pawl.ports.error.LogError;
 import java.util.Comparator;
 import java.util.List;
@@ -56,17 +57,26 @@ final class Recovery {
       return Transition.to(state)
           .refusing(ClusterError.RECOVERY_REFUSED.fault("This node's member has just changed."));
     }
-    Optional<Fault> refusal = survey.earlierRecovery();
-    if (refusal.isEmpty() && !request.force()) {
-      refusal =
-          isOnlyIn(survey.self().cluster(), state)
-              ? predictRisk(survey).map(Recovery::unsafe)
-              : Optional.of(unsafe("This node is joining a cluster that was recovered already."));
-    }
+    Optional<Fault> refusal =
+        survey.earlierRecovery().or(() -> predictRefusal(state, request).map(Recovery::unsafe));
     return refusal.isPresent()
         ? Transition.to(state).refusing(refusal.get())
         : Transition.to(
             new Replaying(state, request), new Stop(), new Replay(member.get(), request));
+  }
+
+  private static Optional<String> predictRefusal(NodeState state, Event.Recover request) {
+    Survey survey = request.survey();
+    if (request.force()) {
+      // Only a replay shows how much a damaged member has.
+      ReplicatedLog.Status own = survey.self().log();
+      return own.role().hasCompleteLog()
+          ? findNewerLog(own.last(), List.of(), survey)
+          : Optional.empty();
+    }
+    return isOnlyIn(survey.self().cluster(), state)
+        ? predictRisk(survey)
+        : Optional.of("This node is joining a cluster that was recovered already.");
   }
 
   /** Returns the risk that a recovery would find, as far as the nodes' reports show it. */
@@ -77,17 +87,19 @@ final class Recovery {
         .findFirst()
         .map(it -> it.member().node())
         .map("%s cannot promise to leave the cluster until it runs this release."::formatted)
+        .or(() -> findNewerLog(survey.self().log().last(), List.of(), survey))
         .or(() -> findRisk(survey.members(), List.of(), survey.expectedPromises()));
   }
 
   /** Fences this node's own member, now that the caller is authorized and the data is usable. */
   static Transition onReplayed(Replaying state, Event.Replayed replayed) {
     Survey survey = state.request().survey();
-    MemberIdentity member = fence(state.before(), survey.self().member().node());
+    // Record any damage that the replay has found, so that no peer refers the operator back here.
+    MemberIdentity member =
+        fence(state.before(), survey.self().member().node(), !replayed.rebuilt().isComplete());
     Suspension fenced = Suspension.fenced(member, replayed.log());
     List<Member> peers = survey.reachable().skip(1).map(MemberStatus::member).toList();
-    boolean force = state.request().force();
-    return proceed(new Fencing(replayed.first(), fenced, force, peers, List.of(fenced.promise())))
+    return proceed(new Fencing(state.request(), replayed, fenced, peers, List.of(fenced.promise())))
         .after(new WriteManifest(member));
   }
 
@@ -103,38 +115,48 @@ final class Recovery {
   static Transition onPromised(Fencing state, Event.Promised response) {
     List<Promise> promises =
         Stream.concat(state.promises().stream(), response.promise().stream()).toList();
-    return proceed(
-        new Fencing(state.first(), state.fenced(), state.force(), state.unasked(), promises));
+    return proceed(state.with(state.unasked(), promises));
   }
 
-  /** Asks the next peer. After the last, starts the new cluster if the promises suffice. */
+  /** Asks the next peer, if there is one. */
   private static Transition proceed(Fencing state) {
     Suspension fenced = state.fenced();
     if (!state.unasked().isEmpty()) {
       List<Member> rest = state.unasked().stream().skip(1).toList();
       return Transition.to(
-          new Fencing(state.first(), fenced, state.force(), rest, state.promises()),
+          state.with(rest, state.promises()),
           new RequestPromise(state.unasked().get(0), fenced.identity().clusterId()));
     }
-    Optional<String> risk =
-        findRisk(fenced.log().members(), fenced.log().oldMembers(), state.promises());
-    if (risk.isPresent() && !state.force()) {
+    return conclude(state);
+  }
+
+  /** Starts the new cluster if the promises suffice. Force waives every risk but a newer log. */
+  private static Transition conclude(Fencing state) {
+    Suspension fenced = state.fenced();
+    MemberIdentity rebuilt = state.replayed().rebuilt().first();
+    LogPosition end = state.replayed().end();
+    boolean force = state.request().force();
+    Optional<String> refusal = findNewerLog(end, state.promises(), state.request().survey());
+    if (refusal.isEmpty() && !force) {
+      refusal = findRisk(fenced.log().members(), fenced.log().oldMembers(), state.promises());
+    }
+    if (refusal.isPresent()) {
       return Transition.to(
               new Suspended(fenced, ""),
-              new Log(Level.WARN, "The recovery was abandoned. " + risk.get()),
-              new Discard(state.first()))
-          .refusing(unsafe(risk.get()));
+              new Log(Level.WARN, "The recovery was abandoned. " + refusal.get()),
+              new Discard(rebuilt))
+          .refusing(unsafe(refusal.get()));
     }
     // Without an origin, no member discards its data for the new cluster.
-    MemberIdentity first =
-        state.force() ? state.first() : state.first().withOrigin(Optional.of(fenced.end()));
+    MemberIdentity first = force ? rebuilt : rebuilt.withOrigin(Optional.of(fenced.end()));
     String message =
-        "Recovering cluster %s as %s, up to %s. These members have left it: %s."
+        "Recovering cluster %s as %s, up to %s. These members have left it: %s.%s"
             .formatted(
                 fenced.identity().cluster(),
                 first.cluster(),
-                fenced.log().last().toShortString(),
-                state.promises().stream().map(Promise::id).collect(joining(", ")));
+                end.toShortString(),
+                state.promises().stream().map(Promise::id).collect(joining(", ")),
+                force ? " It was forced, so writes and revocations may have been lost." : "");
     return Transition.adopt(first, Optional.empty()).after(new Log(Level.WARN, message));
   }
 
@@ -149,7 +171,7 @@ final class Recovery {
       return Transition.to(state)
           .refusing(ClusterError.RECOVERY_REFUSED.fault("A quorum has just confirmed the leader."));
     }
-    MemberIdentity member = fence(state, request.recoverer());
+    MemberIdentity member = fence(state, request.recoverer(), /* foundDamage= */ false);
     if (member.fence().orElseThrow().recoverers().size() > MAX_RECOVERERS) {
       return Transition.to(state)
           .refusing(unsafe("Too many nodes have tried to recover this cluster."));
@@ -177,7 +199,7 @@ final class Recovery {
   }
 
   /** Returns this node's member, with a promise to one more recoverer. */
-  private static MemberIdentity fence(NodeState state, String recoverer) {
+  private static MemberIdentity fence(NodeState state, String recoverer, boolean foundDamage) {
     MemberIdentity member = memberOf(state).orElseThrow();
     List<String> earlier = member.fence().map(Fence::recoverers).orElse(List.of());
     List<String> recoverers =
@@ -185,11 +207,38 @@ final class Recovery {
             ? earlier
             : ImmutableList.<String>builder().addAll(earlier).add(recoverer).build();
     boolean isComplete = state.suspended().map(it -> it.role().hasCompleteLog()).orElse(true);
-    return member.fencedBy(new Fence(recoverers, isComplete));
+    return member.fencedBy(new Fence(recoverers, isComplete && !foundDamage));
   }
 
   /**
-   * Returns why a recovery could lose an acknowledged write, or leave two clusters.
+   * Refers the operator to the newest complete log, if a recovery up to {@code end} would discard a
+   * part of it. The node with that log finds no newer one, unless it turns out to be damaged.
+   *
+   * @param survey stands in for the members that have made no promise
+   */
+  private static Optional<String> findNewerLog(
+      LogPosition end, List<Promise> promises, Survey survey) {
+    Stream<Promise> reported =
+        survey.expectedPromises().stream()
+            .filter(report -> promises.stream().noneMatch(it -> it.id().equals(report.id())));
+    String advice =
+        "This node's log ends at %s, but %s has a newer one, which ends at %s. Recover on %2$s instead,"
+            + " at %s. If that node cannot be recovered, stop it and try again here.";
+    return Stream.concat(promises.stream(), reported)
+        .filter(it -> it.completeLog() && LogPosition.BY_RECENCY.compare(it.last(), end) > 0)
+        .max(Comparator.comparing(Promise::last, LogPosition.BY_RECENCY))
+        .map(
+            it ->
+                advice.formatted(
+                    end.toShortString(),
+                    it.node(),
+                    it.last().toShortString(),
+                    survey.addressOf(it.id())));
+  }
+
+  /**
+   * Returns why a recovery from the newest complete log could lose an acknowledged write, or leave
+   * two clusters.
    *
    * <ul>
    *   <li>A committed entry is in a majority of the logs. So the newest log has it, unless a
@@ -213,8 +262,8 @@ final class Recovery {
             .orElseThrow();
     if (!newest.last().equals(own.last())) {
       return Optional.of(
-          "The log of %s ends at %s, but %s has a newer one, which ends at %s."
-              .formatted(own.node(), own.last(), newest.node(), newest.last()));
+          "%s is damaged, but its log ends at %s, and this one at %s. A recovery there may save more."
+              .formatted(newest.node(), newest.last().toShortString(), own.last().toShortString()));
     }
     if (members.isEmpty()) {
       return Optional.of("The log of %s does not list the members.".formatted(own.node()));

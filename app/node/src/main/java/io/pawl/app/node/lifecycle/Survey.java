@@ -127,6 +127,16 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
         .filter(status -> status.cluster().equals(self.cluster()));
   }
 
+  /** The client address of a reachable member. */
+  String addressOf(String id) {
+    return reachable()
+        .map(MemberStatus::member)
+        .filter(member -> member.id().equals(id))
+        .findFirst()
+        .orElseThrow()
+        .clientAddress();
+  }
+
   /** The promises that a recovery would get, if nothing changed meanwhile. */
   List<Promise> expectedPromises() {
     return reachable()

@@ -45,6 +45,9 @@ final class SimulatedLog {
   long term;
   boolean isIntact = true;
 
+  /** Where a replay stops, at damage that a summary cannot see. */
+  int authenticEntries = Integer.MAX_VALUE;
+
   /** What the next start finds. */
   Optional<Sentinel> damage = Optional.empty();
 

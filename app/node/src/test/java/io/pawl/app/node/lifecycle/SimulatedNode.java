@@ -189,14 +189,17 @@ final class SimulatedNode implements Platform {
   }
 
   @Override
-  public MemberIdentity replay(
-      MemberIdentity stopped, boolean force, Consumer<State> authorization) {
+  public Rebuilt replay(MemberIdentity stopped, boolean force, Consumer<State> authorization) {
     assertThat(running).isEmpty();
     requireKek();
     if (!force && !logOf(stopped).isIntact) {
       throw LogError.LOG_DAMAGED.fault("Cannot replay.");
     }
-    return firstMember(logOf(stopped).last().writes());
+    SimulatedLog log = logOf(stopped);
+    SimulatedLog replayed = new SimulatedLog();
+    log.entries.stream().limit(log.authenticEntries).forEach(replayed.entries::add);
+    boolean isComplete = log.isIntact && replayed.end().equals(log.end());
+    return new Rebuilt(firstMember(replayed.last().writes()), replayed.end(), isComplete);
   }
 
   private MemberIdentity firstMember(BigInteger writes) {

@@ -44,7 +44,7 @@ public record InitService(Initializer node) {
     /**
      * Starts a cluster from this node's own data, unless its cluster can still elect a leader.
      *
-     * @param force whether to proceed even if acknowledged writes could be lost
+     * @param force whether to proceed even if unreachable or damaged members may have later writes
      * @param authorization must accept the state that would be recovered
      */
     ClusterId recover(boolean force, Consumer<State> authorization);
