@@ -1359,6 +1359,7 @@ components:
         cluster: {type: string, description: The cluster's ID.}
         disk: {$ref: '#/components/schemas/DiskSpace'}
         rows: {$ref: '#/components/schemas/RowCount'}
+        writes_refused: {type: string, description: 'Present while any member is known to be short of disk space or memory. Says which, and what to do.'}
         origin: {$ref: '#/components/schemas/Origin'}
     Backups:
       type: object
@@ -1404,11 +1405,12 @@ components:
       type: object
       required: [count, limit]
       properties:
-        count: {type: integer, format: int64}
+        count: {type: integer, format: int64, description: The rows of data and credentials.}
         limit:
           type: integer
           format: int64
-          description: The count from which the cluster accepts only purges and revocations.
+          description: The count from which the cluster refuses writes.
+        overhead: {type: integer, format: int64, description: All other rows. Release 2.0 includes them in `count`.}
     Origin:
       description: The cluster that this one was recovered from, and the last entry recovered. Absent if that was forced.
       type: object

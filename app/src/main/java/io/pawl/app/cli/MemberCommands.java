@@ -78,6 +78,7 @@ final class MemberCommands {
         @Nullable String kek,
         @Nullable String kekId,
         @Nullable Long certificateDays,
+        @Nullable String writesRefused,
         @Nullable String detail) {
 
       static Member of(ClusterApi.Member member) {
@@ -104,6 +105,7 @@ final class MemberCommands {
                 .certificateExpiry()
                 .map(expiry -> Duration.between(Instant.now(), expiry).toDays())
                 .orElse(null),
+            member.writesRefused().orElse(null),
             member
                 .detail()
                 .or(member::waiting)
@@ -170,6 +172,11 @@ final class MemberCommands {
         }
         StringJoiner lines = new StringJoiner("\n").add(table);
         namesByDetail.forEach((detail, names) -> lines.add(names + ": " + detail));
+        members.stream()
+            .map(Member::writesRefused)
+            .filter(Objects::nonNull)
+            .findFirst()
+            .ifPresent(lines::add);
         if (!quorum) {
           lines.add("The cluster has no quorum. Newest log: " + String.join(", ", newest) + ".");
         }

@@ -1,9 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
-/** Why a leader that is short of memory or disk space should still admit a command. */
+/**
+ * Why a leader that is short of memory or disk space should still admit a command. As the shortage
+ * grows, it refuses them in this order.
+ */
 public enum Priority {
   ROUTINE,
+  /** Issues, renews or uses a credential, without which a client cannot even read. */
+  LOGIN,
+  /** Prepares or commits an operator's restore, which checks that its rows fit. */
+  RESTORE,
   /** May remove a client's data for good, and stores none. */
   PURGE,
   /** Removes data that is already unreachable. Only the leader proposes it. */
@@ -16,7 +23,7 @@ public enum Priority {
   public boolean bypassesFullQueue() {
     return switch (this) {
       case REVOCATION, ESSENTIAL -> true;
-      case ROUTINE, PURGE, SWEEP -> false;
+      case ROUTINE, LOGIN, RESTORE, PURGE, SWEEP -> false;
     };
   }
 }

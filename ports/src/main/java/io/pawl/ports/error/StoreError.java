@@ -36,7 +36,7 @@ public enum StoreError implements Sentinel {
   ROW_LIMIT_REACHED(
       Kind.NO_SPACE,
       "A member's heap is too small for more rows.",
-      "Restart that member with a larger heap (-Xmx), or remove a mount that is no longer needed.");
+      "Restart that member with a larger heap (-Xmx), delete values with their history, or remove a mount.");
 
   private final Definition definition;
 

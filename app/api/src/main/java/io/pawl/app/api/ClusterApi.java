@@ -63,6 +63,7 @@ public final class ClusterApi {
    * @param supportedVersion the highest cluster version that its release supports
    * @param clusterVersion the cluster version that it has applied
    * @param waiting why the member is not ready; an empty string if it is
+   * @param writesRefused present while any member is known to be short of disk space or memory
    */
   public record Member(
       String name,
@@ -90,6 +91,7 @@ public final class ClusterApi {
       Optional<String> cluster,
       Optional<DiskSpace> disk,
       Optional<RowCount> rows,
+      Optional<String> writesRefused,
       Optional<MemberStatus.Origin> origin,
       Optional<MemberStatus.Backups> backups) {
 
@@ -120,6 +122,7 @@ public final class ClusterApi {
           Optional.of(status.cluster().toString()),
           Optional.of(status.disk()),
           status.rows(),
+          status.writesRefused(),
           status.origin(),
           status.backups());
     }
@@ -132,6 +135,7 @@ public final class ClusterApi {
           member.address(),
           "down",
           Optional.of("Unreachable."),
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
@@ -180,6 +184,7 @@ public final class ClusterApi {
           clock,
           disk.orElseThrow(),
           rows,
+          writesRefused,
           origin,
           backups);
     }

@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param certificate empty if TLS is disabled
  * @param clock empty if the member runs release 1.0
  * @param rows empty if the member is suspended, or runs release 1.1 or earlier
+ * @param writesRefused present while any member is known to be short of disk space or memory
  * @param origin present if the cluster was recovered from another one without losing a write
  * @param backups empty if none are scheduled
  */
@@ -38,6 +39,7 @@ public record MemberStatus(
     Optional<Clock> clock,
     DiskSpace disk,
     Optional<RowCount> rows,
+    Optional<String> writesRefused,
     Optional<Origin> origin,
     Optional<Backups> backups) {
 

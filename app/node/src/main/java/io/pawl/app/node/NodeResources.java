@@ -104,6 +104,7 @@ record NodeResources(
         /* leader= */ Optional.empty(),
         /* revision= */ 0,
         /* rows= */ Optional.empty(),
+        /* writesRefused= */ Optional.empty(),
         directory.version().get(),
         Optional.of(member.reason()));
   }
@@ -115,6 +116,7 @@ record NodeResources(
       Optional<String> leader,
       long revision,
       Optional<RowCount> rows,
+      Optional<String> writesRefused,
       ClusterVersion clusterVersion,
       Optional<String> notReadyReason) {
     Optional<String> clockProblem = environment.clock().problem().map(Fault::detail);
@@ -136,6 +138,7 @@ record NodeResources(
                 Instant.ofEpochMilli(scheduler.millis()), clockProblem.isEmpty())),
         diskSpace(),
         rows,
+        writesRefused,
         member.origin(),
         backups.map(ScheduledBackups::status));
   }

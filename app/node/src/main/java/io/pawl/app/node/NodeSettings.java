@@ -84,16 +84,17 @@ public record NodeSettings(
   }
 
   /**
-   * Limits on disk usage and on repairs.
+   * Limits on disk usage, on rows and on repairs.
    *
    * @param snapshotEvery the number of log entries between snapshots
    * @param reserve the free disk space in bytes below which the leader refuses new values; negative
    *     for the default
    * @param probation how long a member must run undamaged before its repairs no longer count
    * @param scrubInterval the pause between two background checks of the member's files
+   * @param maxRows lowers the row limit that follows from the size of the heap
    */
   public record Limits(
-      long snapshotEvery, long reserve, Duration probation, Duration scrubInterval) {
+      long snapshotEvery, long reserve, Duration probation, Duration scrubInterval, long maxRows) {
     public static final long DEFAULT_SNAPSHOT_EVERY = 200_000;
     public static final Limits DEFAULT = new Limits(DEFAULT_SNAPSHOT_EVERY, -1);
 
@@ -103,11 +104,15 @@ public record NodeSettings(
 
     /** Creates limits with a probation of one day, and a scrub every 15 minutes. */
     public Limits(long snapshotEvery, long reserve) {
-      this(snapshotEvery, reserve, Duration.ofDays(1), Duration.ofMinutes(15));
+      this(snapshotEvery, reserve, Duration.ofDays(1), Duration.ofMinutes(15), Long.MAX_VALUE);
     }
 
     public Limits scrubbingEvery(Duration interval) {
-      return new Limits(snapshotEvery, reserve, probation, interval);
+      return new Limits(snapshotEvery, reserve, probation, interval, maxRows);
+    }
+
+    public Limits withMaxRows(long rows) {
+      return new Limits(snapshotEvery, reserve, probation, scrubInterval, rows);
     }
   }
 

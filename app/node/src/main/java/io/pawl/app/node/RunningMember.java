@@ -257,6 +257,7 @@ final class RunningMember implements AutoCloseable {
         leader,
         replica.applier().revision(),
         Optional.of(rows()),
+        capacity.writesRefused(),
         replica.applier().clusterVersion(),
         replica
             .keys()
@@ -269,7 +270,8 @@ final class RunningMember implements AutoCloseable {
   }
 
   private RowCount rows() {
-    return new RowCount(store.rowCount(), store.rowLimit());
+    long limit = Math.min(store.rowLimit(), node.settings().limits().maxRows());
+    return RowCount.of(store.dataRows(), limit, store.overheadRows());
   }
 
   /** Observes this member. Blocks for as long as a readiness probe does. */

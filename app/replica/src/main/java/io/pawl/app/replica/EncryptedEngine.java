@@ -98,7 +98,7 @@ public record EncryptedEngine(
   }
 
   private RowCipher cipher(SecretBytes key) {
-    return new RowCipher(key, catalog.tablesWithSecretKeys());
+    return new RowCipher(key, catalog);
   }
 
   private KeyBinding binding() {

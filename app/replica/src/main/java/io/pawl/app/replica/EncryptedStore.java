@@ -4,6 +4,7 @@ package io.pawl.app.replica;
 import com.google.common.collect.Maps;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.row.Rows;
+import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.error.StoreError;
@@ -91,7 +92,7 @@ public final class EncryptedStore implements WriterRegistryStore {
 
   private void addToIndex(Bytes storedKey, Bytes storedRow) {
     long fingerprint = cipher.fingerprint(storedKey, storedRow);
-    index.put(cipher.hashKey(storedKey), fingerprint);
+    index.put(cipher.hashKey(storedKey), fingerprint, isOverhead(storedKey));
     digest += fingerprint;
   }
 
@@ -166,7 +167,7 @@ public final class EncryptedStore implements WriterRegistryStore {
 
   @Override
   public void commit(Map<Bytes, Optional<Bytes>> changes) {
-    record Indexed(long keyHash, long fingerprint) {}
+    record Indexed(long keyHash, long fingerprint, boolean isOverhead) {}
     Map<Bytes, Optional<Bytes>> encrypted = Maps.newHashMapWithExpectedSize(changes.size() + 1);
     List<Indexed> indexed = new ArrayList<>(changes.size());
     long sum = digest;
@@ -174,7 +175,9 @@ public final class EncryptedStore implements WriterRegistryStore {
       Bytes key = change.getKey();
       Bytes storedKey = cipher.encryptKey(key);
       Optional<Bytes> storedRow = change.getValue().map(row -> cipher.encryptRow(key, row));
-      Indexed row = new Indexed(cipher.hashKey(storedKey), fingerprint(storedKey, storedRow));
+      Indexed row =
+          new Indexed(
+              cipher.hashKey(storedKey), fingerprint(storedKey, storedRow), isOverhead(storedKey));
       sum += row.fingerprint() - index.get(row.keyHash());
       encrypted.put(storedKey, storedRow);
       indexed.add(row);
@@ -183,7 +186,7 @@ public final class EncryptedStore implements WriterRegistryStore {
     synchronized (commitLock) {
       isCommitting = true;
       store.commit(encrypted);
-      indexed.forEach(row -> index.put(row.keyHash(), row.fingerprint()));
+      indexed.forEach(row -> index.put(row.keyHash(), row.fingerprint(), row.isOverhead()));
       isCommitting = false;
     }
     digest = sum;
@@ -193,11 +196,23 @@ public final class EncryptedStore implements WriterRegistryStore {
     return storedRow.isPresent() ? cipher.fingerprint(storedKey, storedRow.get()) : RowIndex.ABSENT;
   }
 
-  public long rowCount() {
-    return index.size();
+  private boolean isOverhead(Bytes storedKey) {
+    Table.Content content =
+        cipher.tableOf(storedKey).map(Table::content).orElse(Table.Content.DATA);
+    return content != Table.Content.DATA && content != Table.Content.CREDENTIALS;
   }
 
-  /** The number of rows whose fingerprints fit in memory. The store does not enforce it. */
+  /** The number of rows of data and credentials. */
+  public long dataRows() {
+    return index.dataRows();
+  }
+
+  /** The number of all other rows, which no purge removes. */
+  public long overheadRows() {
+    return index.overheadRows();
+  }
+
+  /** The number of data rows whose fingerprints fit in memory. The store does not enforce it. */
   public long rowLimit() {
     return index.limit();
   }

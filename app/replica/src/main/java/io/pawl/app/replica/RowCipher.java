@@ -8,6 +8,9 @@ import com.google.common.hash.Hashing;
 import com.google.crypto.tink.DeterministicAead;
 import com.google.crypto.tink.subtle.AesSiv;
 import com.google.crypto.tink.subtle.Hkdf;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Slices;
+import io.pawl.domain.row.Table;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
@@ -37,12 +40,11 @@ final class RowCipher {
   private final HashFunction fingerprints;
   private final HashFunction keyHashes;
   private final List<Bytes> secretTables;
+  private final Slices slices;
 
-  /**
-   * @param secretTables the prefixes of the tables whose keys are encrypted too
-   */
-  RowCipher(SecretBytes storeKey, List<Bytes> secretTables) {
-    this.secretTables = List.copyOf(secretTables);
+  RowCipher(SecretBytes storeKey, Catalog catalog) {
+    secretTables = catalog.tablesWithSecretKeys();
+    slices = catalog.slices();
     byte[] material = storeKey.toArray(SecretAccess.granted());
     try {
       rows = new AesSiv(derive(material, "pawl.store.rows.v1", SIV_KEY_LENGTH));
@@ -109,6 +111,11 @@ final class RowCipher {
         .putInt(storedKey.length())
         .hash()
         .asLong();
+  }
+
+  /** Returns the table of a row, if its stored key reveals that. */
+  Optional<Table> tableOf(Bytes storedKey) {
+    return slices.tableOf(storedKey);
   }
 
   /** Returns a keyed hash of a row's key, so that nobody can construct a collision. */

@@ -26,15 +26,16 @@ final class RowIndex {
   private static final int SHARDS = 64;
 
   /** The share of its slots at which a map doubles. */
-  private static final double LOAD_FACTOR = 0.75;
+  private static final double LOAD_FACTOR = 0.9;
 
-  /** Leaves room for writes in flight, and for the results of purges and revocations. */
+  /** Leaves a headroom of 44% before the maps double, which the leader relies on. */
   private static final double LOAD_AT_LIMIT = 0.625;
 
   private final List<LongLongHashMap> shards =
       Stream.generate(() -> new LongLongHashMap(0, LOAD_FACTOR)).limit(SHARDS).toList();
   private final long limit;
-  private long size;
+  private long dataRows;
+  private long overheadRows;
   private boolean hasWarned;
 
   /** Creates an index that takes at most a third of the heap at its limit. */
@@ -49,19 +50,23 @@ final class RowIndex {
     return shardOf(keyHash).getOrDefault(keyHash, ABSENT);
   }
 
-  synchronized void put(long keyHash, long fingerprint) {
+  synchronized void put(long keyHash, long fingerprint, boolean isOverhead) {
     LongLongHashMap shard = shardOf(keyHash);
-    size -= shard.size();
+    int before = shard.size();
     if (fingerprint == ABSENT) {
       shard.remove(keyHash);
     } else {
       shard.put(keyHash, fingerprint);
     }
-    size += shard.size();
-    if (size >= limit && !hasWarned) {
+    if (isOverhead) {
+      overheadRows += shard.size() - before;
+    } else {
+      dataRows += shard.size() - before;
+    }
+    if (dataRows >= limit && !hasWarned) {
       hasWarned = true;
       LOG.warn(
-          "The store has reached its limit of {} rows. Restart this node with a larger heap.",
+          "The store has reached its limit of {} rows. Purge values, or restart this node with a larger heap.",
           limit);
     }
   }
@@ -70,11 +75,15 @@ final class RowIndex {
     return shards.get(Math.floorMod(keyHash, SHARDS));
   }
 
-  synchronized long size() {
-    return size;
+  synchronized long dataRows() {
+    return dataRows;
   }
 
-  /** The number of rows that this process has the memory for. */
+  synchronized long overheadRows() {
+    return overheadRows;
+  }
+
+  /** The number of data rows that this process has the memory for. */
   long limit() {
     return limit;
   }

@@ -181,14 +181,18 @@ final class EncryptedEngineTest {
   @Test
   void the_row_count_follows_commits_and_survives_a_restart() {
     EncryptedStore counting = (EncryptedStore) store;
+    long before = counting.dataRows();
     for (int i = 0; i < 200; i++) {
       counting.commit(Map.of(Bytes.utf8("row" + i % 100), Optional.of(Rows.u64(i))));
     }
     counting.commit(
         Map.of(Bytes.utf8("row7"), Optional.empty(), Bytes.utf8("absent"), Optional.empty()));
 
-    assertThat(counting.rowCount())
-        .isEqualTo(rows(store).size())
-        .isEqualTo(((EncryptedStore) open(disk, KEK)).rowCount());
+    counting.commit(Map.of(State.REVISION, Optional.of(Rows.u64(7))));
+
+    EncryptedStore reopened = (EncryptedStore) open(disk, KEK);
+    assertThat(counting.dataRows() + counting.overheadRows()).isEqualTo(rows(store).size());
+    assertThat(counting.dataRows()).isEqualTo(before + 99).isEqualTo(reopened.dataRows());
+    assertThat(counting.overheadRows()).isPositive().isEqualTo(reopened.overheadRows());
   }
 }

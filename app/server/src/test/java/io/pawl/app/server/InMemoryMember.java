@@ -70,7 +70,7 @@ public final class InMemoryMember {
   public final Environment environment;
   public final Pipeline pipeline;
   public final List<AuditRecord> auditLog = new ArrayList<>();
-  public long rowLimit = Long.MAX_VALUE;
+  public RowCount rows = RowCount.of(0, Integer.MAX_VALUE, 0);
   private final StoreApplier applier;
 
   public InMemoryMember(
@@ -116,7 +116,7 @@ public final class InMemoryMember {
             unreachablePeers(),
             () -> status(self, replica.log()),
             new CapacityCheck(
-                self.node(), () -> new DiskSpace(Long.MAX_VALUE, 0), () -> new RowCount(0, 1)),
+                self.node(), () -> new DiskSpace(Long.MAX_VALUE, 0), () -> RowCount.of(0, 1, 0)),
             Optional::empty,
             unavailable(BackupService.Spool.class),
             new InitService(unavailable(InitService.Initializer.class)));
@@ -151,7 +151,8 @@ public final class InMemoryMember {
         Optional.empty(),
         Optional.empty(),
         new DiskSpace(1L << 40, 0),
-        Optional.of(new RowCount(0, rowLimit)),
+        Optional.of(rows),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty());
   }

@@ -25,8 +25,9 @@ public final class StatusCommand extends ClusterCommand {
       Optional<String> tokenId,
       List<String> policies,
       List<String> identityPolicies,
-      Optional<Instant> expires) {
-    static Status of(Data self) {
+      Optional<Instant> expires,
+      Optional<String> writesRefused) {
+    static Status of(Data self, Optional<String> writesRefused) {
       return new Status(
           self.string("display_name"),
           self.string("id").isEmpty() ? Optional.empty() : Optional.of(self.string("accessor")),
@@ -34,7 +35,8 @@ public final class StatusCommand extends ClusterCommand {
           self.strings("identity_policies"),
           Optional.of(self.string("expire_time"))
               .filter(time -> !time.isEmpty())
-              .map(time -> Instant.parse(time).truncatedTo(ChronoUnit.SECONDS)));
+              .map(time -> Instant.parse(time).truncatedTo(ChronoUnit.SECONDS)),
+          writesRefused);
     }
 
     @Override
@@ -43,12 +45,13 @@ public final class StatusCommand extends ClusterCommand {
       identityPolicies.forEach(policy -> all.add(policy + " (from a group)"));
       String expiry = expires.map(time -> "expires at " + time).orElse("never expires");
       return """
-          Cluster:   serving
+          Cluster:   %s
           User:      %s
           Policies:  %s
           Token:     %s\
           """
           .formatted(
+              writesRefused.map(reason -> "serving reads. " + reason).orElse("serving"),
               displayName,
               String.join(", ", all),
               tokenId.map(id -> id + ", " + expiry).orElse("none"));
@@ -57,10 +60,14 @@ public final class StatusCommand extends ClusterCommand {
 
   @Override
   protected Stream<Status> run(PawlClient pawl, Console console) {
+    Data self =
+        pawl.vaultApi()
+            .read("auth/token/lookup-self")
+            .orElseThrow(() -> usageError("This is not a Pawl cluster. Check --addr."));
+    // A second request would spend another use of the token, which may have none left.
+    boolean hasLimitedUses = self.number("num_uses") != 0;
     return Stream.of(
         Status.of(
-            pawl.vaultApi()
-                .read("auth/token/lookup-self")
-                .orElseThrow(() -> usageError("This is not a Pawl cluster. Check --addr."))));
+            self, hasLimitedUses ? Optional.empty() : pawl.cluster().status().writesRefused()));
   }
 }

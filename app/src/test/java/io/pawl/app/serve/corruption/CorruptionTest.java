@@ -251,7 +251,11 @@ final class CorruptionTest {
     cluster.stop(0);
     cluster.node(0).limits =
         new Limits(
-            Limits.DEFAULT_SNAPSHOT_EVERY, -1, Duration.ZERO, Limits.DEFAULT.scrubInterval());
+            Limits.DEFAULT_SNAPSHOT_EVERY,
+            -1,
+            Duration.ZERO,
+            Limits.DEFAULT.scrubInterval(),
+            Limits.DEFAULT.maxRows());
     cluster.start(0);
     cluster.node(0).awaitReady();
     Path files = cluster.node(0).memberDirectory();

@@ -89,7 +89,7 @@ function* memberWarnings({ name, state, role, waiting, lag, disk, rows }) {
   if (rows && rows.count > 0.9 * rows.limit) {
     yield warning(
       `${name} is running out of memory for rows`,
-      "At its row limit, the cluster refuses writes. Restart it with a larger heap.",
+      "At its row limit, the cluster refuses writes. Purge secrets, or restart it with a larger heap.",
     );
   }
 }

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Iterables;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.features.SynchronousProviders;
 import io.pawl.app.features.jwt.io.TestIssuer;
@@ -24,6 +25,7 @@ import io.pawl.app.server.spi.Feature;
 import io.pawl.app.server.state.policy.Memberships;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.Priority;
 import io.pawl.domain.wire.Bytes;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -119,6 +121,9 @@ class OidcLoginTest extends ProviderFixture {
         .allMatch(record -> record.principal().startsWith("auth/sso/sub:"))
         .allMatch(record -> record.displayName().equals(Optional.of("sso-dana")));
     assertThat(requestsTo("/userinfo")).isZero();
+    assertThat(Iterables.getLast(api.proposals()).command().priority())
+        .as("a full store admits the login")
+        .isEqualTo(Priority.LOGIN);
   }
 
   @Test

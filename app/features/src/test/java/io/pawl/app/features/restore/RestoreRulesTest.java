@@ -6,6 +6,7 @@ import static io.pawl.app.features.TestFeatures.TRANSIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.app.api.RowCount;
 import io.pawl.app.features.TestFeatures;
 import io.pawl.app.server.http.InMemoryApi;
 import io.pawl.app.server.http.InMemoryApi.Client;
@@ -88,15 +89,16 @@ final class RestoreRulesTest {
       operator.send("PUT", "values/" + i, "").expect(204);
     }
     Bytes backup = InMemoryRestore.backUp(api);
-    api.limitRows(40);
+    api.reportRows(RowCount.of(0, 100, /* overhead= */ 0));
     InMemoryRestore restore = new InMemoryRestore(api, backup, /* keepTokens= */ false);
 
+    api.reportRows(RowCount.of(0, 100, /* overhead= */ 90));
     restore.upload(backup.length()).expect(507, "ROW_LIMIT_REACHED", "more than 40 rows");
 
     assertThat(restore.freeze().status()).isNotEqualTo(200);
     restore.abandon().expect(200);
     api.runJobs();
-    api.limitRows(100);
+    api.reportRows(RowCount.of(100, 100, /* overhead= */ 30));
     InMemoryRestore.run(api, backup, /* keepTokens= */ false);
   }
 

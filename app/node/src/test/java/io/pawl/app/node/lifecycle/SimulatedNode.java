@@ -174,6 +174,7 @@ final class SimulatedNode implements Platform {
         Optional.empty(),
         new DiskSpace(0, 0),
         Optional.empty(),
+        Optional.empty(),
         member.origin(),
         Optional.empty());
   }

@@ -133,6 +133,7 @@ final class SurveyTest {
             Optional.of(new MemberStatus.Clock(Instant.EPOCH, !state.equals("skewed"))),
             new DiskSpace(0, 0),
             Optional.empty(),
+            Optional.empty(),
             state.equals("recovered")
                 ? Optional.of(new Origin(CLUSTER.toString(), last))
                 : Optional.empty(),

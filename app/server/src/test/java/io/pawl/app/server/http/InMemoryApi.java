@@ -10,6 +10,7 @@ import com.google.common.reflect.Reflection;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
+import io.pawl.app.api.RowCount;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.server.InMemoryMember;
@@ -323,9 +324,9 @@ public final class InMemoryApi {
     nodes.set(member, start(MEMBERS.get(member), losesStore ? new InMemoryStore() : old.store()));
   }
 
-  /** Sets the row limit that the first member reports. */
-  public void limitRows(long limit) {
-    nodes.get(0).member().rowLimit = limit;
+  /** Sets the rows that the members report. */
+  public void reportRows(RowCount rows) {
+    nodes.forEach(node -> node.member().rows = rows);
   }
 
   /** The first member's applier, once it has every acknowledged write. */

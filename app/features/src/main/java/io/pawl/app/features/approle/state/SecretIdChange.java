@@ -62,6 +62,11 @@ public sealed interface SecretIdChange extends Command {
     }
 
     @Override
+    public Priority priority() {
+      return Priority.LOGIN;
+    }
+
+    @Override
     public void writeTo(ByteWriter out) {
       CommandHeader.write(out, OPCODE).u8(1).u64(mountId).string(role.value());
       SecretIdCodec.write(out.bytes(secretId.digest()), secretId);
@@ -105,6 +110,11 @@ public sealed interface SecretIdChange extends Command {
         SecretIdTable.put(tx, key.get().group(), rest.get());
       }
       return new TokenChange.Create(token).decide(tx);
+    }
+
+    @Override
+    public Priority priority() {
+      return Priority.LOGIN;
     }
 
     @Override

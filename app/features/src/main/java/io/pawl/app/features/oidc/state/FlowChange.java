@@ -52,6 +52,11 @@ public sealed interface FlowChange extends Command {
     }
 
     @Override
+    public Priority priority() {
+      return Priority.LOGIN;
+    }
+
+    @Override
     public void writeTo(ByteWriter out) {
       flow.writeTo(CommandHeader.write(out, OPCODE).u8(1));
       TokenCodec.write(out.bytes(token.digest()), token);

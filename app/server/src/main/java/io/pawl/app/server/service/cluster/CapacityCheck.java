@@ -29,7 +29,8 @@ import java.util.stream.Stream;
  * with the fingerprints of rows. Every entry takes space, even one that is refused or changes
  * nothing. So while a member is short of either, the leader appends a client's proposal only if it
  * revokes or purges something that no earlier proposal will. A client cannot create such things in
- * the meantime, so it runs out of exemptions. Thread-safe.
+ * the meantime, so it runs out of exemptions. The {@linkplain RowCount row limit} also leaves a
+ * bounded headroom for logins and restores. Thread-safe.
  */
 public final class CapacityCheck {
   /** How many missed surveys expire a member's report, so that a dead member cannot stop writes. */
@@ -97,13 +98,19 @@ public final class CapacityCheck {
         .flatMap(shortage -> admit(proposal, state, shortage));
   }
 
+  /** Why the cluster refuses writes, and what to do about it. Followers know that too. */
+  public Optional<String> writesRefused() {
+    return worstShortage()
+        .map(it -> "Writes are refused: %s %s".formatted(it.describe(), it.error().remedy()));
+  }
+
   private Optional<Shortage> worstShortage() {
     Optional<Shortage> own = Shortage.of(self, ownSpace.get(), Optional.of(ownRows.get()));
     if (shortages.isEmpty()) {
       return own;
     }
     return Stream.concat(own.stream(), shortages.values().stream().map(Reported::shortage))
-        .min(Comparator.comparing(Shortage::allowsCleanUp));
+        .max(Comparator.comparing(Shortage::lowestAdmitted));
   }
 
   /**
@@ -128,14 +135,15 @@ public final class CapacityCheck {
       return settled;
     }
     Command command = proposal.command();
-    boolean mayCleanUp = shortage.allowsCleanUp();
     Optional<Result> refusal = Optional.of(shortage.refusal(state.clusterVersion()));
+    if (!shortage.admits(command.priority())) {
+      return refusal;
+    }
     return switch (command.priority()) {
-      case ESSENTIAL -> Optional.empty();
+      case LOGIN, RESTORE, SWEEP, ESSENTIAL -> Optional.empty();
       case REVOCATION -> admitOnce(proposal, command::revokesSomethingIn, state);
-      case SWEEP -> mayCleanUp ? Optional.empty() : refusal;
       case PURGE ->
-          mayCleanUp && removesRows(command, state)
+          removesRows(command, state)
               ? admitOnce(proposal, expected -> removesRows(command, expected), state)
               : refusal;
       case ROUTINE -> refusal;

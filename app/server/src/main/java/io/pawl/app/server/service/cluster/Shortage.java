@@ -6,15 +6,16 @@ import io.pawl.app.api.MemberStatus;
 import io.pawl.app.api.RowCount;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result.Refused;
+import io.pawl.domain.machine.Priority;
 import io.pawl.ports.error.StoreError;
 import java.util.Optional;
 
 /**
  * A member's lack of disk space or memory for more data.
  *
- * @param allowsCleanUp whether there is still room for purges and sweeps
+ * @param lowestAdmitted the lowest priority that there is still room for
  */
-record Shortage(StoreError error, String reason, boolean allowsCleanUp) {
+record Shortage(StoreError error, String reason, Priority lowestAdmitted) {
 
   static Optional<Shortage> of(MemberStatus status) {
     return of(status.member().node(), status.disk(), status.rows());
@@ -23,7 +24,7 @@ record Shortage(StoreError error, String reason, boolean allowsCleanUp) {
   static Optional<Shortage> of(String node, DiskSpace disk, Optional<RowCount> rows) {
     return disk.isBelowReserve()
         ? Optional.of(ofDiskSpace(node, disk))
-        : rows.filter(RowCount::isAtLimit).map(it -> ofMemory(node, it));
+        : rows.filter(it -> !it.hasRoomForWrites()).map(it -> ofMemory(node, it));
   }
 
   private static Shortage ofDiskSpace(String node, DiskSpace disk) {
@@ -31,20 +32,37 @@ record Shortage(StoreError error, String reason, boolean allowsCleanUp) {
         StoreError.DISK_SPACE_LOW,
         "%s has %s bytes of free disk space and reserves %s"
             .formatted(node, disk.free(), disk.reserve()),
-        !disk.isBelowFloor());
+        disk.isBelowFloor() ? Priority.REVOCATION : Priority.PURGE);
   }
 
   private static Shortage ofMemory(String node, RowCount rows) {
+    String reason =
+        "%s has %s rows and the heap for %s".formatted(node, rows.count(), rows.limit());
+    if (rows.count() < rows.limit()) {
+      reason += ", but %s rows of overhead take the rest".formatted(rows.total() - rows.count());
+    }
     return new Shortage(
         StoreError.ROW_LIMIT_REACHED,
-        "%s has %s rows and the heap for %s".formatted(node, rows.count(), rows.limit()),
-        /* allowsCleanUp= */ true);
+        reason,
+        rows.hasRoomForLogins() ? Priority.LOGIN : Priority.RESTORE);
+  }
+
+  boolean admits(Priority priority) {
+    return priority.compareTo(lowestAdmitted) >= 0;
+  }
+
+  String describe() {
+    return "%s, so the cluster accepts only %s%srevocations%s."
+        .formatted(
+            reason,
+            admits(Priority.LOGIN) ? "logins, renewals, " : "",
+            admits(Priority.RESTORE) ? "restores, " : "",
+            admits(Priority.PURGE) ? ", and purges of existing values" : "");
   }
 
   Refused refusal(ClusterVersion version) {
     // Pawl 1.1 cannot decode any other error from a leader that is short of space.
     StoreError known = version.isAtLeast(ClusterVersion.V3) ? error : StoreError.DISK_SPACE_LOW;
-    String accepted = allowsCleanUp ? "revocations, and purges of existing values" : "revocations";
-    return new Refused(known, "%s, so the cluster accepts only %s.".formatted(reason, accepted));
+    return new Refused(known, describe());
   }
 }

@@ -207,7 +207,7 @@ public record StatusService(
 
   private static List<Sample> rowGauges(RowCount rows) {
     return List.of(
-        gauge("store_rows", "The number of rows in the store.", rows.count()),
+        gauge("store_rows", "The rows of data and credentials.", rows.count()),
         gauge("store_row_limit", "Writes stop at this number of rows.", rows.limit()));
   }
 

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,20 +74,26 @@ public final class RestoreService implements AutoCloseable {
       Context.Write context, List<MemberStatus> members, long length, boolean keepTokens) {
     requireDiskSpace(members, length);
     Upload.Terms terms =
-        new Upload.Terms(length, lowestRowLimit(members), keepTokens, context.principal().name());
+        new Upload.Terms(length, roomForRows(members), keepTokens, context.principal().name());
     return context
         .propose(new RestoreChange.Begin())
         .thenApply(Result::orThrow)
         .thenCompose(done -> context.blocking(() -> expect(done, terms)));
   }
 
-  /** The leader admits every step after the commit, so the limit must be checked before it. */
-  private static long lowestRowLimit(List<MemberStatus> members) {
-    return members.stream()
-        .flatMap(member -> member.rows().stream())
-        .mapToLong(RowCount::limit)
-        .min()
-        .orElse(Long.MAX_VALUE);
+  /**
+   * The leader admits a restore at the row limit, so the upload must check that the backup fits.
+   * The current data is cleared before that is loaded, but the overhead stays, and grows meanwhile.
+   */
+  private LongSupplier roomForRows(List<MemberStatus> members) {
+    long maxTotal =
+        members.stream()
+            .flatMap(member -> member.rows().stream())
+            .mapToLong(RowCount::maxTotalAfterRestore)
+            .min()
+            .orElse(Long.MAX_VALUE);
+    return () ->
+        Math.max(0, maxTotal - cluster.self().get().rows().flatMap(RowCount::overhead).orElse(0L));
   }
 
   private static void requireDiskSpace(List<MemberStatus> members, long length) {

@@ -23,6 +23,7 @@ import io.pawl.ports.error.StoreError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +36,7 @@ final class Upload implements AutoCloseable {
    * @param maxRows the number of rows that every member has the memory for
    * @param operator the principal that restores it
    */
-  record Terms(long length, long maxRows, boolean keepCredentials, String operator) {}
+  record Terms(long length, LongSupplier maxRows, boolean keepCredentials, String operator) {}
 
   private final long id;
   private final Terms terms;
@@ -95,10 +96,11 @@ final class Upload implements AutoCloseable {
           }
         });
     stagedRows += rows.size();
-    if (stagedRows > terms.maxRows()) {
+    long maxRows = terms.maxRows().getAsLong();
+    if (stagedRows > maxRows) {
       throw StoreError.ROW_LIMIT_REACHED.fault(
-          "The backup has more than %s rows, which is the lowest limit of a member.",
-          terms.maxRows());
+          "The backup has more than %s rows, which is all that the member with the smallest heap has room for.",
+          maxRows);
     }
     long number = latest == null ? 0 : latest.number() + 1;
     Optional<Long> revision = isLast ? Optional.of(backupRevision) : Optional.empty();

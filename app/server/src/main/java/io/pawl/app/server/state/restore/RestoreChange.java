@@ -54,6 +54,11 @@ public sealed interface RestoreChange extends Command {
     return true;
   }
 
+  @Override
+  default Priority priority() {
+    return Priority.RESTORE;
+  }
+
   /** Begins a restore, whose id is the revision of this command. */
   record Begin() implements RestoreChange {
     @Override
@@ -208,7 +213,7 @@ public sealed interface RestoreChange extends Command {
     public Priority priority() {
       return action == Action.ABANDON || action == Action.ADVANCE
           ? Priority.ESSENTIAL
-          : Priority.ROUTINE;
+          : Priority.RESTORE;
     }
 
     @Override

@@ -54,6 +54,11 @@ public sealed interface TokenChange extends Command {
     }
 
     @Override
+    public Priority priority() {
+      return Priority.LOGIN;
+    }
+
+    @Override
     public void writeTo(ByteWriter out) {
       TokenCodec.write(CommandHeader.write(out, OPCODE).u8(1).bytes(token.digest()), token);
     }
@@ -91,6 +96,11 @@ public sealed interface TokenChange extends Command {
     }
 
     @Override
+    public Priority priority() {
+      return Priority.LOGIN;
+    }
+
+    @Override
     public void writeTo(ByteWriter out) {
       CommandHeader.write(out, OPCODE).u8(2).bytes(digest).u64(at).u64(increment);
     }
@@ -111,6 +121,11 @@ public sealed interface TokenChange extends Command {
       }
       TokenTable.replace(tx, token.get(), token.get().used(at));
       return tx.done();
+    }
+
+    @Override
+    public Priority priority() {
+      return Priority.LOGIN;
     }
 
     @Override

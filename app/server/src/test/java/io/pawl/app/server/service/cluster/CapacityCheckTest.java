@@ -19,6 +19,7 @@ import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.policy.Policy;
 import io.pawl.app.server.state.policy.PolicyChange;
 import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.app.server.state.restore.RestoreChange;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.ClusterVersion;
@@ -40,6 +41,7 @@ import io.pawl.ports.MemberRole;
 import io.pawl.ports.ReplicatedLog;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,8 +51,8 @@ final class CapacityCheckTest {
   private static final DiskSpace AMPLE = new DiskSpace(100, 100);
   private static final DiskSpace LOW = new DiskSpace(50, 100);
   private static final DiskSpace EXHAUSTED = new DiskSpace(49, 100);
-  private static final RowCount FEW_ROWS = new RowCount(99, 100);
-  private static final RowCount TOO_MANY_ROWS = new RowCount(100, 100);
+  private static final RowCount FEW_ROWS = RowCount.of(99, 100, 0);
+  private static final RowCount TOO_MANY_ROWS = RowCount.of(100, 100, 0);
   private static final Member FOLLOWER = new Member("n2-1", "a:1", "a:2");
   private static final Command PURGE = new Purge("a");
   private static final Command DENY = AccessFixtures.deny("app");
@@ -114,6 +116,7 @@ final class CapacityCheckTest {
             cluster.commandOf(cluster.member.tokens.loginWithCertificate("")),
             registration(),
             new Purge("none"),
+            new RestoreChange.Begin(),
             AccessFixtures.create(AccessFixtures.token("x", "app", false)),
             new PolicyChange.Put(Policy.DEFAULT));
 
@@ -188,15 +191,30 @@ final class CapacityCheckTest {
     assertThat(admit(write)).isEmpty();
   }
 
-  @Test
-  void at_the_row_limit_only_purges_and_revocations_are_appended() {
+  /** A member of Pawl 2.0 reports no overhead. */
+  @ParameterizedTest
+  @CsvSource({
+    "99, 25, appended, appended",
+    "99, 26, ROW_LIMIT_REACHED, appended",
+    "100, 0, ROW_LIMIT_REACHED, appended",
+    "110, 24, ROW_LIMIT_REACHED, appended",
+    "110, 25, ROW_LIMIT_REACHED, ROW_LIMIT_REACHED",
+    "109, , ROW_LIMIT_REACHED, appended",
+    "110, , ROW_LIMIT_REACHED, ROW_LIMIT_REACHED",
+  })
+  void as_rows_are_added_writes_stop_and_then_logins_but_never_what_makes_room(
+      long count, @Nullable Long overhead, String ofWrite, String ofLogin) {
     space = AMPLE;
     Command write = cluster.commandOf(notes.put("c", ""));
-    assertThat(outcome(byClient(write))).isEqualTo("appended");
+    Command login = cluster.commandOf(cluster.member.tokens.loginWithCertificate(""));
 
-    rows = TOO_MANY_ROWS;
+    capacity.observe(
+        List.of(report(AMPLE, new RowCount(count, 100, Optional.ofNullable(overhead)))));
 
-    assertThat(outcome(byClient(write))).isEqualTo("ROW_LIMIT_REACHED");
+    assertThat(outcome(byClient(write))).isEqualTo(ofWrite);
+    assertThat(capacity.writesRefused().isEmpty()).isEqualTo(ofWrite.equals("appended"));
+    assertThat(outcome(byClient(login))).isEqualTo(ofLogin);
+    assertThat(outcome(byClient(new RestoreChange.Begin()))).isEqualTo("appended");
     assertThat(outcome(byClient(PURGE))).isEqualTo("appended");
     assertThat(outcome(byClient(DENY))).isEqualTo("appended");
   }
@@ -262,6 +280,7 @@ final class CapacityCheckTest {
                 Optional.empty(),
                 disk,
                 Optional.of(rows),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty())));
   }
