@@ -126,6 +126,7 @@ public final class RatisLog implements ReplicatedLog {
     logHook =
         LogHook.install(
             division,
+            stateMachine.data()::commitLimit,
             log ->
                 history.checkLoaded(
                     log,

@@ -46,6 +46,7 @@ final class FakeFollower implements AutoCloseable {
   private enum Mode {
     FOLLOWING,
     DELAYING,
+    NOT_SYNCING,
     REJECTING_AS_COMMITTED,
     FOLLOWING_ANOTHER
   }
@@ -84,7 +85,15 @@ final class FakeFollower implements AutoCloseable {
     mode = Mode.DELAYING;
   }
 
-  /** Rejects all further entries as already committed. */
+  /** Replies only to heartbeats, in which it reports every entry received as committed. */
+  void stopSyncing() {
+    mode = Mode.NOT_SYNCING;
+  }
+
+  /**
+   * Rejects all further entries as already committed. The first rejection has an outdated commit
+   * index, because Ratis reads that before it checks the entries.
+   */
   void rejectAsCommitted() {
     mode = Mode.REJECTING_AS_COMMITTED;
   }
@@ -179,7 +188,7 @@ final class FakeFollower implements AutoCloseable {
       AppendEntriesRequestProto request, StreamObserver<AppendEntriesReplyProto> replies) {
     if (mode == Mode.DELAYING) {
       delayedReplies.add(() -> replies.onNext(replyFor(request)));
-    } else {
+    } else if (mode != Mode.NOT_SYNCING || request.getEntriesCount() == 0) {
       replies.onNext(replyFor(request));
       acknowledged.set(lastIndex.get());
     }
@@ -205,9 +214,17 @@ final class FakeFollower implements AutoCloseable {
         .setNextIndex(lastIndex.get() + 1)
         .setMatchIndex(
             heartbeat ? -1 : request.getEntries(request.getEntriesCount() - 1).getIndex())
-        .setFollowerCommit(rejects ? lastIndex.get() : request.getLeaderCommit())
+        .setFollowerCommit(reportedCommit(request))
         .setIsHearbeat(heartbeat)
         .build();
+  }
+
+  private long reportedCommit(AppendEntriesRequestProto request) {
+    return switch (mode) {
+      case REJECTING_AS_COMMITTED -> received.size() > 1 ? lastIndex.get() : -1;
+      case NOT_SYNCING -> lastIndex.get();
+      default -> request.getLeaderCommit();
+    };
   }
 
   private final class Service

@@ -55,6 +55,20 @@ final class LeadershipTest {
     }
   }
 
+  /** Ratis echoes the leader's commit index, even if the follower has not synced that far. */
+  @Test
+  void the_commit_index_in_a_successful_reply_acknowledges_nothing() throws IOException {
+    try (TestLeader leader = leader(2, SHORT_ELECTION_TIMEOUT)) {
+      FakeFollower slow = leader.follower(1);
+      slow.stopSyncing();
+      long index = Deadline.join(leader.append());
+      await(() -> slow.received().contains(index));
+      slow.awaitHeartbeats(2);
+
+      assertThat(leader.matchIndex(1)).isLessThan(index);
+    }
+  }
+
   @Test
   void replies_from_a_minority_do_not_confirm_a_read() throws IOException {
     try (TestLeader leader = leader(4, SHORT_ELECTION_TIMEOUT)) {

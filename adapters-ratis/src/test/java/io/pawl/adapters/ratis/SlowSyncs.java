@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.ports.Member;
 import java.time.Duration;
@@ -16,10 +17,15 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
 /**
- * Delays every sync of some members' logs, at the place where Ratis logs that it starts one. Their
- * ids must be {@linkplain TestCluster#startedWithUniqueIds unique}.
+ * Delays the syncs of some members' logs and votes, at the places where they are logged. Their ids
+ * must be {@linkplain TestCluster#startedWithUniqueIds unique}.
  */
 final class SlowSyncs extends TurboFilter implements AutoCloseable {
+  /** The number of syncs that each log message stands for. */
+  private static final ImmutableMap<String, Integer> SYNCS =
+      ImmutableMap.of(
+          "{}: flush {}", 1, "{}: created new log segment {}", 1, "{}: storing the vote {}", 2);
+
   private final LoggerContext logging = (LoggerContext) LoggerFactory.getILoggerFactory();
   private final CountDownLatch closed = new CountDownLatch(1);
   private final List<Member> members = new CopyOnWriteArrayList<>();
@@ -42,9 +48,10 @@ final class SlowSyncs extends TurboFilter implements AutoCloseable {
       String format,
       Object[] arguments,
       Throwable cause) {
-    if ("{}: flush {}".equals(format)
+    Integer syncs = SYNCS.get(format);
+    if (syncs != null
         && members.stream().anyMatch(it -> arguments[0].toString().startsWith(it.id()))) {
-      var unused = Uninterruptibles.awaitUninterruptibly(closed, delay);
+      var unused = Uninterruptibles.awaitUninterruptibly(closed, delay.multipliedBy(syncs));
     }
     return FilterReply.NEUTRAL;
   }

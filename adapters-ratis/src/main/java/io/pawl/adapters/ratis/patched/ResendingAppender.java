@@ -15,6 +15,7 @@ import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
@@ -201,7 +202,8 @@ final class ResendingAppender extends GrpcLogAppender {
    *
    * <p>A follower rejects entries that it has already committed, and Ratis does not count those as
    * replicated. Without the match index update, a node that retries a failed join would never catch
-   * up unless more entries followed.
+   * up unless more entries followed. Only a rejection has the follower's own commit index. A
+   * successful reply may echo the leader's, and so cover entries that the follower has not synced.
    */
   void onReply(AppendEntriesReplyProto reply) {
     lastReplyCallId = Math.max(lastReplyCallId, reply.getServerReply().getCallId());
@@ -209,13 +211,16 @@ final class ResendingAppender extends GrpcLogAppender {
     if (!reply.getIsHearbeat()) {
       window.onReply(reply.getServerReply().getCallId(), lastReplyNanos);
     }
-    getFollower().updateMatchIndex(reply.getFollowerCommit());
+    if (reply.getResult() == AppendResult.INCONSISTENCY) {
+      getFollower().updateMatchIndex(reply.getFollowerCommit());
+    }
   }
 
   @Override
   protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
-    resendFrom = super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
-    return resendFrom;
+    long next = super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
+    resendFrom = Math.min(resendFrom, next);
+    return next;
   }
 
   /**

@@ -48,6 +48,8 @@ public final class SyncMarkWriter implements StateMachine.DataApi, Closeable {
   /** The last index that survives each truncation which Ratis has yet to carry out. */
   private final List<Long> ceilings = new ArrayList<>();
 
+  private volatile long commitLimit = Long.MAX_VALUE;
+
   public SyncMarkWriter(SyncMark stored, Consumer<IOException> onFailure) {
     this.stored = stored;
     this.onFailure = onFailure;
@@ -88,6 +90,15 @@ public final class SyncMarkWriter implements StateMachine.DataApi, Closeable {
     write(Math.max(mark, index));
   }
 
+  /**
+   * Returns the last index that may be committed. While a truncation is queued, Ratis' flush index
+   * still counts the old entries, so it would take their replacements for synced. The first sync
+   * after the truncation lifts the limit. Never blocks.
+   */
+  public long commitLimit() {
+    return commitLimit;
+  }
+
   private synchronized void addCeiling(long index) throws IOException {
     ceilings.add(index);
     write(mark);
@@ -98,7 +109,8 @@ public final class SyncMarkWriter implements StateMachine.DataApi, Closeable {
   }
 
   private synchronized void write(long index) throws IOException {
-    mark = ceilings.stream().reduce(index, Math::min);
+    commitLimit = ceilings.stream().reduce(Long.MAX_VALUE, Math::min);
+    mark = Math.min(index, commitLimit);
     file().seek(0);
     file().write(SyncMark.encode(mark).toArray());
     isDirty.set(true);

@@ -80,11 +80,6 @@ abstract class ForwardingLog implements RaftLog {
   }
 
   @Override
-  public boolean updateCommitIndex(long majorityIndex, long currentTerm, boolean isLeader) {
-    return log.updateCommitIndex(majorityIndex, currentTerm, isLeader);
-  }
-
-  @Override
   public void updateSnapshotIndex(long index) {
     log.updateSnapshotIndex(index);
   }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.exceptions.StateMachineException;
@@ -26,6 +27,8 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.util.JavaUtils;
 import org.apache.ratis.util.function.CheckedSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Lets a state machine authenticate the configuration entries that its leader writes, which Ratis
@@ -36,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * empty one, and carries on in a term that it would forget.
  */
 public final class LogHook {
+  private static final Logger LOG = LoggerFactory.getLogger(LogHook.class);
+
   /**
    * How far the term may be ahead of the last entry. A century of failed elections stays below
    * this, and it is far from overflowing.
@@ -43,6 +48,7 @@ public final class LogHook {
   private static final long MAX_TERMS_WITHOUT_ENTRY = 1L << 33;
 
   private final RaftServer.Division division;
+  private final LongSupplier commitLimit;
 
   /**
    * The latest term that this process has written. No entry is appended until the current term is
@@ -53,8 +59,9 @@ public final class LogHook {
   private final AtomicInteger writers = new AtomicInteger();
   private volatile @Nullable TermIndex lastEntry;
 
-  private LogHook(RaftServer.Division division) {
+  private LogHook(RaftServer.Division division, LongSupplier commitLimit) {
     this.division = division;
+    this.commitLimit = commitLimit;
   }
 
   /** Implemented by the state machine. */
@@ -68,11 +75,13 @@ public final class LogHook {
   /**
    * Wraps the log of a division that has not started yet.
    *
+   * @param commitLimit supplies the last index that this member may commit
    * @param onOpen called once Ratis has read the log, and before it votes or stands for election.
    *     If it throws, the server does not start
    */
-  public static LogHook install(RaftServer.Division division, Consumer<RaftLog> onOpen) {
-    LogHook hook = new LogHook(division);
+  public static LogHook install(
+      RaftServer.Division division, LongSupplier commitLimit, Consumer<RaftLog> onOpen) {
+    LogHook hook = new LogHook(division, commitLimit);
     Object state = RatisField.SERVER_STATE.get(division);
     Supplier<?> original = (Supplier<?>) RatisField.LOG.get(state);
     RatisField.LOG.set(state, JavaUtils.memoize(() -> hook.wrap((RaftLog) original.get(), onOpen)));
@@ -136,6 +145,7 @@ public final class LogHook {
       new SoloTerms(division).cancelElectionInWrongTerm();
       RaftStorageMetadata vote = new RaftState(division).vote();
       try {
+        LOG.debug("{}: storing the vote {}", division.getId(), vote);
         storedLog(division).voteFile().write(vote);
       } catch (IOException e) {
         division.getStateMachine().event().notifyLogFailed(e, null);
@@ -192,6 +202,11 @@ public final class LogHook {
     @Override
     public void persistMetadata(RaftStorageMetadata ignored) throws IOException {
       var unused = writing(LogHook.this::writeVote);
+    }
+
+    @Override
+    public boolean updateCommitIndex(long index, long term, boolean isLeader) {
+      return log.updateCommitIndex(Math.min(index, commitLimit.getAsLong()), term, isLeader);
     }
 
     @Override
