@@ -143,6 +143,11 @@ final class LocalLeader implements Leader {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
+  /** Gives every follower the full timeout from when this member is next ready to lead. */
+  void forgetRelays() {
+    relayedAtNanos.clear();
+  }
+
   /**
    * Returns the last index that a quorum without this member has stored, or -1 if too few followers
    * respond to elect another leader.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import com.google.common.net.HostAndPort;
@@ -32,9 +33,13 @@ final class ReconnectTest {
   }
 
   @Test
-  void a_candidate_reconnects_to_a_voter() throws IOException {
+  void a_candidate_reconnects_to_a_voter_and_does_not_back_off() throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, 2)) {
+      RatisLog candidate = cluster.log(cluster.awaitFollowers().get(0));
+      int usualTimeout = candidate.division().properties().maxRpcTimeoutMs();
+
       assertReconnects(cluster, cluster.awaitLeader(), 1);
+      assertThat(candidate.division().properties().maxRpcTimeoutMs()).isEqualTo(usualTimeout);
     }
   }
 

@@ -21,6 +21,7 @@ public enum RatisMethod {
   CHANGE_TO_FOLLOWER(
       "server.impl.RaftServerImpl", "changeToFollowerAndPersistMetadata(long, boolean, Object)"),
   CHANGE_TO_CANDIDATE("server.impl.RaftServerImpl", "changeToCandidate(boolean)"),
+  SET_FIRST_ELECTION("server.impl.RaftServerImpl", "setFirstElection(Object)"),
   UPDATE_CURRENT_TERM("server.impl.ServerState", "updateCurrentTerm(long)"),
   GET_LAST_ENTRY("server.impl.ServerState", "getLastEntry()"),
   GET_VOTED_FOR("server.impl.ServerState", "getVotedFor()"),

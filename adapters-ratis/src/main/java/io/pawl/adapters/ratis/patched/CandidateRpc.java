@@ -8,8 +8,11 @@ import io.pawl.adapters.ratis.internals.Interceptor.Handler;
 import io.pawl.adapters.ratis.internals.Interceptor.Invocation;
 import io.pawl.adapters.ratis.internals.RatisMethod;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
@@ -36,7 +39,19 @@ final class CandidateRpc {
   /** Ratis cancels a request when the election times out, but also as soon as it is decided. */
   private static final long SLOW_VOTE_MILLIS = 500;
 
-  private CandidateRpc() {}
+  private final Reconnector reconnector;
+  private final PatchedServer server;
+  private final Supplier<Optional<String>> notReadyReason;
+
+  /** The members that granted the latest pre-vote. Silence from any other suggests no slow disk. */
+  private final Set<RaftPeerId> supporters = ConcurrentHashMap.newKeySet();
+
+  private CandidateRpc(
+      Reconnector reconnector, PatchedServer server, Supplier<Optional<String>> notReadyReason) {
+    this.reconnector = reconnector;
+    this.server = server;
+    this.notReadyReason = notReadyReason;
+  }
 
   /**
    * Wraps the outgoing RPCs of a server.
@@ -46,26 +61,8 @@ final class CandidateRpc {
    */
   static GrpcServices wrap(
       GrpcServicesImpl services, PatchedServer server, Supplier<Optional<String>> notReadyReason) {
-    Reconnector reconnector = new Reconnector(services);
     Handler requestVote =
-        invocation -> {
-          Optional<String> reason = notReadyReason.get();
-          if (reason.isPresent()) {
-            throw new IOException("This member is not eligible for election. " + reason.get());
-          }
-          Timestamp sentAt = Timestamp.currentTime();
-          try {
-            var reply = (RequestVoteReplyProto) requireNonNull(invocation.proceed());
-            return reply.toBuilder().setShouldShutdown(false).build();
-          } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Status.Code.CANCELLED
-                || sentAt.elapsedTimeMs() > SLOW_VOTE_MILLIS) {
-              var request = invocation.firstArgument(RequestVoteRequestProto.class);
-              reconnector.reconnect(RaftPeerId.valueOf(request.getServerRequest().getReplyId()));
-            }
-            throw e;
-          }
-        };
+        new CandidateRpc(new Reconnector(services), server, notReadyReason)::requestVote;
     Handler start =
         invocation -> {
           server.start();
@@ -76,6 +73,46 @@ final class CandidateRpc {
             Map.of(RatisMethod.SEND_VOTE_REQUEST, requestVote, RatisMethod.START_RPC, start),
             Invocation::proceed)
         .wrap(services);
+  }
+
+  private RequestVoteReplyProto requestVote(Invocation invocation) throws Throwable {
+    Optional<String> reason = notReadyReason.get();
+    if (reason.isPresent()) {
+      throw new IOException("This member is not eligible for election. " + reason.get());
+    }
+    var request = invocation.firstArgument(RequestVoteRequestProto.class);
+    RaftPeerId voter = RaftPeerId.valueOf(request.getServerRequest().getReplyId());
+    boolean isSupporter = supporters.remove(voter);
+    Timestamp sentAt = Timestamp.currentTime();
+    try {
+      RequestVoteReplyProto reply = sendUntilCancelled(invocation);
+      if (request.getPreVote() && reply.getServerReply().getSuccess()) {
+        supporters.add(voter);
+      }
+      return reply.toBuilder().setShouldShutdown(false).build();
+    } catch (StatusRuntimeException e) {
+      if (isSupporter && !request.getPreVote()) {
+        server.onMissedVote(request, Duration.ofMillis(sentAt.elapsedTimeMs()));
+      }
+      if (e.getStatus().getCode() != Status.Code.CANCELLED
+          || sentAt.elapsedTimeMs() > SLOW_VOTE_MILLIS) {
+        reconnector.reconnect(voter);
+      }
+      throw e;
+    }
+  }
+
+  /** An election on slow disks can outlast the deadline that Ratis gives every request. */
+  private static RequestVoteReplyProto sendUntilCancelled(Invocation invocation) throws Throwable {
+    while (true) {
+      try {
+        return (RequestVoteReplyProto) requireNonNull(invocation.proceed());
+      } catch (StatusRuntimeException e) {
+        if (e.getStatus().getCode() != Status.Code.DEADLINE_EXCEEDED) {
+          throw e;
+        }
+      }
+    }
   }
 
   /** Returns the wrapped object, because Ratis' appender requires the concrete class. */

@@ -3,7 +3,9 @@ package io.pawl.adapters.ratis.patched;
 
 import io.pawl.adapters.ratis.patched.FollowerAcks.RatisCall;
 import io.pawl.adapters.ratis.patched.reflect.RaftState;
+import io.pawl.adapters.ratis.patched.reflect.VoteTimeout;
 import java.io.IOException;
+import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -77,6 +79,16 @@ final class Elections {
   }
 
   /**
+   * Refuses a pre-vote that would disrupt an election which is only waiting for a disk. The reply
+   * has the candidate's own term, because storing a later one would delay its vote. Never blocks.
+   */
+  Optional<RequestVoteReplyProto> refuseIfDisruptive(RequestVoteRequestProto request) {
+    return VoteTimeout.of(division)
+        .filter(votes -> request.getPreVote() && votes.isElectionWaitingForDisk())
+        .map(votes -> reply(request.getServerRequest(), false, request.getCandidateTerm()).build());
+  }
+
+  /**
    * Decides a vote.
    *
    * @param ratis decides instead if the configuration includes both the voter and the candidate
@@ -93,7 +105,9 @@ final class Elections {
         state.follow(request.getCandidateTerm());
         state.voteFor(candidate);
       }
-      return reply(request.getServerRequest(), isGranted);
+      return reply(request.getServerRequest(), isGranted, division.getInfo().getCurrentTerm())
+          .setLastEntry(state.lastEntry().toProto())
+          .build();
     }
   }
 
@@ -140,8 +154,8 @@ final class Elections {
         : last;
   }
 
-  private RequestVoteReplyProto reply(RaftRpcRequestProto request, boolean isGranted)
-      throws IOException {
+  private static RequestVoteReplyProto.Builder reply(
+      RaftRpcRequestProto request, boolean isGranted, long term) {
     return RequestVoteReplyProto.newBuilder()
         .setServerReply(
             RaftRpcReplyProto.newBuilder()
@@ -150,8 +164,6 @@ final class Elections {
                 .setRaftGroupId(request.getRaftGroupId())
                 .setCallId(request.getCallId())
                 .setSuccess(isGranted))
-        .setTerm(division.getInfo().getCurrentTerm())
-        .setLastEntry(state.lastEntry().toProto())
-        .build();
+        .setTerm(term);
   }
 }

@@ -8,8 +8,10 @@ import io.pawl.adapters.ratis.internals.RatisMethod;
 import io.pawl.adapters.ratis.patched.FollowerAcks.RatisCall;
 import io.pawl.adapters.ratis.patched.reflect.LogHook;
 import io.pawl.adapters.ratis.patched.reflect.ReplyExecutor;
+import io.pawl.adapters.ratis.patched.reflect.VoteTimeout;
 import io.pawl.adapters.ratis.sealed.LogChain;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +23,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -93,6 +96,13 @@ final class PatchedServer {
     return new Interceptor<>(RaftServer.class, allowed, PatchedServer::reject).wrap(server);
   }
 
+  /** Reports a vote that this server has waited for in vain: see {@link VoteTimeout}. */
+  void onMissedVote(RequestVoteRequestProto request, Duration waited) throws IOException {
+    RaftGroupId id = ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
+    VoteTimeout.of(server.getDivision(id))
+        .ifPresent(votes -> votes.onMissedVote(request.getCandidateTerm(), waited));
+  }
+
   private Handler limited(Handler handler) {
     return invocation -> {
       if (!calls.tryAcquire()) {
@@ -128,6 +138,10 @@ final class PatchedServer {
   private Object requestVote(Invocation invocation) throws IOException {
     var request = invocation.firstArgument(RequestVoteRequestProto.class);
     Group group = group(request.getServerRequest());
+    Optional<RequestVoteReplyProto> refusal = group.elections().refuseIfDisruptive(request);
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
     return group
         .acks()
         .exclusively(

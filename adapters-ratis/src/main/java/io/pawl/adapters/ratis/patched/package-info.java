@@ -13,6 +13,7 @@
  * <ul>
  *   <li>{@link LogHook} authenticates configuration entries: {@code ForgedConfigurationTest}
  *   <li>{@link LogHook} commits only synced entries: {@code UnsyncedCommitTest}
+ *   <li>{@code VoteTimeout} lets slow disks elect a leader: {@code SlowElectionTest}
  *   <li>{@code SoloTerms} restricts elections without a vote: {@code SoloTermsTest}
  *   <li>{@code SnapshotConfiguration} discards a log that a snapshot contradicts: {@code
  *       LogChainTest}

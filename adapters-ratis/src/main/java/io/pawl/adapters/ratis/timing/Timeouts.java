@@ -26,5 +26,11 @@ public final class Timeouts {
   /** How long a follower initially gets to receive and store a mebibyte. */
   public static final Duration TRANSFER = TOLERANCE.multipliedBy(2);
 
+  /** How long storing a vote may take: two syncs, each just fast enough for a proposal. */
+  public static final Duration VOTE = PROPOSAL.multipliedBy(2);
+
+  /** The longest that a voter gets to store a term, and then its vote. */
+  public static final Duration ELECTION = VOTE.multipliedBy(2);
+
   private Timeouts() {}
 }

@@ -49,12 +49,13 @@ public final class LogHook {
 
   private final RaftServer.Division division;
   private final LongSupplier commitLimit;
+  private final VoteTimeout votes;
 
   /**
-   * The latest term that this process has written. No entry is appended until the current term is
-   * durable.
+   * The latest term and vote that this process has written. No entry is appended until the current
+   * term is durable.
    */
-  private volatile long durableTerm;
+  private volatile RaftStorageMetadata durableVote = RaftStorageMetadata.getDefault();
 
   private final AtomicInteger writers = new AtomicInteger();
   private volatile @Nullable TermIndex lastEntry;
@@ -62,6 +63,7 @@ public final class LogHook {
   private LogHook(RaftServer.Division division, LongSupplier commitLimit) {
     this.division = division;
     this.commitLimit = commitLimit;
+    this.votes = VoteTimeout.install(division);
   }
 
   /** Implemented by the state machine. */
@@ -96,10 +98,14 @@ public final class LogHook {
     return lastEntry;
   }
 
-  /** Returns whether an entry or a vote is waiting for the disk. Never blocks. */
+  /**
+   * Returns whether an entry or an overdue vote is waiting for the disk. If every vote counted, a
+   * candidate could disqualify itself by storing its own. Never blocks.
+   */
   public boolean isWaitingForDisk() {
     TermIndex last = lastEntry;
     return writers.get() > 0
+        || votes.isWriteOverdue()
         || (last != null && last.getIndex() > division.getRaftLog().getFlushIndex());
   }
 
@@ -144,6 +150,9 @@ public final class LogHook {
     synchronized (division) {
       new SoloTerms(division).cancelElectionInWrongTerm();
       RaftStorageMetadata vote = new RaftState(division).vote();
+      if (vote.equals(durableVote)) {
+        return vote; // The candidate has resent its request.
+      }
       try {
         LOG.debug("{}: storing the vote {}", division.getId(), vote);
         storedLog(division).voteFile().write(vote);
@@ -151,7 +160,7 @@ public final class LogHook {
         division.getStateMachine().event().notifyLogFailed(e, null);
         throw e;
       }
-      durableTerm = vote.getTerm();
+      durableVote = vote;
       return vote;
     }
   }
@@ -201,7 +210,9 @@ public final class LogHook {
 
     @Override
     public void persistMetadata(RaftStorageMetadata ignored) throws IOException {
-      var unused = writing(LogHook.this::writeVote);
+      synchronized (division) {
+        votes.measure(LogHook.this::writeVote);
+      }
     }
 
     @Override
@@ -244,7 +255,7 @@ public final class LogHook {
     }
 
     private <T, X extends Exception> T appending(CheckedSupplier<T, X> append) throws X {
-      if (durableTerm < division.getInfo().getCurrentTerm()) {
+      if (durableVote.getTerm() < division.getInfo().getCurrentTerm()) {
         try {
           var unused = writing(LogHook.this::writeVote);
         } catch (IOException e) {

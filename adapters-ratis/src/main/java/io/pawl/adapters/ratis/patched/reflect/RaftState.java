@@ -5,6 +5,7 @@ import io.pawl.adapters.ratis.internals.RatisField;
 import io.pawl.adapters.ratis.internals.RatisMethod;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
@@ -73,6 +74,22 @@ public final class RaftState {
   /** Makes a follower stand for election in the next term, without a pre-vote. */
   void startElection() throws IOException {
     RatisMethod.CHANGE_TO_CANDIDATE.call(division, true);
+  }
+
+  /** Stops using the fixed, shorter election timeout of a member that has just started. */
+  void endFirstElection() throws IOException {
+    RatisMethod.SET_FIRST_ELECTION.call(division, "slow votes");
+  }
+
+  /**
+   * Makes a running election hold a pre-vote before any further term. One that began without a
+   * pre-vote would never hold any, and could start terms faster than a voter stores them.
+   */
+  void requirePreVotes() {
+    Object election = ((AtomicReference<?>) RatisField.ELECTION.get(role)).get();
+    if (election != null) {
+      RatisField.SKIP_PRE_VOTE.set(election, false);
+    }
   }
 
   /** Makes an entry the latest configuration, in memory. */
