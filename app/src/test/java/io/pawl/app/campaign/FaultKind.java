@@ -41,6 +41,8 @@ enum FaultKind {
   FROZEN_DISK,
   /** Every write takes about as long as some timeout. */
   SLOW_DISK,
+  /** Every write takes most of a second, which is still fast enough to serve requests. */
+  BUSY_DISK,
   /** All I/O fails while the process keeps running, until the machine reboots. */
   FAILING_DISK,
   /** The process dies, and everything that it has not synced is lost. */
@@ -79,6 +81,7 @@ enum FaultKind {
       case FULL_DISK -> fill(member.disk());
       case FROZEN_DISK -> freeze(member.disk());
       case SLOW_DISK -> slowDown(member, nearTimeout(random));
+      case BUSY_DISK -> slowDown(member, Duration.ofMillis(random.nextInt(700, 900)));
       case FAILING_DISK -> failDisk(member);
       case POWER_CUT -> cutPower(member);
       case CORRUPTION -> corrupt(member, random);

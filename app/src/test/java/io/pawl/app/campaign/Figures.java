@@ -49,7 +49,7 @@ final class Figures {
         Faults by kind: %s
         Client operations: %s
         Processes that exited and were restarted: %s
-        First write during a fault of a minority: %s
+        First write during a tolerated fault: %s
         First write after a fault: %s
         All members ready after a fault: %s
         """

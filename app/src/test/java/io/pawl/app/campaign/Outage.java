@@ -45,7 +45,7 @@ final class Outage {
 
   /**
    * Lets the faults last for the round's duration. If the cluster must tolerate them, they also
-   * last until the other members accept a write.
+   * last until it accepts a write.
    *
    * @return how long that took, if it was required
    */
@@ -55,6 +55,8 @@ final class Outage {
     if (isMinority() && victims.values().stream().allMatch(FaultKind::isTolerated)) {
       List<Machine> healthy = members.stream().filter(it -> !victims.containsKey(it)).toList();
       failover = Optional.of(Recovery.awaitWrite(healthy));
+    } else if (isElectionOnBusyDisks()) {
+      failover = Optional.of(Recovery.awaitElection(members));
     }
     Uninterruptibles.sleepUninterruptibly(round.duration().minus(elapsed.elapsed()));
     return failover;
@@ -67,6 +69,11 @@ final class Outage {
 
   List<Machine> corruptedMembers() {
     return members.stream().filter(it -> victims.get(it) == FaultKind.CORRUPTION).toList();
+  }
+
+  private boolean isElectionOnBusyDisks() {
+    return round.transition() == TransitionKind.ELECTION
+        && victims.values().stream().allMatch(FaultKind.BUSY_DISK::equals);
   }
 
   private boolean isMinority() {

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.campaign.check;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.common.base.Stopwatch;
+import io.pawl.app.api.ClusterApi;
 import io.pawl.app.campaign.cluster.Machine;
 import io.pawl.app.campaign.cluster.Operator;
 import java.time.Duration;
@@ -15,6 +18,8 @@ import java.util.concurrent.CompletableFuture;
  * @param ready until all members were ready as well
  */
 public record Recovery(Duration writable, Duration ready) {
+  /** Allows for a few split votes, but not for candidates that keep giving up on their voters. */
+  private static final int MAX_TERMS_PER_ELECTION = 5;
 
   /** Waits for a cluster whose faults have just ended. */
   public static Recovery await(List<Machine> members) {
@@ -22,6 +27,24 @@ public record Recovery(Duration writable, Duration ready) {
     Duration writable = awaitWrite(members);
     members.forEach(Machine::awaitReady);
     return new Recovery(writable, elapsed.elapsed());
+  }
+
+  /** Waits until a new leader acknowledges a write, and returns how long that took. */
+  public static Duration awaitElection(List<Machine> members) {
+    long before = highestTerm(members);
+    Duration elapsed = awaitWrite(members);
+    assertThat(highestTerm(members) - before)
+        .as("The terms that the election took")
+        .isLessThanOrEqualTo(MAX_TERMS_PER_ELECTION);
+    return elapsed;
+  }
+
+  private static long highestTerm(List<Machine> members) {
+    return members.stream()
+        .map(member -> member.http().sendUntilServed("GET", "/v1/status", ""))
+        .mapToLong(status -> status.as(ClusterApi.Member.class).term().orElseThrow())
+        .max()
+        .orElseThrow();
   }
 
   /** Waits until one of the members acknowledges a new write, and returns how long that took. */
