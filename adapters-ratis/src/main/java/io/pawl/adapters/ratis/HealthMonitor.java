@@ -136,7 +136,7 @@ final class HealthMonitor implements AutoCloseable {
   /** Followers send the leader regular requests, so it can detect those that cannot connect. */
   private void checkRelays() {
     if (!local.isReady()) {
-      local.forgetRelays();
+      local.resetTimeouts();
       relay.run();
       return;
     }

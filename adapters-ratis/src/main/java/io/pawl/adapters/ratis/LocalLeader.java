@@ -69,7 +69,8 @@ final class LocalLeader implements Leader {
    * them.
    */
   private final ProposalBatcher prerequisites =
-      new ProposalBatcher(entry -> append(new Prerequisites(entry)), Timeouts.PROPOSAL);
+      new ProposalBatcher(
+          entry -> appendPrerequisites(new Prerequisites(entry)), Timeouts.PROPOSAL);
 
   /** The entries that Ratis has yet to reply to, at most one per queue. */
   private final Set<InFlight> inFlight = ConcurrentHashMap.newKeySet();
@@ -143,8 +144,11 @@ final class LocalLeader implements Leader {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Gives every follower the full timeout from when this member is next ready to lead. */
-  void forgetRelays() {
+  /**
+   * Makes the timeouts for relays and for a session start when this member is next ready to lead.
+   */
+  void resetTimeouts() {
+    firstRefusalNanos = null;
     relayedAtNanos.clear();
   }
 
@@ -230,6 +234,18 @@ final class LocalLeader implements Leader {
     return proposal.command() instanceof Command.Upgrade upgrade
         ? changes.admit(upgrade)
         : Optional.empty();
+  }
+
+  /** While registrations commit late, the lack of a session is no reason to step down. */
+  private CompletableFuture<List<Result>> appendPrerequisites(Prerequisites entry) {
+    long start = System.nanoTime();
+    return append(entry)
+        .whenComplete(
+            (results, failure) -> {
+              if (System.nanoTime() - start > Timeouts.ENTRY.toNanos()) {
+                firstRefusalNanos = null;
+              }
+            });
   }
 
   private CompletableFuture<List<Result>> append(Message entry) {

@@ -308,7 +308,7 @@ final class RatisLogTest {
     }
   }
 
-  private static Proposal registration(long number) {
+  static Proposal registration(long number) {
     return new Proposal(
         new RequestId(0, 0, number),
         new Register(

@@ -3,6 +3,7 @@ package io.pawl.adapters.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.domain.log.Result;
 import io.pawl.ports.testkit.Deadline;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,6 +74,24 @@ final class SlowElectionTest {
 
       cluster.append(1);
       cluster.awaitSameState();
+    }
+  }
+
+  @Test
+  void a_leader_without_a_session_stays_while_registrations_are_slow() {
+    try (TestCluster cluster = TestCluster.startedWithUniqueIds(directory, 2);
+        SlowSyncs syncs = new SlowSyncs(SYNC.multipliedBy(2))) {
+      String name = cluster.awaitLeader();
+      RatisLog leader = cluster.log(name);
+      cluster.cipher(name).canSeal = false;
+      syncs.add(cluster.member(cluster.awaitFollowers().get(0)));
+      for (int number = 1; number <= 5; number++) {
+        assertThat(leader.propose(TestCluster.proposal(0)).join())
+            .isInstanceOf(Result.Refused.class);
+        Deadline.join(leader.propose(RatisLogTest.registration(number)));
+      }
+
+      assertThat(leader.readBarrier().join()).isTrue();
     }
   }
 }

@@ -73,6 +73,10 @@ public final class SlownessDetector {
       commit = new Stage();
       hasSteppedDown = false;
     }
+    if (distrust > 0 && now.applied() > disk.position && now.applied() <= lastAtStartOfTerm) {
+      // Followers get no entry that would show their speed while a new leader applies its backlog.
+      distrust = MAX_DISTRUST;
+    }
     disk.observe(now.activity(), now.applied());
     // Older entries stay uncommitted while a restarted member receives a snapshot.
     boolean awaitsCommit = now.committed() < now.last() && now.last() != lastAtStartOfTerm;

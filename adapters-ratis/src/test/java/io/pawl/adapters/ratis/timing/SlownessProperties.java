@@ -3,12 +3,15 @@ package io.pawl.adapters.ratis.timing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.adapters.ratis.timing.SlownessDetector.Activity;
+import io.pawl.adapters.ratis.timing.SlownessDetector.Sample;
 import io.pawl.adapters.ratis.timing.SlownessDetector.Verdict;
 import io.pawl.adapters.ratis.timing.VirtualCluster.Latency;
 import java.time.Duration;
 import java.util.Random;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.PropertyDefaults;
@@ -162,5 +165,28 @@ final class SlownessProperties {
     }
 
     assertThat(cluster.stepDowns()).isZero();
+  }
+
+  /** After a restart, every configuration in the log is applied again, which takes two syncs. */
+  @Example
+  void a_new_leader_with_slow_followers_stays_while_it_applies_its_backlog() {
+    SlownessDetector detector = new SlownessDetector();
+    int backlog = 20;
+    int samplesPerEntry = 13;
+    for (int sample = 0; sample < backlog * samplesPerEntry; sample++) {
+      long replicated = sample < samplesPerEntry ? -1 : backlog;
+      Sample now =
+          new Sample(
+              2,
+              /* hasLeader= */ true,
+              /* isLeader= */ true,
+              Activity.WAITING,
+              backlog,
+              replicated,
+              replicated,
+              sample / samplesPerEntry);
+
+      assertThat(detector.observe(now)).isNotEqualTo(Verdict.STEP_DOWN);
+    }
   }
 }
