@@ -34,7 +34,6 @@ public final class MvEngine implements WriterRegistryStore.Engine {
       requireCleanShutdown(marker, directory.resolve(FILE));
       MVStore store = open(directory.resolve(FILE).toString());
       resources.add(store::closeImmediately);
-      marker.markOpen();
       return new GuardedStore(new MvStore(store, marker, resources));
     } catch (MVStoreException e) {
       resources.closeAfter(e);

@@ -36,7 +36,8 @@ import org.h2.mvstore.type.ByteArrayDataType;
  * <p>MVStore does not detect corrupted data, and a crash may lose more than the most recent
  * commits. A file is therefore reopened only if it was closed cleanly and its checksum still
  * matches. Otherwise, the member rebuilds the store from its snapshot and log. While the file is
- * open, a {@link ChecksummedFile} verifies every read.
+ * open, a {@link ChecksummedFile} verifies every read. Reading does not change the file, so it
+ * counts as closed until the first commit.
  *
  * <p>Changing a row copies its page, which may hold a large neighbor, so a small commit can produce
  * more modified pages than fit in memory. They are therefore written even in the middle of a
@@ -63,6 +64,8 @@ final class MvStore implements WriterRegistryStore {
 
   /** True during a commit, and after one has failed midway. */
   private boolean inCommit;
+
+  private boolean isMarkedOpen;
 
   /** Whether any operation has detected corruption. */
   private volatile boolean corrupted;
@@ -143,6 +146,7 @@ final class MvStore implements WriterRegistryStore {
 
   @Override
   public void commit(Map<Bytes, Optional<Bytes>> changes) {
+    markOpen();
     inCommit = true;
     try {
       long versionBefore = store.getCurrentVersion();
@@ -159,6 +163,17 @@ final class MvStore implements WriterRegistryStore {
       throw failure("write", e);
     }
     inCommit = false;
+  }
+
+  private void markOpen() {
+    if (!isMarkedOpen) {
+      try {
+        marker.markOpen();
+      } catch (IOException e) {
+        throw StoreError.STORE_UNAVAILABLE.fault(e, "Cannot record that MVStore is in use.");
+      }
+      isMarkedOpen = true;
+    }
   }
 
   private void change(Bytes key, Optional<Bytes> row) {
@@ -199,7 +214,9 @@ final class MvStore implements WriterRegistryStore {
   @Override
   public void close() {
     try (resources) {
-      if (!inCommit && !corrupted) {
+      if (corrupted) {
+        markOpen();
+      } else if (!inCommit) {
         committed.release();
         store.close();
         marker.markClosed();

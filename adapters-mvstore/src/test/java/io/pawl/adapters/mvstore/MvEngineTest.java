@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.io.MoreFiles;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
@@ -63,6 +64,37 @@ final class MvEngineTest extends StoreContract {
           });
 
       assertThat(seen).hasSize(LARGE_ROWS).containsOnly(seen.get(0));
+    }
+  }
+
+  @Test
+  void a_store_survives_a_crash_until_its_first_commit(@TempDir Path home, @TempDir Path crashes)
+      throws IOException {
+    Bytes key = Bytes.utf8("key");
+    try (WriterRegistryStore store = engine().open(home)) {
+      store.commit(Map.of(key, Optional.of(key)));
+    }
+    byte[] closed = Files.readAllBytes(home.resolve("rows.mv"));
+    engine().open(home).close();
+    assertThat(home.resolve("rows.mv")).hasBinaryContent(closed);
+
+    try (WriterRegistryStore store = engine().open(home)) {
+      store.scan(Bytes.EMPTY, (each, row) -> true);
+      copy(home, crashes.resolve("read"));
+      store.commit(Map.of(key, Optional.empty()));
+      copy(home, crashes.resolve("written"));
+    }
+
+    try (WriterRegistryStore store = engine().open(crashes.resolve("read"))) {
+      assertThat(store.get(key)).contains(key);
+    }
+    assertCorrupted(() -> engine().open(crashes.resolve("written")));
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    Files.createDirectory(to);
+    for (Path file : MoreFiles.listFiles(from)) {
+      Files.copy(file, to.resolve(file.getFileName()));
     }
   }
 
