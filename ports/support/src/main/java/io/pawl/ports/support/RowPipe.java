@@ -1,20 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.support;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import com.google.common.base.Throwables;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 
 /**
  * Passes rows to a consumer on a second thread, in order, so that a scan and the work on its rows
- * use two cores. It holds at most two batches. Not thread-safe.
+ * use two cores. It holds at most two batches. If the consumer throws, it gets no more rows, and
+ * {@link #add} or {@link #close} throws the same exception. Not thread-safe.
  */
 public final class RowPipe implements AutoCloseable {
   private static final int BATCH_BYTES = 256 << 10;
@@ -26,6 +30,7 @@ public final class RowPipe implements AutoCloseable {
   private CompletableFuture<?> previous = completedFuture(true);
   private List<Map.Entry<Bytes, Bytes>> batch = new ArrayList<>();
   private long batchBytes;
+  private boolean hasThrown;
 
   public RowPipe(BiConsumer<Bytes, Bytes> consumer) {
     this.consumer = consumer;
@@ -43,18 +48,30 @@ public final class RowPipe implements AutoCloseable {
     List<Map.Entry<Bytes, Bytes>> full = batch;
     batch = new ArrayList<>();
     batchBytes = 0;
-    var unused = previous.join();
+    awaitPrevious();
     previous =
         CompletableFuture.runAsync(
             () -> full.forEach(row -> consumer.accept(row.getKey(), row.getValue())), thread);
+  }
+
+  private void awaitPrevious() {
+    try {
+      var unused = previous.join();
+    } catch (CompletionException e) {
+      hasThrown = true;
+      Throwables.throwIfUnchecked(requireNonNull(e.getCause()));
+      throw e;
+    }
   }
 
   /** Waits until the consumer has seen every row. */
   @Override
   public void close() {
     try {
-      flush();
-      var unused = previous.join();
+      if (!hasThrown) {
+        flush();
+        awaitPrevious();
+      }
     } finally {
       thread.shutdown();
     }

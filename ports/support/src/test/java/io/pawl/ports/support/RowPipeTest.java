@@ -32,6 +32,20 @@ final class RowPipeTest {
             });
     pipe.add(Bytes.EMPTY, Bytes.EMPTY);
 
-    assertThatThrownBy(pipe::close).hasRootCauseMessage("A bug.");
+    assertThatThrownBy(pipe::close).hasMessage("A bug.");
+  }
+
+  @Test
+  void a_failure_is_thrown_only_once_so_that_it_does_not_suppress_itself() {
+    Bytes batch = Bytes.wrap(new byte[1 << 20]);
+    try (RowPipe pipe =
+        new RowPipe(
+            (key, row) -> {
+              throw new IllegalStateException("A bug.");
+            })) {
+      pipe.add(Bytes.EMPTY, batch);
+
+      assertThatThrownBy(() -> pipe.add(Bytes.EMPTY, batch)).hasMessage("A bug.");
+    }
   }
 }
