@@ -25,7 +25,9 @@ public interface OrderedBytes {
 
   /**
    * Visits the rows in order, starting at {@code from}, until the visitor returns false. The scan
-   * reads a consistent snapshot and does not see later commits.
+   * reads a consistent snapshot and does not see later commits. Above a store's encryption, a scan
+   * that does not start at the empty key may read different {@link Table}s from different
+   * snapshots.
    */
   void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor);
 }

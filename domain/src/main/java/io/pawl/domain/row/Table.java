@@ -20,6 +20,12 @@ public record Table(
     boolean hasSecretKeys,
     Content content,
     boolean isBackedUp) {
+  /** The heap that a member needs for any row, when it is at its row limit. */
+  private static final int ROW_HEAP_BYTES = 25;
+
+  /** The heap that a secret key takes in addition to its bytes. */
+  private static final int SECRET_KEY_HEAP_BYTES = 100;
+
   /** What a table holds, which decides what a restore does with it. */
   public enum Content {
     /** Replaced with the backup's rows. */
@@ -32,7 +38,7 @@ public record Table(
     CLUSTER
   }
 
-  /** A table whose keys are names, and so may be stored unencrypted. */
+  /** A table whose keys may be stored unencrypted. */
   public Table(Bytes prefix, BiFunction<Bytes, Bytes, ?> decoder) {
     this(prefix, decoder, false, Content.DATA, true);
   }
@@ -52,11 +58,17 @@ public record Table(
   }
 
   /**
-   * Returns this table with keys that a store must encrypt too. Any scan that reaches such a table
-   * sorts all of it in memory, so it must be small, and is meant for lookups.
+   * Returns this table with keys that a store must encrypt too. Every member keeps such keys in
+   * memory, and a scan looks up each row. This is no part of the replicated state, so it can change
+   * in any release: a store that was written with other secret tables is rewritten when it opens.
    */
   public Table withSecretKeys() {
     return new Table(prefix, decoder, true, content, isBackedUp);
+  }
+
+  /** How many times a row counts toward the row limit, which protects a member's heap. */
+  public int weightOf(Bytes key) {
+    return hasSecretKeys ? 1 + (SECRET_KEY_HEAP_BYTES + key.length()) / ROW_HEAP_BYTES : 1;
   }
 
   public Table holding(Content other) {

@@ -8,6 +8,7 @@ import io.pawl.app.infra.Engines;
 import io.pawl.app.infra.FileSystemChecks;
 import io.pawl.ports.WriterRegistryStore.Engine;
 import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.StoreDirectory;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * log/              the Raft log, votes and snapshots
- * store-ENGINE/     the storage engine's files
+ * store-ENGINE/     the storage engine's files; see {@link StoreDirectory} for its temporary siblings
  * corrupt-store/    the previous store, while it is being rebuilt
  * seed              what an interrupted restore by Pawl 1.1 may have left
  * </pre>
@@ -51,10 +52,15 @@ record MemberFiles(Path home) {
     return home.resolve("store-" + engine.name());
   }
 
+  private Stream<Path> storePaths(Engine engine) {
+    return new StoreDirectory(store(engine)).all().stream();
+  }
+
   /** Returns the paths that Pawl may have created. */
   private List<Path> ownedPaths() {
     return Stream.concat(
-            Stream.of(log(), quarantine(), seed()), Engines.installed().stream().map(this::store))
+            Stream.of(log(), quarantine(), seed()),
+            Engines.installed().stream().flatMap(this::storePaths))
         .toList();
   }
 
@@ -111,7 +117,7 @@ record MemberFiles(Path home) {
   void deleteOtherStores(Engine engine) {
     for (Engine other : Engines.installed()) {
       if (!other.name().equals(engine.name())) {
-        deleteTree(store(other));
+        storePaths(other).forEach(MemberFiles::deleteTree);
       }
     }
   }

@@ -17,9 +17,12 @@ import io.pawl.ports.WriterRegistryStore.Engine;
 import io.pawl.ports.error.KekError;
 import io.pawl.ports.error.StoreError;
 import io.pawl.ports.support.ResourceStack;
+import io.pawl.ports.support.StoreDirectory;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Opens another engine's stores as {@link EncryptedStore}s, and manages their keys. Each store has
@@ -29,6 +32,7 @@ import java.util.function.BiFunction;
  */
 public record EncryptedEngine(
     Engine engine, Catalog catalog, ClusterId cluster, Kek kek, Entropy entropy) implements Engine {
+  private static final Logger LOG = LoggerFactory.getLogger(EncryptedEngine.class);
 
   /** Identifies a store of Pawl 1.1 or earlier, whose rows are not encrypted. */
   private static final Bytes UNENCRYPTED_MARKER = Bytes.utf8("!mac-key");
@@ -49,8 +53,9 @@ public record EncryptedEngine(
   }
 
   /**
-   * Opens a store and verifies all of its rows. If the KEK is being replaced, it also replaces a
-   * key that the old KEK wrapped.
+   * Opens a store and verifies all of its rows. A store that was written with other secret tables,
+   * or whose key an old KEK wrapped, is first rewritten, {@linkplain StoreDirectory next to} its
+   * directory.
    *
    * @throws Fault {@code STORE_CORRUPTED} if a row is forged, missing or stale, {@code
    *     KEK_MISMATCH} if the store's key cannot be unwrapped, {@code STORE_UNSUPPORTED} if the
@@ -58,24 +63,67 @@ public record EncryptedEngine(
    */
   @Override
   public EncryptedStore open(Path directory) {
-    WriterRegistryStore raw = engine.open(directory);
+    StoreDirectory files = new StoreDirectory(directory);
     try {
-      Optional<Bytes> key =
-          raw.get(EncryptedStore.KEY).filter(row -> row.length() <= WrappedDek.MAX_LENGTH);
-      return key.isPresent() ? open(raw, new WrappedDek(key.get())) : create(raw);
-    } catch (RuntimeException | Error e) {
-      ResourceStack.closeAfter(e, raw);
-      throw e;
+      files.finishReplacing();
+      return open(files, /* mayRewrite= */ true);
+    } catch (IOException e) {
+      throw StoreError.STORE_UNAVAILABLE.fault(e, "Cannot rewrite %s: %s.", directory, e);
     }
   }
 
-  private EncryptedStore open(WriterRegistryStore raw, WrappedDek wrapped) {
+  private EncryptedStore open(StoreDirectory files, boolean mayRewrite) throws IOException {
+    WriterRegistryStore raw = engine.open(files.path());
+    try {
+      files.deleteLeftovers();
+      Optional<WrappedDek> key =
+          raw.get(EncryptedStore.KEY)
+              .filter(row -> row.length() <= WrappedDek.MAX_LENGTH)
+              .map(WrappedDek::new);
+      if (key.isEmpty()) {
+        return create(raw);
+      }
+      RowCipher cipher = unwrap(key.get());
+      if (!mayRewrite || isCurrent(raw, key.get(), cipher)) {
+        return EncryptedStore.open(raw, cipher);
+      }
+      writeCopy(raw, cipher, files);
+    } catch (IOException | RuntimeException | Error e) {
+      ResourceStack.closeAfter(e, raw);
+      throw e;
+    }
+    raw.close();
+    files.replace();
+    return open(files, /* mayRewrite= */ false);
+  }
+
+  private RowCipher unwrap(WrappedDek wrapped) {
     try (SecretBytes key =
         kek.unwrap(binding(), wrapped)
             .orElseThrow(() -> KekError.KEK_MISMATCH.fault("Cannot unwrap the store's key."))) {
-      EncryptedStore store = EncryptedStore.open(raw, cipher(key));
-      boolean isCurrent = kek.all().size() == 1 || kek.all().get(0).canUnwrap(binding(), wrapped);
-      return isCurrent ? store : withNewKey(store::rekey);
+      return new RowCipher(key, catalog);
+    }
+  }
+
+  private boolean isCurrent(WriterRegistryStore raw, WrappedDek key, RowCipher cipher) {
+    return EncryptedStore.layoutOf(raw).equals(cipher.layout())
+        && (kek.all().size() == 1 || kek.all().get(0).canUnwrap(binding(), key));
+  }
+
+  /**
+   * Copies the rows under a new key. Rewriting them in place would not survive a crash, and would
+   * leave the old ones in the engine's files.
+   */
+  private void writeCopy(WriterRegistryStore raw, RowCipher cipher, StoreDirectory files)
+      throws IOException {
+    LOG.info(
+        "Rewriting the store for a new release or KEK. That needs disk space for a copy of {}.",
+        files.path());
+    try (WriterRegistryStore copy = engine.open(files.createCopy())) {
+      create(copy).copyFrom(raw, cipher);
+    } catch (RuntimeException e) {
+      ResourceStack.closeAfter(e, files::deleteLeftovers);
+      throw e;
     }
   }
 
@@ -88,17 +136,10 @@ public record EncryptedEngine(
         (key, row) -> {
           throw StoreError.STORE_CORRUPTED.fault("The store has rows, but no key.");
         });
-    return withNewKey((cipher, wrapped) -> EncryptedStore.create(raw, cipher, wrapped));
-  }
-
-  private EncryptedStore withNewKey(BiFunction<RowCipher, WrappedDek, EncryptedStore> setUp) {
     try (SecretBytes key = SecretBytes.filledBy(entropy::fill)) {
-      return setUp.apply(cipher(key), kek.wrapAndVerify(binding(), key));
+      return EncryptedStore.create(
+          raw, new RowCipher(key, catalog), kek.wrapAndVerify(binding(), key));
     }
-  }
-
-  private RowCipher cipher(SecretBytes key) {
-    return new RowCipher(key, catalog);
   }
 
   private KeyBinding binding() {

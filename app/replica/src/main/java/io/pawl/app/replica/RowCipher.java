@@ -8,17 +8,20 @@ import com.google.common.hash.Hashing;
 import com.google.crypto.tink.DeterministicAead;
 import com.google.crypto.tink.subtle.AesSiv;
 import com.google.crypto.tink.subtle.Hkdf;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.error.StoreError;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -27,11 +30,13 @@ import java.util.Optional;
  *
  * <pre>
  * stored row    AES-SIV of the row, with its key as associated data: tag 16 | ciphertext
- * stored key    the key, or in a table with secret keys: prefix | AES-SIV of the rest
+ * stored key    the key, or in a table with secret keys: "!!secret|" | AES-SIV of the key
  * fingerprint   SipHash-2-4 of: stored key | stored row | length of the stored key u32 (little-endian)
  * </pre>
  */
 final class RowCipher {
+  private static final Bytes SECRET = Bytes.utf8("!!secret|");
+  private static final int LAYOUT_VERSION = 2;
   private static final int SIV_KEY_LENGTH = 64;
   private static final int HASH_KEY_LENGTH = 16;
 
@@ -77,19 +82,41 @@ final class RowCipher {
     return decrypt(rows, storedRow, key);
   }
 
+  /** Identifies where {@link #encryptKey} puts each row. */
+  Bytes layout() {
+    ByteWriter layout = new ByteWriter().u8(LAYOUT_VERSION);
+    secretTables.forEach(layout::blob);
+    return layout.toBytes();
+  }
+
   Bytes encryptKey(Bytes key) {
-    return secretTableOf(key)
-        .map(table -> table.concat(encrypt(keys, key.suffix(table.length()), table)))
-        .orElse(key);
+    return secretTableOf(key).isPresent() ? SECRET.concat(encrypt(keys, key, SECRET)) : key;
+  }
+
+  static boolean isEncrypted(Bytes storedKey) {
+    return storedKey.startsWith(SECRET);
   }
 
   Bytes decryptKey(Bytes storedKey) {
-    return secretTableOf(storedKey)
-        .map(table -> table.concat(decrypt(keys, storedKey.suffix(table.length()), table)))
-        .orElse(storedKey);
+    return isEncrypted(storedKey)
+        ? decrypt(keys, storedKey.suffix(SECRET.length()), SECRET)
+        : storedKey;
   }
 
-  /** Returns the prefix of a key, encrypted or not, if it is in a table with secret keys. */
+  /** Decrypts a key and its row, whichever tables were secret when they were stored. */
+  Map.Entry<Bytes, Bytes> decryptInAnyLayout(Bytes storedKey, Bytes storedRow) {
+    try {
+      Bytes key = decryptKey(storedKey);
+      return Map.entry(key, decryptRow(key, storedRow));
+    } catch (Fault unauthentic) {
+      // Pawl 2.0 does not mark a secret key. It stores: the table's prefix | AES-SIV of the rest.
+      Bytes table = slices.tableOf(storedKey).orElseThrow(() -> unauthentic).prefix();
+      Bytes key = table.concat(decrypt(keys, storedKey.suffix(table.length()), table));
+      return Map.entry(key, decryptRow(key, storedRow));
+    }
+  }
+
+  /** Returns the prefix of a key's table, if that has secret keys. */
   Optional<Bytes> secretTableOf(Bytes key) {
     for (Bytes table : secretTables) {
       if (key.startsWith(table)) {
@@ -113,9 +140,8 @@ final class RowCipher {
         .asLong();
   }
 
-  /** Returns the table of a row, if its stored key reveals that. */
-  Optional<Table> tableOf(Bytes storedKey) {
-    return slices.tableOf(storedKey);
+  Optional<Table> tableOf(Bytes key) {
+    return slices.tableOf(key);
   }
 
   /** Returns a keyed hash of a row's key, so that nobody can construct a collision. */

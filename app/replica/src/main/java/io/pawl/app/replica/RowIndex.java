@@ -50,7 +50,7 @@ final class RowIndex {
     return shardOf(keyHash).getOrDefault(keyHash, ABSENT);
   }
 
-  synchronized void put(long keyHash, long fingerprint, boolean isOverhead) {
+  synchronized void put(long keyHash, long fingerprint, int weight, boolean isOverhead) {
     LongLongHashMap shard = shardOf(keyHash);
     int before = shard.size();
     if (fingerprint == ABSENT) {
@@ -58,10 +58,11 @@ final class RowIndex {
     } else {
       shard.put(keyHash, fingerprint);
     }
+    int added = weight * (shard.size() - before);
     if (isOverhead) {
-      overheadRows += shard.size() - before;
+      overheadRows += added;
     } else {
-      dataRows += shard.size() - before;
+      dataRows += added;
     }
     if (dataRows >= limit && !hasWarned) {
       hasWarned = true;

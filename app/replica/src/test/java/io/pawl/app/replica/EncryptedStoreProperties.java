@@ -6,11 +6,9 @@ import static io.pawl.app.replica.TestStates.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.machine.Catalog;
-import io.pawl.domain.machine.Schema;
-import io.pawl.domain.machine.Slice;
 import io.pawl.domain.row.OrderedBytes;
-import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.Kek;
 import io.pawl.ports.KekReplacement;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.testkit.InMemoryKek;
@@ -29,8 +27,10 @@ import net.jqwik.api.constraints.IntRange;
 
 /** Encryption is invisible above the port, even in a table whose keys are secret. */
 final class EncryptedStoreProperties {
-  private static final Bytes SECRET_TABLE = Bytes.utf8("!m|");
-  private static final Catalog CATALOG = new Catalog(List.of(new SecretSlice()));
+  @Provide
+  Arbitrary<Catalog> catalogs() {
+    return Arbitraries.of("!l|", "!m|", "!n|").set().map(TestStates::catalogHiding);
+  }
 
   @Provide
   Arbitrary<Bytes> keys() {
@@ -46,8 +46,11 @@ final class EncryptedStoreProperties {
     return Arbitraries.maps(keys(), rows.optional(0.8)).ofMaxSize(8).list().ofMaxSize(5);
   }
 
-  @Property
-  void it_behaves_like_the_store_below_it_across_restarts_and_a_new_kek(
+  @Property(tries = 50)
+  void it_behaves_like_the_store_below_it_across_restarts_other_secret_tables_and_a_new_kek(
+      @ForAll("catalogs") Catalog earlier,
+      @ForAll("catalogs") Catalog catalog,
+      @ForAll boolean replacesKek,
       @ForAll("commits") List<Map<Bytes, Optional<Bytes>>> commits,
       @ForAll("keys") Bytes from,
       @ForAll @IntRange(min = 1, max = 20) int limit) {
@@ -55,29 +58,54 @@ final class EncryptedStoreProperties {
     InMemoryStore disk = new InMemoryStore();
     for (Map<Bytes, Optional<Bytes>> commit : commits) {
       model.commit(commit);
-      TestStates.open(disk, CATALOG, KEK).commit(commit);
+      TestStates.open(disk, earlier, KEK).commit(commit);
     }
-    var unused = TestStates.open(disk, CATALOG, new KekReplacement(new InMemoryKek(2), KEK));
+    Kek kek = replacesKek ? new InMemoryKek(2) : KEK;
+    if (replacesKek) {
+      var unused = TestStates.open(disk, catalog, new KekReplacement(kek, KEK));
+    }
 
-    WriterRegistryStore store = TestStates.open(disk, CATALOG, new InMemoryKek(2));
+    WriterRegistryStore store = TestStates.open(disk, catalog, kek);
 
     assertThat(store.get(from)).isEqualTo(model.get(from));
+    rows(model).forEach((key, row) -> assertThat(store.get(key)).contains(row));
     assertThat(page(store, from, limit)).isEqualTo(page(model, from, limit));
     assertThat(page(store, Bytes.EMPTY, 100)).isEqualTo(page(model, Bytes.EMPTY, 100));
     assertThat(rows(disk).keySet())
-        .noneMatch(key -> key.startsWith(SECRET_TABLE) && model.get(key).isPresent());
+        .noneMatch(key -> catalog.tablesWithSecretKeys().stream().anyMatch(key::startsWith));
+  }
+
+  @Property(tries = 300)
+  void a_scan_sees_no_later_commit(
+      @ForAll("catalogs") Catalog catalog,
+      @ForAll("commits") List<Map<Bytes, Optional<Bytes>>> before,
+      @ForAll("commits") List<Map<Bytes, Optional<Bytes>>> during) {
+    InMemoryStore model = new InMemoryStore();
+    WriterRegistryStore store = TestStates.open(new InMemoryStore(), catalog, KEK);
+    before.forEach(model::commit);
+    before.forEach(store::commit);
+
+    assertThat(scanWhileCommitting(store, during)).isEqualTo(scanWhileCommitting(model, during));
+    assertThat(rows(store)).isEqualTo(rows(model));
+  }
+
+  private static List<Map.Entry<Bytes, Bytes>> scanWhileCommitting(
+      WriterRegistryStore store, List<Map<Bytes, Optional<Bytes>>> commits) {
+    List<Map.Entry<Bytes, Bytes>> seen = new ArrayList<>();
+    store.scan(
+        Bytes.EMPTY,
+        (key, row) -> {
+          if (seen.size() < commits.size()) {
+            store.commit(commits.get(seen.size()));
+          }
+          return seen.add(Map.entry(key, row));
+        });
+    return seen;
   }
 
   private static List<Map.Entry<Bytes, Bytes>> page(OrderedBytes store, Bytes from, int limit) {
     List<Map.Entry<Bytes, Bytes>> page = new ArrayList<>();
     store.scan(from, (key, row) -> page.add(Map.entry(key, row)) && page.size() < limit);
     return page;
-  }
-
-  private static final class SecretSlice implements Slice {
-    @Override
-    public void declare(Schema schema) {
-      schema.tables(List.of(Table.index(SECRET_TABLE).withSecretKeys()));
-    }
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.replica;
 
+import com.google.common.collect.Maps;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
@@ -15,6 +16,7 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.row.Table;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
@@ -24,9 +26,15 @@ import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.WriterRegistryStore.Engine;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.testkit.InMemoryKek;
+import io.pawl.ports.testkit.InMemoryStore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Builds replicated states whose keys a KEK can unwrap, without a log. */
@@ -44,19 +52,46 @@ public final class TestStates {
   }
 
   static WriterRegistryStore open(WriterRegistryStore disk, Catalog catalog, Kek kek) {
-    Engine engine =
-        new Engine() {
-          @Override
-          public String name() {
-            return "memory";
-          }
+    try {
+      Path home = Files.createTempDirectory("pawl-store");
+      try {
+        Path directory = Files.createDirectory(home.resolve("store"));
+        Engine engine = new InMemoryEngine(directory, disk, new InMemoryStore());
+        return new EncryptedEngine(engine, catalog, CLUSTER, kek, ENTROPY).open(directory);
+      } finally {
+        TestDirectories.delete(home);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
-          @Override
-          public WriterRegistryStore open(Path directory) {
-            return disk;
-          }
-        };
-    return new EncryptedEngine(engine, catalog, CLUSTER, kek, ENTROPY).open(Path.of("unused"));
+  /** Keeps a store in {@code disk}, even after a rewrite has replaced it with {@code copy}. */
+  private record InMemoryEngine(Path home, WriterRegistryStore disk, WriterRegistryStore copy)
+      implements Engine {
+    @Override
+    public String name() {
+      return "memory";
+    }
+
+    @Override
+    public WriterRegistryStore open(Path directory) {
+      if (!directory.equals(home)) {
+        return copy;
+      }
+      if (!rows(copy).isEmpty()) {
+        disk.commit(Maps.transformValues(rows(disk), row -> Optional.empty()));
+        disk.commit(Maps.transformValues(rows(copy), Optional::of));
+      }
+      return disk;
+    }
+  }
+
+  /** A catalog in which the tables with these prefixes have secret keys. */
+  static Catalog catalogHiding(Set<String> prefixes) {
+    List<Table> tables =
+        prefixes.stream().map(Bytes::utf8).map(Table::index).map(Table::withSecretKeys).toList();
+    return new Catalog(List.of(schema -> schema.tables(tables)));
   }
 
   static StoreApplier bootstrap(WriterRegistryStore store) {

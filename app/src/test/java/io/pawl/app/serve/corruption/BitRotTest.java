@@ -15,6 +15,7 @@ import io.pawl.ports.WriterRegistryStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -232,9 +233,12 @@ final class BitRotTest {
       assertThat(denied).contains("pawl deny");
       cluster.stop(0);
       try (WriterRegistryStore store = cluster.node(0).openRawStore()) {
-        Bytes denial = Bytes.utf8("!policy|principal:mallory");
-        assertThat(store.get(denial)).isPresent();
-        store.commit(Map.of(denial, Optional.empty()));
+        // The denial is among the rows with secret keys.
+        Bytes secret = Bytes.utf8("!!secret|");
+        List<Bytes> keys = new ArrayList<>();
+        store.scan(secret, (key, row) -> key.startsWith(secret) && keys.add(key));
+        assertThat(keys).isNotEmpty();
+        keys.forEach(key -> store.commit(Map.of(key, Optional.empty())));
       }
 
       cluster.start(0);

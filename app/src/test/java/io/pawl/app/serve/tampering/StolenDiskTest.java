@@ -3,10 +3,14 @@ package io.pawl.app.serve.tampering;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.app.Features;
+import io.pawl.app.client.ClusterAdmin.RestoreOption;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.client.RestoreListener;
 import io.pawl.app.client.VaultApiClient;
+import io.pawl.app.harness.PlantedNames;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
 import io.pawl.app.replica.TestDirectories;
@@ -23,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -95,6 +100,62 @@ final class StolenDiskTest {
           .contains("!value", "!policy", "!mount", "!role", "!role-id", "!secret-id", "!token")
           .contains("!login-config", "!group");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rocksdb", "mvstore"})
+  void the_names_in_access_control_are_hidden_even_while_a_restore_stages_them(String engine)
+      throws IOException {
+    try (TestNode node = new TestNode(directory);
+        PawlClient pawl = node.http().pawlClient()) {
+      node.engine = engine;
+      PlantedNames names = PlantedNames.plant(node.start().http());
+      ClusterId cluster = node.clusterId();
+      Path backup = directory.resolve("backup");
+      var unused = pawl.cluster().backup(backup);
+      pawl.cluster()
+          .restore(
+              backup,
+              directory.resolve("undo"),
+              Set.of(RestoreOption.KEEP_TOKENS),
+              (step, bytes, total) -> {});
+      names.assertInEffect(node.http());
+
+      stopWithStagedRows(node, backup);
+
+      PlantedNames.assertHidden(node);
+      try (WriterRegistryStore store = node.openStore(cluster)) {
+        assertThat(PlantedNames.tablesWith("!restore-batch|", store)).isNotEmpty();
+        assertThat(PlantedNames.tablesWith(PlantedNames.MARKER, store))
+            .hasSameSizeAs(Features.CATALOG.tablesWithSecretKeys());
+      }
+    }
+  }
+
+  private void stopWithStagedRows(TestNode node, Path backup) {
+    RestoreListener stopper =
+        (step, bytes, total) -> {
+          if (step == RestoreListener.Step.SAVING) {
+            node.stop();
+            throw new ClientKilled();
+          }
+        };
+    try (PawlClient pawl = node.http().pawlClient()) {
+      assertThatThrownBy(
+              () ->
+                  pawl.cluster()
+                      .restore(
+                          backup,
+                          directory.resolve("unsaved"),
+                          Set.of(RestoreOption.KEEP_TOKENS),
+                          stopper))
+          .isInstanceOf(ClientKilled.class);
+    }
+  }
+
+  /** After an exception, the client would keep trying to abandon its restore. */
+  private static final class ClientKilled extends Error {
+    private static final long serialVersionUID = 1;
   }
 
   /** Covers the tables whose rows no request can put a marker in. */

@@ -10,9 +10,11 @@ import com.google.common.hash.HashCode;
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.Condition;
 import io.pawl.app.api.json.Json;
+import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.campaign.check.DataFiles;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient;
+import io.pawl.app.harness.PlantedNames;
 import io.pawl.app.harness.Release;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestCluster.Kind;
@@ -32,9 +34,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -48,7 +52,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("upgrade")
 final class PreviousReleaseTest {
   private static final int WRITES_PER_STEP = 50;
-  private static final String DESCRIPTION = "readable in an unencrypted store";
   private static final String ADMIN_POLICY =
       """
       path "auth/*" { capabilities = ["create", "read", "update"] }
@@ -57,7 +60,7 @@ final class PreviousReleaseTest {
   private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d+)");
 
   /** The processes are too short-lived for the optimizing compiler to pay off. */
-  private static final List<String> JVM_OPTIONS = List.of("-Xmx512m", "-XX:TieredStopAtLevel=1");
+  static final List<String> JVM_OPTIONS = List.of("-Xmx512m", "-XX:TieredStopAtLevel=1");
 
   private final Release previous = Release.previous();
   private final Release current = Release.current();
@@ -68,6 +71,7 @@ final class PreviousReleaseTest {
 
   private TestCluster cluster;
   private PawlClient operator;
+  private PlantedNames names;
 
   private record Issued(String token, String ciphertext) {}
 
@@ -83,6 +87,7 @@ final class PreviousReleaseTest {
             "mvstore",
             "rocksdb");
     operator = cluster.client(0);
+    names = PlantedNames.plant(cluster.member(0));
   }
 
   @AfterEach
@@ -124,7 +129,10 @@ final class PreviousReleaseTest {
     for (int i = 0; i < cluster.size(); i++) {
       cluster.node(i).awaitSettled();
       cluster.stop(i);
-      assertThat(TestDirectories.filesContaining(DESCRIPTION, cluster.node(i).data)).isEmpty();
+      PlantedNames.assertHidden(cluster.node(i));
+      assertThat(cluster.node(i).output())
+          .as("Only the rollback has rebuilt the store")
+          .containsOnlyOnce(PreviousStoreTest.REBUILD);
       cluster.start(i);
       cluster.node(i).awaitReady();
     }
@@ -132,9 +140,7 @@ final class PreviousReleaseTest {
   }
 
   private void startLoad() {
-    operator
-        .vaultApi()
-        .write("sys/mounts/transit", Map.of("type", "transit", "description", DESCRIPTION));
+    operator.vaultApi().write("sys/mounts/transit", Map.of("type", "transit"));
     operator.vaultApi().write("transit/keys/key", Map.of());
     operator.vaultApi().write("sys/auth/approle", Map.of("type", "approle"));
     operator.vaultApi().write("sys/policies/acl/admin", Map.of("policy", ADMIN_POLICY));
@@ -191,17 +197,16 @@ final class PreviousReleaseTest {
     }
   }
 
-  /** The old store stays until the new one has caught up. */
   private void killDuringConversion(int member) throws IOException {
     TestNode node = cluster.node(member);
-    Path oldStore = node.memberDirectory().resolve("corrupt-store");
+    Path copy = node.memberDirectory().resolve("store-" + node.engine + ".pawl-new");
     node.awaitSettled();
     cluster.stop(member);
     node.release = current;
     cluster.start(member);
-    Deadline.await(() -> node.name + " converts its store", () -> Files.exists(oldStore));
+    Deadline.await(() -> node.name + " converts its store", () -> Files.exists(copy));
     cluster.kill(member);
-    assertThat(oldStore).exists();
+    assertThat(copy).exists();
     start(member, current);
   }
 
@@ -238,7 +243,37 @@ final class PreviousReleaseTest {
       }
     }
     administerLogins(http);
+    names.assertInEffect(http);
     load.awaitWrites(WRITES_PER_STEP);
+    assertDigestsAgree();
+  }
+
+  /** A member has digests only for entries with commands, so this looks for one that all have. */
+  private void assertDigestsAgree() {
+    Deadline.await(
+        () -> "all members have a digest for the same entry",
+        () -> {
+          long index = cluster.member(0).status().applied().orElseThrow();
+          load.awaitWrites(WRITES_PER_STEP);
+          List<Long> digests =
+              IntStream.range(0, cluster.size())
+                  .boxed()
+                  .flatMap(i -> digestAt(i, index).stream())
+                  .toList();
+          assertThat(Set.copyOf(digests)).as("digests after entry %s", index).hasSizeLessThan(2);
+          return digests.size() == cluster.size();
+        });
+  }
+
+  private Optional<Long> digestAt(int member, long index) {
+    TestNode node = cluster.node(member);
+    Credentials peer =
+        Credentials.of(
+            requireNonNull(node.security.tls()).withAuthorities(cluster.memberCa().file()));
+    HttpResponse<String> response =
+        new TestHttpClient(node.port(), peer.context()).get("/v1/digest?index=" + index);
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    return Json.read(response.body(), ClusterApi.Digest.class).digest();
   }
 
   /** The proposals of a caller who is not an operator have guards that both releases must read. */

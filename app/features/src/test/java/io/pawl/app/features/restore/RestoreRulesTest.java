@@ -84,6 +84,21 @@ final class RestoreRulesTest {
   }
 
   @Test
+  void the_secret_keys_of_a_backup_count_toward_the_row_limit() {
+    for (int i = 0; i < 10; i++) {
+      operator
+          .post("sys/policies/acl/p" + i, "policy", "path \"a\" { capabilities = [\"read\"] }")
+          .expect(204);
+    }
+    Bytes backup = InMemoryRestore.backUp(api);
+    api.reportRows(RowCount.of(0, 100, /* overhead= */ 90));
+
+    new InMemoryRestore(api, backup, /* keepTokens= */ false)
+        .upload(backup.length())
+        .expect(507, "ROW_LIMIT_REACHED", "more than 40 rows");
+  }
+
+  @Test
   void a_backup_with_more_rows_than_a_member_has_memory_for_is_not_staged() {
     for (int i = 0; i < 20; i++) {
       operator.send("PUT", "values/" + i, "").expect(204);

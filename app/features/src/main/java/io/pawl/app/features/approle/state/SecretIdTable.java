@@ -46,7 +46,7 @@ public final class SecretIdTable {
             (key, row) ->
                 Rows.parse(row, in -> SecretIdCodec.readSecretId(key.suffix(Long.BYTES), in))),
         Table.ofNumbers(SIZES),
-        Table.ofNumbers(GROUPS),
+        Table.ofNumbers(GROUPS).withSecretKeys(),
         Table.index(DROPPED),
         Table.index(EXPIRIES));
   }

@@ -66,9 +66,9 @@ public final class GroupTable {
   static List<Table> tables() {
     return List.of(
         Table.of(Selector.ID.of(""), Group::read),
-        Table.index(Selector.NAME.of("")),
+        Table.index(Selector.NAME.of("")).withSecretKeys(),
         Table.index(Selector.ALIAS_ID.of("")),
-        Table.index(CLAIMS),
+        Table.index(CLAIMS).withSecretKeys(),
         Table.index(ROOTS),
         Table.ofNumbers(OPERATORS),
         Table.ofNumbers(SIZE));

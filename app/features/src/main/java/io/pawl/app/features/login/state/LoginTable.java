@@ -35,7 +35,7 @@ public final class LoginTable {
 
   static List<Table> tables(Slices slices) {
     return List.of(
-        Table.of(ROLES, in -> LoginCodec.readRole(in, slices)),
+        Table.of(ROLES, in -> LoginCodec.readRole(in, slices)).withSecretKeys(),
         Table.of(CONFIGS, in -> LoginCodec.readConfig(in, slices)),
         Table.index(ALIASES).withSecretKeys(),
         Table.ofNumbers(SIZE));

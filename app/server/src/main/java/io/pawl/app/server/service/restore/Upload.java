@@ -95,7 +95,9 @@ final class Upload implements AutoCloseable {
             rows.add(new Row(key, reencrypt(key, row, backup, sealer)));
           }
         });
-    stagedRows += rows.size();
+    for (Row row : rows) {
+      stagedRows += slices.tableOf(row.key()).map(table -> table.weightOf(row.key())).orElse(1);
+    }
     long maxRows = terms.maxRows().getAsLong();
     if (stagedRows > maxRows) {
       throw StoreError.ROW_LIMIT_REACHED.fault(

@@ -35,8 +35,8 @@ public final class MountTable {
 
   public static List<Table> tables(Slices slices) {
     return List.of(
-        new Table(MOUNTS, (key, row) -> decode(row, slices)),
-        Table.ofNumbers(COUNTS),
+        new Table(MOUNTS, (key, row) -> decode(row, slices)).withSecretKeys(),
+        Table.ofNumbers(COUNTS).withSecretKeys(),
         Table.index(REMOVED));
   }
 

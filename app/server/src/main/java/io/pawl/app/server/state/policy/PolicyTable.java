@@ -32,7 +32,7 @@ public final class PolicyTable {
 
   public static List<Table> tables() {
     return List.of(
-        Table.of(POLICIES, PolicyCodec::read),
+        Table.of(POLICIES, PolicyCodec::read).withSecretKeys(),
         Table.ofNumbers(SIZE).holding(Table.Content.DERIVED));
   }
 

@@ -48,7 +48,7 @@ public final class TokenTable {
   public static List<Table> tables() {
     return List.of(
         new Table(TOKENS, TokenTable::decode),
-        Table.ofNumbers(SIZES),
+        Table.ofNumbers(SIZES).withSecretKeys(),
         Table.ofNumbers(CHILD_COUNTS),
         Table.index(CHILDREN),
         Table.index(EXPIRIES));

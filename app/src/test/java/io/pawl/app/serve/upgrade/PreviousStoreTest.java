@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.serve.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.harness.PlantedNames;
+import io.pawl.app.harness.Release;
+import io.pawl.app.harness.TestNode;
+import io.pawl.app.replica.FileDamage;
+import io.pawl.app.replica.TestDirectories;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Moves a single node, which has no peer to recover from, between the real Pawl 2.0 and this one.
+ */
+@Tag("upgrade")
+final class PreviousStoreTest {
+  /** What a node logs when it rebuilds its store. */
+  static final String REBUILD = "Repairing this member from its own files. STORE_CORRUPTED";
+
+  @TempDir Path directory;
+
+  enum Damaged {
+    NOTHING,
+    SNAPSHOT,
+    LOG
+  }
+
+  static Stream<Arguments> nodes() {
+    return Stream.of("rocksdb", "mvstore")
+        .flatMap(engine -> Stream.of(Damaged.values()).map(file -> Arguments.of(engine, file)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("nodes")
+  void an_upgrade_needs_only_the_store_and_a_rollback_rebuilds_it(String engine, Damaged file)
+      throws IOException {
+    try (TestNode node = new TestNode(directory)) {
+      node.engine = engine;
+      node.jvmOptions = PreviousReleaseTest.JVM_OPTIONS;
+      node.release = Release.previous();
+      PlantedNames names = PlantedNames.plant(node.start().http());
+      stopAndDamage(node, file);
+      assertThat(TestDirectories.filesContaining(PlantedNames.MARKER, node.data)).isNotEmpty();
+
+      run(node, Release.current(), names);
+      PlantedNames.assertHidden(node);
+      assertThat(node.output()).doesNotContain(REBUILD);
+
+      run(node, Release.previous(), names);
+      assertThat(node.output()).containsOnlyOnce(REBUILD);
+    }
+  }
+
+  private static void stopAndDamage(TestNode node, Damaged file) throws IOException {
+    node.awaitSettled();
+    if (file == Damaged.SNAPSHOT) {
+      assertThat(node.http().send("POST", "/v1/snapshot", "").statusCode()).isEqualTo(200);
+    }
+    node.stop();
+    if (file == Damaged.SNAPSHOT) {
+      TestDirectories.corrupt(TestDirectories.largestFile(node.data, "snapshot\\.[0-9_]+"));
+    } else if (file == Damaged.LOG) {
+      Path segment = TestDirectories.largestFile(node.data, "log_inprogress_.*");
+      TestDirectories.corrupt(segment, FileDamage.usedLength(segment) / 2);
+    }
+  }
+
+  private static void run(TestNode node, Release release, PlantedNames names) {
+    node.release = release;
+    node.launch();
+    node.awaitSettled();
+    names.assertInEffect(node.http());
+    node.stop();
+  }
+}

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.support;
+
+import static java.util.Objects.requireNonNullElseGet;
+
+import io.pawl.domain.wire.Bytes;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The secret keys of a store, in memory and in order. The engine has only their ciphertexts, so a
+ * scan takes the keys from here, and looks up their rows.
+ *
+ * <p>The caller must serialize commits and {@link #openCursor}. Open cursors need no lock.
+ */
+public final class SecretKeys {
+  /** Maps each key to the number of cursors that had been opened when it was added. */
+  private final NavigableMap<Bytes, Long> keys = new ConcurrentSkipListMap<>();
+
+  private final Set<Cursor> cursors = ConcurrentHashMap.newKeySet();
+  private final Function<Bytes, Optional<Bytes>> currentRows;
+  private long cursorsOpened;
+
+  public SecretKeys(Function<Bytes, Optional<Bytes>> currentRows) {
+    this.currentRows = currentRows;
+  }
+
+  /** Saves a row for the cursors that have yet to read it. Call this before changing the row. */
+  public void preserve(Bytes key) {
+    cursors.forEach(cursor -> cursor.preserve(key));
+  }
+
+  /** Records whether a row exists. Call this after changing the row. */
+  public void update(Bytes key, boolean exists) {
+    if (exists) {
+      keys.putIfAbsent(key, cursorsOpened);
+    } else {
+      keys.remove(key);
+    }
+  }
+
+  public Cursor openCursor(Bytes from) {
+    Cursor cursor = new Cursor(++cursorsOpened, keys.ceilingKey(from));
+    cursors.add(cursor);
+    return cursor;
+  }
+
+  /**
+   * Reads the rows in order, as they were when it was opened. A commit preserves a row before it
+   * changes it, so a cursor always reads the current state first, and the preserved rows second.
+   */
+  public final class Cursor implements AutoCloseable {
+    private final long number;
+    private final NavigableMap<Bytes, Bytes> preserved = new ConcurrentSkipListMap<>();
+    private volatile @Nullable Bytes next;
+
+    private Cursor(long number, @Nullable Bytes first) {
+      this.number = number;
+      this.next = first;
+    }
+
+    private void preserve(Bytes key) {
+      Bytes unread = next;
+      if (unread != null && key.compareTo(unread) >= 0 && keys.getOrDefault(key, number) < number) {
+        preserved.computeIfAbsent(key, same -> currentRows.apply(key).orElseThrow());
+      }
+    }
+
+    /** Visits rows while their keys are in a range. Returns false if the visitor has stopped. */
+    public boolean visitWhile(Predicate<Bytes> isInRange, BiPredicate<Bytes, Bytes> visitor) {
+      for (Bytes key = next; key != null && isInRange.test(key); key = next) {
+        Optional<Bytes> current = currentRows.apply(key);
+        next = keyAfter(key);
+        Bytes row = requireNonNullElseGet(preserved.remove(key), current::orElseThrow);
+        if (!visitor.test(key, row)) {
+          return false;
+        }
+      }
+      return true;
+    }
+
+    private @Nullable Bytes keyAfter(Bytes key) {
+      Map.Entry<Bytes, Long> current = keys.higherEntry(key);
+      while (current != null
+          && current.getValue() >= number
+          && !hasPreservedBetween(key, current.getKey())) {
+        current = keys.higherEntry(current.getKey());
+      }
+      return current == null || hasPreservedBetween(key, current.getKey())
+          ? preserved.higherKey(key)
+          : current.getKey();
+    }
+
+    private boolean hasPreservedBetween(Bytes exclusive, Bytes inclusive) {
+      return !preserved.subMap(exclusive, false, inclusive, true).isEmpty();
+    }
+
+    @Override
+    public void close() {
+      cursors.remove(this);
+    }
+  }
+}
