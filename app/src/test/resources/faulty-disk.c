@@ -2,6 +2,7 @@
 // Makes reads fail with EIO in a process that preloads this library. FaultyDisk.java controls it.
 #define _GNU_SOURCE
 #include <errno.h>
+#include <fcntl.h>
 #include <limits.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -20,9 +21,20 @@ static bool is_on_disk(int fd) {
   return readlink(link, path, sizeof path - 1) > 0 && strncmp(path, root, strlen(root)) == 0;
 }
 
+static long modified_nanos(const struct stat *file) {
+  return file->st_mtim.tv_sec * 1000000000L + file->st_mtim.tv_nsec;
+}
+
+// The page cache serves what has been written since the disk failed.
+static bool is_cached(int fd, const struct stat *file) {
+  struct stat rule;
+  return !(fcntl(fd, F_GETFL) & O_DIRECT) && lstat(getenv("FAULTY_DISK_RULE"), &rule) == 0
+      && modified_nanos(file) >= modified_nanos(&rule);
+}
+
 // The rule is the target of a symbolic link, which appears atomically and needs no read():
 // "INODE START END FIRST LAST". Of the reads that touch the bytes from START up to END, those
-// numbered FIRST to LAST fail. Inode 0 stands for every file.
+// numbered FIRST to LAST fail. Inode 0 stands for every file that is not cached.
 static bool fails(int fd, off_t offset, size_t length) {
   char rule[128] = "";
   long inode, start, end, first, last;
@@ -32,7 +44,8 @@ static bool fails(int fd, off_t offset, size_t length) {
       || sscanf(rule, "%ld %ld %ld %ld %ld", &inode, &start, &end, &first, &last) != 5) {
     return false;
   }
-  if ((inode != 0 && inode != file.st_ino) || offset >= end || offset + length <= start) {
+  bool is_spared = inode == 0 ? is_cached(fd, &file) : inode != file.st_ino;
+  if (is_spared || offset >= end || offset + length <= start) {
     return false;
   }
   long number = ++matching_reads;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.support;
 
+import static com.sun.nio.file.ExtendedOpenOption.DIRECT;
+import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
 import static java.nio.file.StandardOpenOption.READ;
@@ -181,16 +183,28 @@ public final class SectorReader extends InputStream {
     path.getFileSystem().provider().checkAccess(path, AccessMode.READ);
   }
 
-  /** Writes, syncs and reads a temporary file. A read alone could be served by the page cache. */
+  /** Writes, syncs and reads a temporary file. */
   private void requireWorkingDisk(IOException failure) throws IOException {
     Path probe = path.resolveSibling("." + UUID.randomUUID() + DurableFile.TEMP_SUFFIX);
-    try (FileChannel channel = FileChannel.open(probe, CREATE_NEW, READ, WRITE, DELETE_ON_CLOSE)) {
-      channel.write(ByteBuffer.allocate(SECTOR_BYTES));
+    try (FileChannel channel = createUncached(probe)) {
+      int size = Math.toIntExact(Files.getFileStore(path).getBlockSize());
+      ByteBuffer block = ByteBuffer.allocateDirect(2 * size).alignedSlice(size).limit(size);
+      channel.write(block);
       channel.force(true);
-      channel.read(ByteBuffer.allocate(SECTOR_BYTES), 0);
+      channel.read(block.rewind(), 0);
     } catch (IOException probeFailure) {
       failure.addSuppressed(probeFailure);
       throw failure;
+    }
+  }
+
+  /** Bypasses the page cache if possible, because it would serve a read that the disk cannot. */
+  private static FileChannel createUncached(Path probe) throws IOException {
+    try {
+      return FileChannel.open(probe, CREATE_NEW, READ, WRITE, DELETE_ON_CLOSE, DIRECT);
+    } catch (IOException | UnsupportedOperationException noDirectIo) {
+      // Linux creates the file before it refuses direct I/O.
+      return FileChannel.open(probe, CREATE, READ, WRITE, DELETE_ON_CLOSE);
     }
   }
 
