@@ -68,7 +68,7 @@ public final class LogInspection {
   /** The highest index of any intact entry, usable or not. */
   private long highest = -1;
 
-  /** The highest index of any entry that a bad sector is known to hide. */
+  /** The highest index of any entry that a bad sector is taken to hide. */
   private long highestUnreadable = -1;
 
   /**
@@ -122,16 +122,20 @@ public final class LogInspection {
         if (isUsable && (end.state() != State.COMPLETE || isMisnamed(segment, last))) {
           recordFlaw(segment, end, last + 1);
         }
-      } while (end.state() != State.COMPLETE && skipFlaw(reader, end));
+      } while (end.state() != State.COMPLETE && skipFlaw(segment, reader, end));
     }
   }
 
   /** Moves on to the next intact entry. Returns false if there is none. */
-  private boolean skipFlaw(SegmentReader reader, End end) throws IOException {
+  private boolean skipFlaw(Segment segment, SegmentReader reader, End end) throws IOException {
     long flawed = reader.nextIndex();
     boolean hasMore = reader.skipToIntactEntry();
     if (end.state() == State.UNREADABLE_ENTRY) {
       highestUnreadable = Longs.max(highestUnreadable, flawed, reader.nextIndex() - 1);
+      if (!hasMore && segment.isOpen() && mark.isEmpty()) {
+        // Nothing shows where the log ends, so it may go beyond what the member holds.
+        highestUnreadable = Math.max(highestUnreadable, held + 1);
+      }
     }
     return hasMore;
   }

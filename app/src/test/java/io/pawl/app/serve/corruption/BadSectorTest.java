@@ -11,6 +11,7 @@ import io.pawl.app.harness.TestNode;
 import io.pawl.app.replica.FileDamage;
 import io.pawl.app.replica.TestDirectories;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -136,6 +137,21 @@ final class BadSectorTest {
     disk.loseSector(file(SEGMENT), FileDamage.usedLength(file(SEGMENT)) - 1);
 
     assertStartsSuspended();
+  }
+
+  @Test
+  void an_unreadable_log_is_kept_if_no_sync_mark_says_where_it_ends() throws IOException {
+    prepare("mvstore");
+    cluster.crashAll(); // Only the log has the second value.
+    Files.write(file("sync-mark"), new byte[] {-1}); // As if it were unreadable too.
+    disk.loseEverySector(file(SEGMENT));
+
+    node.launch();
+    await(node::output, () -> node.http().isUp() || !node.isRunning());
+    node.kill();
+    disk.close();
+
+    assertServesEverything(node.start());
   }
 
   @Test

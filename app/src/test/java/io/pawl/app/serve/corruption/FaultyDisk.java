@@ -48,9 +48,18 @@ final class FaultyDisk implements AutoCloseable {
 
   /** Fails some reads of the sector at an offset. Each process numbers them from 1. */
   void failSector(Path file, long offset, long first, long last) throws IOException {
-    pinned.add(Files.newInputStream(file)); // Keeps another file from getting its inode.
     long start = offset - offset % SECTOR;
-    fail((Long) Files.getAttribute(file, "unix:ino"), start, start + SECTOR, first, last);
+    fail(pinInode(file), start, start + SECTOR, first, last);
+  }
+
+  void loseEverySector(Path file) throws IOException {
+    fail(pinInode(file), 0, Long.MAX_VALUE, 1, Long.MAX_VALUE);
+  }
+
+  /** Returns a file's inode, and keeps another file from getting it. */
+  private long pinInode(Path file) throws IOException {
+    pinned.add(Files.newInputStream(file));
+    return (Long) Files.getAttribute(file, "unix:ino");
   }
 
   void failEveryRead() throws IOException {
