@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.service.restore;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toMap;
 
 import com.google.common.collect.Iterators;
@@ -104,8 +105,8 @@ final class KeyComparison {
 
   /** Consumes the rows up to a key, and returns the one with that key. */
   private static Optional<Bytes> advanceTo(PeekingIterator<Row> rows, Bytes key) {
-    while (rows.hasNext() && rows.peek().key().compareTo(key) <= 0) {
-      Row row = rows.next();
+    while (rows.hasNext() && requireNonNull(rows.peek()).key().compareTo(key) <= 0) {
+      Row row = requireNonNull(rows.next());
       if (row.key().equals(key)) {
         return Optional.of(row.value());
       }
