@@ -8,7 +8,6 @@ import com.google.common.io.Resources;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.lang.ArchRule;
 import io.pawl.adapters.ratis.ReflectionViolations;
 import io.pawl.app.client.ClientViolations;
@@ -33,7 +32,6 @@ import io.pawl.domain.seal.NonceViolations;
 import io.pawl.ports.Applier;
 import io.pawl.ports.PortViolations;
 import java.lang.reflect.Field;
-import java.net.URI;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,10 +67,6 @@ public final class ArchitectureViolationsTest {
           ValueReads.class,
           ValueRoutes.class);
 
-  private static final JavaClasses LARGE_PACKAGE =
-      new ClassFileImporter()
-          .importLocations(List.of(Location.of(URI.create("jrt:/java.base/java/util/function"))));
-
   /** Uses reflection, so that a new rule fails this test until it has a violating fixture. */
   static Stream<ArchRule> rules() throws IllegalAccessException {
     Stream.Builder<ArchRule> rules = Stream.builder();
@@ -95,10 +89,7 @@ public final class ArchitectureViolationsTest {
   @ParameterizedTest
   @MethodSource("rules")
   void every_rule_detects_a_violation(ArchRule rule) {
-    JavaClasses fixture =
-        rule.equals(StructureRules.packages_are_small) ? LARGE_PACKAGE : VIOLATIONS;
-
-    assertThat(rule.evaluate(fixture).hasViolation()).isTrue();
+    assertThat(rule.evaluate(VIOLATIONS).hasViolation()).isTrue();
   }
 
   static Stream<Arguments> rulesWithSeveralClauses() {

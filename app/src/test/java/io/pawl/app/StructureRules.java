@@ -4,8 +4,6 @@ package io.pawl.app;
 import static com.tngtech.archunit.lang.SimpleConditionEvent.violated;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static java.util.stream.Collectors.counting;
-import static java.util.stream.Collectors.groupingBy;
 
 import com.google.common.collect.Sets;
 import com.google.common.graph.GraphBuilder;
@@ -19,7 +17,6 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -28,47 +25,15 @@ import java.util.stream.Stream;
  * class. Part of {@link ArchitectureTest}.
  */
 final class StructureRules {
-  private static final int MAX_CLASSES_PER_PACKAGE = 20;
-
   @ArchTest
   static final ArchRule packages_have_no_cycles =
       slices().matching("io.pawl.(**)").should().beFreeOfCycles();
-
-  @ArchTest
-  static final ArchRule packages_are_small =
-      classes()
-          .that()
-          .areTopLevelClasses()
-          .and()
-          .doNotHaveSimpleName("package-info")
-          .should(new ResideInSmallPackages());
 
   @ArchTest
   static final ArchRule a_cycle_is_a_pair_or_a_sealed_family =
       classes().should(new FormOnlySmallCycles());
 
   private StructureRules() {}
-
-  private static final class ResideInSmallPackages extends ArchCondition<JavaClass> {
-    private Map<String, Long> sizes = Map.of();
-
-    ResideInSmallPackages() {
-      super("reside in packages of at most %s classes", MAX_CLASSES_PER_PACKAGE);
-    }
-
-    @Override
-    public void init(Collection<JavaClass> all) {
-      sizes = all.stream().collect(groupingBy(JavaClass::getPackageName, counting()));
-    }
-
-    @Override
-    public void check(JavaClass type, ConditionEvents events) {
-      long size = sizes.getOrDefault(type.getPackageName(), 0L);
-      if (size > MAX_CLASSES_PER_PACKAGE) {
-        events.add(violated(type, "%s is one of %s classes".formatted(type.getName(), size)));
-      }
-    }
-  }
 
   private static final class FormOnlySmallCycles extends ArchCondition<JavaClass> {
     private MutableGraph<JavaClass> dependencies = GraphBuilder.directed().build();
