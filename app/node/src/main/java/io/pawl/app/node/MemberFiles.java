@@ -6,9 +6,9 @@ import com.google.common.io.RecursiveDeleteOption;
 import io.pawl.app.infra.DiskFaults;
 import io.pawl.app.infra.Engines;
 import io.pawl.app.infra.FileSystemChecks;
+import io.pawl.app.replica.EncryptedEngine;
 import io.pawl.ports.WriterRegistryStore.Engine;
 import io.pawl.ports.support.DurableFile;
-import io.pawl.ports.support.StoreDirectory;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * log/              the Raft log, votes and snapshots
- * store-ENGINE/     the storage engine's files; see {@link StoreDirectory} for its temporary siblings
+ * store-ENGINE/     the storage engine's files, with two siblings while they are being rewritten
  * corrupt-store/    the previous store, while it is being rebuilt
  * seed              what an interrupted restore by Pawl 1.1 may have left
  * </pre>
@@ -53,7 +53,7 @@ record MemberFiles(Path home) {
   }
 
   private Stream<Path> storePaths(Engine engine) {
-    return new StoreDirectory(store(engine)).all().stream();
+    return EncryptedEngine.directoriesOf(store(engine)).stream();
   }
 
   /** Returns the paths that Pawl may have created. */

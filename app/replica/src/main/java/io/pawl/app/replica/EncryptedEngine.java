@@ -17,9 +17,9 @@ import io.pawl.ports.WriterRegistryStore.Engine;
 import io.pawl.ports.error.KekError;
 import io.pawl.ports.error.StoreError;
 import io.pawl.ports.support.ResourceStack;
-import io.pawl.ports.support.StoreDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +47,11 @@ public record EncryptedEngine(
             marker -> raw.get(State.APPLIED).map(State::readApplied).orElse(new LogPosition(0, 0)));
   }
 
+  /** Returns a store's directory, and those that an interrupted rewrite may leave next to it. */
+  public static List<Path> directoriesOf(Path store) {
+    return new StoreDirectory(store).all();
+  }
+
   @Override
   public String name() {
     return engine.name();
@@ -54,7 +59,7 @@ public record EncryptedEngine(
 
   /**
    * Opens a store and verifies all of its rows. A store that was written with other secret tables,
-   * or whose key an old KEK wrapped, is first rewritten, {@linkplain StoreDirectory next to} its
+   * or whose key an old KEK wrapped, is first rewritten, {@linkplain #directoriesOf next to} its
    * directory.
    *
    * @throws Fault {@code STORE_CORRUPTED} if a row is forged, missing or stale, {@code

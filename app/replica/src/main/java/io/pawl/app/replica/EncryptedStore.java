@@ -9,7 +9,6 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.error.StoreError;
 import io.pawl.ports.support.RowPipe;
-import io.pawl.ports.support.SecretKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.ports.support;
+package io.pawl.app.replica;
 
 import static java.util.Objects.requireNonNullElseGet;
 
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The caller must serialize commits and {@link #openCursor}. Open cursors need no lock.
  */
-public final class SecretKeys {
+final class SecretKeys {
   /** Maps each key to the number of cursors that had been opened when it was added. */
   private final NavigableMap<Bytes, Long> keys = new ConcurrentSkipListMap<>();
 
@@ -29,17 +29,17 @@ public final class SecretKeys {
   private final Function<Bytes, Optional<Bytes>> currentRows;
   private long cursorsOpened;
 
-  public SecretKeys(Function<Bytes, Optional<Bytes>> currentRows) {
+  SecretKeys(Function<Bytes, Optional<Bytes>> currentRows) {
     this.currentRows = currentRows;
   }
 
   /** Saves a row for the cursors that have yet to read it. Call this before changing the row. */
-  public void preserve(Bytes key) {
+  void preserve(Bytes key) {
     cursors.forEach(cursor -> cursor.preserve(key));
   }
 
   /** Records whether a row exists. Call this after changing the row. */
-  public void update(Bytes key, boolean exists) {
+  void update(Bytes key, boolean exists) {
     if (exists) {
       keys.putIfAbsent(key, cursorsOpened);
     } else {
@@ -47,7 +47,7 @@ public final class SecretKeys {
     }
   }
 
-  public Cursor openCursor(Bytes from) {
+  Cursor openCursor(Bytes from) {
     Cursor cursor = new Cursor(++cursorsOpened, keys.ceilingKey(from));
     cursors.add(cursor);
     return cursor;
@@ -57,7 +57,7 @@ public final class SecretKeys {
    * Reads the rows in order, as they were when it was opened. A commit preserves a row before it
    * changes it, so a cursor always reads the current state first, and the preserved rows second.
    */
-  public final class Cursor implements AutoCloseable {
+  final class Cursor implements AutoCloseable {
     private final long number;
     private final NavigableMap<Bytes, Bytes> preserved = new ConcurrentSkipListMap<>();
     private volatile @Nullable Bytes next;
@@ -75,7 +75,7 @@ public final class SecretKeys {
     }
 
     /** Visits rows while their keys are in a range. Returns false if the visitor has stopped. */
-    public boolean visitWhile(Predicate<Bytes> isInRange, BiPredicate<Bytes, Bytes> visitor) {
+    boolean visitWhile(Predicate<Bytes> isInRange, BiPredicate<Bytes, Bytes> visitor) {
       for (Bytes key = next; key != null && isInRange.test(key); key = next) {
         Optional<Bytes> current = currentRows.apply(key);
         next = keyAfter(key);

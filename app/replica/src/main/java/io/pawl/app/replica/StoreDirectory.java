@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.ports.support;
+package io.pawl.app.replica;
 
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,10 +21,10 @@ import java.util.List;
  * PATH.pawl-old   the original
  * </pre>
  */
-public record StoreDirectory(Path path) {
+record StoreDirectory(Path path) {
 
   /** Every directory that may hold rows of this store. */
-  public List<Path> all() {
+  List<Path> all() {
     return List.of(original(), copy(), path);
   }
 
@@ -35,19 +36,19 @@ public record StoreDirectory(Path path) {
     return path.resolveSibling(path.getFileName() + ".pawl-old");
   }
 
-  public Path createCopy() throws IOException {
+  Path createCopy() throws IOException {
     DurableFile.createDirectories(copy());
     return copy();
   }
 
   /** Replaces the store with its copy. Both must be closed. */
-  public void replace() throws IOException {
+  void replace() throws IOException {
     move(path, original());
     finishReplacing();
   }
 
   /** Completes a replacement, if one was interrupted. Call this before opening the store. */
-  public void finishReplacing() throws IOException {
+  void finishReplacing() throws IOException {
     if (Files.exists(original()) && Files.exists(copy())) {
       delete(path); // A caller creates the directory if it is missing.
       move(copy(), path);
@@ -55,7 +56,7 @@ public record StoreDirectory(Path path) {
   }
 
   /** Deletes an incomplete copy or a replaced original. The store must be open, and so locked. */
-  public void deleteLeftovers() throws IOException {
+  void deleteLeftovers() throws IOException {
     delete(original());
     delete(copy());
   }
