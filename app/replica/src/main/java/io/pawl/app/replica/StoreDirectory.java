@@ -47,15 +47,23 @@ record StoreDirectory(Path path) {
     finishReplacing();
   }
 
-  /** Completes a replacement, if one was interrupted. Call this before opening the store. */
+  /**
+   * Completes an interrupted replacement, unless an earlier release has built a newer store in the
+   * meantime. Call this before opening the store.
+   */
   void finishReplacing() throws IOException {
-    if (Files.exists(original()) && Files.exists(copy())) {
-      delete(path); // A caller creates the directory if it is missing.
+    if (Files.exists(original()) && Files.exists(copy()) && isVacant()) {
+      Files.deleteIfExists(path);
       move(copy(), path);
     }
   }
 
-  /** Deletes an incomplete copy or a replaced original. The store must be open, and so locked. */
+  /** A caller creates the directory if it is missing. */
+  private boolean isVacant() throws IOException {
+    return Files.notExists(path) || MoreFiles.listFiles(path).isEmpty();
+  }
+
+  /** Deletes an unused copy or a replaced original. The store must be open, and so locked. */
   void deleteLeftovers() throws IOException {
     delete(original());
     delete(copy());
