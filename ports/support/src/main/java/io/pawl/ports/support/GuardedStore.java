@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.support;
 
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.WriterRegistryStore;
 import io.pawl.ports.error.StoreError;
@@ -83,7 +84,10 @@ public final class GuardedStore implements WriterRegistryStore {
 
   private <T> T whileOpen(Supplier<T> operation) {
     requireOpen();
-    lock.readLock().lock();
+    // Queuing behind close() could deadlock: it waits for scans, which may wait for this caller.
+    if (!lock.readLock().tryLock()) {
+      throw closedFault();
+    }
     try {
       requireOpen();
       return operation.get();
@@ -94,7 +98,11 @@ public final class GuardedStore implements WriterRegistryStore {
 
   private void requireOpen() {
     if (closed) {
-      throw StoreError.STORE_CLOSED.fault("The node is stopping.");
+      throw closedFault();
     }
+  }
+
+  private static Fault closedFault() {
+    return StoreError.STORE_CLOSED.fault("The node is stopping.");
   }
 }
