@@ -196,7 +196,9 @@ public final class EncryptedStore implements WriterRegistryStore {
 
   @Override
   public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
-    commitLock.lock();
+    if (from.isEmpty()) {
+      commitLock.lock(); // Until the engine returns its first row.
+    }
     try (SecretKeys.Cursor secretRows = secretKeys.openCursor(from)) {
       new Scan(from, secretRows, visitor).run();
     } finally {
@@ -232,11 +234,14 @@ public final class EncryptedStore implements WriterRegistryStore {
     encrypted.put(DIGEST, digestRow(sum));
     commitLock.lock();
     try {
-      secret.forEach(secretKeys::preserve);
-      isCommitting = true;
-      store.commit(encrypted);
-      indexed.forEach(row -> updateIndex(row.key(), row.keyHash(), row.fingerprint()));
-      isCommitting = false;
+      secretKeys.change(
+          secret,
+          () -> {
+            isCommitting = true;
+            store.commit(encrypted);
+            indexed.forEach(row -> updateIndex(row.key(), row.keyHash(), row.fingerprint()));
+            isCommitting = false;
+          });
     } finally {
       commitLock.unlock();
     }
@@ -305,9 +310,6 @@ public final class EncryptedStore implements WriterRegistryStore {
     }
 
     void run() {
-      if (!from.isEmpty()) {
-        resumeCommits();
-      }
       // A page in the middle of a secret table needs no scan of the engine.
       cipher.secretTableOf(from).ifPresent(table -> visitSecretRows(key -> key.startsWith(table)));
       if (!isStopped) {

@@ -4,6 +4,7 @@ package io.pawl.app.replica;
 import static java.util.Objects.requireNonNullElseGet;
 
 import io.pawl.domain.wire.Bytes;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The secret keys of a store, in memory and in order. The engine has only their ciphertexts, so a
  * scan takes the keys from here, and looks up their rows.
  *
- * <p>The caller must serialize commits and {@link #openCursor}. Open cursors need no lock.
+ * <p>Opening a cursor waits for a commit that changes secret keys. Open cursors need no lock.
  */
 final class SecretKeys {
   /** Maps each key to the number of cursors that had been opened when it was added. */
@@ -33,12 +34,21 @@ final class SecretKeys {
     this.currentRows = currentRows;
   }
 
-  /** Saves a row for the cursors that have yet to read it. Call this before changing the row. */
-  void preserve(Bytes key) {
-    cursors.forEach(cursor -> cursor.preserve(key));
+  /**
+   * Saves rows for the cursors that have yet to read them, and runs the commit that changes them.
+   */
+  void change(List<Bytes> changed, Runnable commit) {
+    if (changed.isEmpty()) {
+      commit.run();
+      return;
+    }
+    synchronized (this) {
+      cursors.forEach(cursor -> changed.forEach(cursor::preserve));
+      commit.run();
+    }
   }
 
-  /** Records whether a row exists. Call this after changing the row. */
+  /** Records whether a row exists. A commit calls this after changing the row. */
   void update(Bytes key, boolean exists) {
     if (exists) {
       keys.putIfAbsent(key, cursorsOpened);
@@ -47,7 +57,7 @@ final class SecretKeys {
     }
   }
 
-  Cursor openCursor(Bytes from) {
+  synchronized Cursor openCursor(Bytes from) {
     Cursor cursor = new Cursor(++cursorsOpened, keys.ceilingKey(from));
     cursors.add(cursor);
     return cursor;

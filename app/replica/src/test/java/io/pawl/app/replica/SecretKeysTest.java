@@ -3,6 +3,7 @@ package io.pawl.app.replica;
 
 import static io.pawl.app.replica.TestStates.KEK;
 import static io.pawl.app.replica.TestStates.rows;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,7 +28,8 @@ final class SecretKeysTest {
   private static final Catalog CATALOG = TestStates.catalogHiding(Set.of(TABLE));
   private static final Bytes READABLE = Bytes.utf8("!readable");
 
-  private final CountingDisk disk = new CountingDisk(new InMemoryStore(), new AtomicInteger());
+  private final CountingDisk disk =
+      new CountingDisk(new InMemoryStore(), new AtomicInteger(), new ArrayList<>());
   private final EncryptedStore store = (EncryptedStore) TestStates.open(disk, CATALOG, KEK);
 
   private static Bytes key(long number) {
@@ -83,6 +85,19 @@ final class SecretKeysTest {
     commits.join();
   }
 
+  @Test
+  void a_listing_does_not_wait_for_a_commit_of_readable_keys() {
+    store.commit(Map.of(key(0), Optional.of(Bytes.EMPTY)));
+    List<Bytes> listed = new ArrayList<>();
+    Runnable listing = () -> store.scan(READABLE, (key, row) -> listed.add(key));
+    disk.duringCommit()
+        .add(() -> CompletableFuture.runAsync(listing).orTimeout(20, SECONDS).join());
+
+    store.commit(Map.of(READABLE, Optional.of(Bytes.EMPTY)));
+
+    assertThat(listed).containsExactly(key(0));
+  }
+
   /** Leaves three equal rows, one of which is under another key than before. */
   private void moveRow(int step) {
     Optional<Bytes> row = Optional.of(Rows.u64(step));
@@ -135,7 +150,7 @@ final class SecretKeysTest {
         .hasMessageStartingWith("STORE_CORRUPTED");
   }
 
-  private record CountingDisk(InMemoryStore store, AtomicInteger reads)
+  private record CountingDisk(InMemoryStore store, AtomicInteger reads, List<Runnable> duringCommit)
       implements WriterRegistryStore {
     @Override
     public Optional<Bytes> get(Bytes key) {
@@ -155,6 +170,7 @@ final class SecretKeysTest {
 
     @Override
     public void commit(Map<Bytes, Optional<Bytes>> changes) {
+      duringCommit.forEach(Runnable::run);
       store.commit(changes);
     }
 
