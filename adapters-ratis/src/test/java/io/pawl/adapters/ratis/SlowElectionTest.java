@@ -3,11 +3,22 @@ package io.pawl.adapters.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.net.HostAndPort;
+import io.pawl.adapters.ratis.internals.RatisMethod;
+import io.pawl.adapters.ratis.patched.reflect.RaftState;
 import io.pawl.domain.log.Result;
+import io.pawl.ports.Member;
 import io.pawl.ports.testkit.Deadline;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,6 +85,69 @@ final class SlowElectionTest {
 
       cluster.append(1);
       cluster.awaitSameState();
+    }
+  }
+
+  /** Its removal may need its vote, and it stays an idle candidate for as long as it runs. */
+  @Test
+  void a_member_that_once_won_a_slow_election_grants_pre_votes_when_it_is_removed() {
+    try (TestCluster cluster = TestCluster.startedWithUniqueIds(directory, 2)) {
+      String remaining = cluster.awaitLeader();
+      String removed = cluster.awaitFollowers().get(0);
+      Member member = cluster.member(removed);
+      try (SlowSyncs syncs = new SlowSyncs(SYNC.dividedBy(4))) {
+        syncs.add(member);
+        while (!cluster.awaitLeader().equals(removed)) {
+          Deadline.join(cluster.log(remaining).transferLeadership(Set.of(member.id())));
+        }
+      }
+      Deadline.await(
+          () -> {
+            var unused = cluster.log(remaining).remove(member.id());
+            return cluster.log(remaining).leader().isPresent()
+                && cluster.log(remaining).members().size() == 1;
+          });
+      Deadline.await(cluster.log(removed).division().getInfo()::isCandidate);
+
+      assertThat(grantsPreVote(member, cluster.member(remaining))).isTrue();
+    }
+  }
+
+  @Test
+  void a_slow_candidate_that_was_overtaken_does_not_delay_the_next_election() throws IOException {
+    try (TestCluster cluster = TestCluster.startedWithUniqueIds(directory, 2)) {
+      String leader = cluster.awaitLeader();
+      String name = cluster.awaitFollowers().get(0);
+      RaftServer.Division division = cluster.log(name).division();
+      RaftState state = new RaftState(division);
+      cluster.stop(leader);
+      synchronized (division) {
+        try (SlowSyncs syncs = new SlowSyncs(SYNC)) {
+          syncs.add(cluster.member(name));
+          state.follow(division.getInfo().getCurrentTerm());
+          RatisMethod.CHANGE_TO_CANDIDATE.call(division, true);
+          state.follow(division.getInfo().getCurrentTerm());
+        }
+      }
+
+      int port = HostAndPort.fromString(cluster.member(leader).address()).getPort();
+      try (ServerSocket silent = new ServerSocket(port, 8, InetAddress.getLoopbackAddress())) {
+        silent.setSoTimeout(Deadline.TIMEOUT_MILLIS);
+        try (Socket unused = silent.accept()) {
+          Deadline.await(division.getInfo()::isCandidate);
+
+          assertThat(grantsPreVote(cluster.member(name), cluster.member(leader))).isTrue();
+        }
+      }
+    }
+  }
+
+  private static boolean grantsPreVote(Member voter, Member candidate) {
+    TermIndex latest = TermIndex.valueOf(1000, 1000);
+    var request = RaftRequests.voteRequest(candidate.id(), latest.getTerm(), latest).toBuilder();
+    request.getServerRequestBuilder().setReplyId(ByteString.copyFromUtf8(voter.id()));
+    try (LeaderConnection connection = new LeaderConnection(voter.address())) {
+      return connection.isGranted(request.setPreVote(true).build());
     }
   }
 

@@ -106,10 +106,15 @@ public final class VoteTimeout implements DivisionProperties {
 
   /**
    * A candidate calls this once per round of requests, and then {@link #maxRpcTimeout}. Ratis has
-   * no other hook at the start of a round.
+   * no other hook at the start of a round. A follower calls it to set its timer, which ends the
+   * extensions of its last candidacy. They would make it refuse pre-votes during the next one.
    */
   @Override
   public TimeDuration minRpcTimeout() {
+    if (division.getInfo().isFollower()) {
+      nextExtensionMillis.set(0);
+      extensionMillis = 0;
+    }
     if (!division.getInfo().isCandidate()) {
       return usual.minRpcTimeout();
     }
