@@ -98,7 +98,11 @@ final class Recovery {
     MemberIdentity member =
         fence(state.before(), survey.self().member().node(), !replayed.rebuilt().isComplete());
     Suspension fenced = Suspension.fenced(member, replayed.log());
-    List<Member> peers = survey.reachable().skip(1).map(MemberStatus::member).toList();
+    // A recovery that must defer fences no peer, because they may yet regain a quorum.
+    List<Member> peers =
+        findNewerLog(replayed.end(), List.of(fenced.promise()), survey).isPresent()
+            ? List.of()
+            : survey.reachable().skip(1).map(MemberStatus::member).toList();
     return proceed(new Fencing(state.request(), replayed, fenced, peers, List.of(fenced.promise())))
         .after(new WriteManifest(member));
   }

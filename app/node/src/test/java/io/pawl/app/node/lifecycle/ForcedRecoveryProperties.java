@@ -75,6 +75,16 @@ final class ForcedRecoveryProperties {
   }
 
   @Example
+  void a_damaged_member_that_defers_stops_no_other_member() {
+    Remains remains =
+        new Remains(List.of(new Survivor(Condition.DAMAGED, 2), new Survivor(Condition.INTACT, 3)));
+
+    assertThat(remains.force(0)).get().asString().contains("Recover on n1");
+
+    assertThat(remains.nodes.get(1).lifecycle().isServing()).isTrue();
+  }
+
+  @Example
   void an_entry_that_arrives_after_the_survey_is_not_discarded() {
     Survivor intact = new Survivor(Condition.INTACT, 2);
     Remains remains = new Remains(List.of(intact, intact));
