@@ -120,6 +120,10 @@ final class RecoverCommand extends ClusterCommand {
 
   @Override
   protected Stream<? extends Record> run(PawlClient pawl, Console console) {
+    if (force) {
+      // The node may finish the recovery even if this command fails or is interrupted.
+      console.warn("A forced recovery may lose acknowledged writes, including revocations.");
+    }
     if (yes || force) {
       ClusterApi.InitResponse response =
           force ? pawl.cluster().forceRecovery() : pawl.cluster().recover();

@@ -94,6 +94,7 @@ final class MovedDataTest {
   void a_forced_recovery_names_a_newer_copy_and_warns_when_it_succeeds_there() {
     cluster.start(0);
     cluster.start(2);
+    assertThat(force(2).err()).as("the warning needs no success").contains("including revocations");
     String address = cluster.node(0).httpAddress().toString();
 
     assertThat(Output.of("recover", "--addr", cluster.member(2).url()).out())
