@@ -78,8 +78,10 @@ final class RowLimitTest {
     assertThat(List.of(pawl("status"), pawl("members", "list")))
         .allSatisfy(it -> assertThat(it).contains("Writes are refused", "n2 has"));
 
-    for (int i = 0; i < 2 * BATCH; i++) {
+    for (int i = 0; i < BATCH; i++) {
       assertThat(http.send("DELETE", "/v1/values/v" + i + "?history=true", "").statusCode())
+          .isEqualTo(204);
+      assertThat(http.send("DELETE", "/v1/secret/metadata/v" + (BATCH + i), "").statusCode())
           .isEqualTo(204);
     }
 

@@ -7,6 +7,7 @@ import static io.pawl.app.features.TestFeatures.LOGIN;
 import static io.pawl.app.features.login.io.TestProvider.reply;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import io.pawl.app.features.SynchronousProviders;
 import io.pawl.app.features.jwt.io.TestIssuer;
 import io.pawl.app.features.login.io.TestProvider;
@@ -16,6 +17,7 @@ import io.pawl.app.server.http.InMemoryApi.Client;
 import io.pawl.app.server.http.InMemoryApi.Reply;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Rule;
+import io.pawl.domain.machine.Priority;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -80,6 +82,13 @@ class JwtLoginTest {
     Map<String, Object> claims = new HashMap<>(CLAIMS);
     claims.put(claim, value);
     return ISSUER.sign(claims);
+  }
+
+  @Test
+  void a_full_store_admits_a_login() {
+    login(ISSUER.sign(CLAIMS)).expect(200);
+
+    assertThat(Iterables.getLast(api.proposals()).command().priority()).isEqualTo(Priority.LOGIN);
   }
 
   @Test

@@ -19,6 +19,7 @@ import io.pawl.app.server.http.InMemoryApi;
 import io.pawl.app.server.http.InMemoryApi.Client;
 import io.pawl.app.server.http.InMemoryApi.Reply;
 import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
 import java.io.IOException;
@@ -104,6 +105,13 @@ class KubernetesLoginTest {
     return Tables.valueVersionsByKey(api.states().get(0)).values().stream()
         .mapToLong(it -> it)
         .sum();
+  }
+
+  @Test
+  void a_full_store_admits_a_login() {
+    login().expect(200);
+
+    assertThat(Iterables.getLast(api.proposals()).command().priority()).isEqualTo(Priority.LOGIN);
   }
 
   @Test
