@@ -117,6 +117,10 @@ final class MovedDataTest {
     assertThat(force(1).code()).isZero();
 
     assertThat(cluster.member(0).send("POST", RECOVER, "").body())
+        .contains("n2 has already recovered");
+    assertThat(force(0).err()).contains("ALREADY_RECOVERED");
+    cluster.node(1).stop();
+    assertThat(cluster.member(0).send("POST", RECOVER, "").body())
         .contains("n2 has started a recovery too");
   }
 

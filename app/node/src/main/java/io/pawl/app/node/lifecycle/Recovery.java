@@ -58,7 +58,10 @@ final class Recovery {
           .refusing(ClusterError.RECOVERY_REFUSED.fault("This node's member has just changed."));
     }
     Optional<Fault> refusal =
-        survey.earlierRecovery().or(() -> predictRefusal(state, request).map(Recovery::unsafe));
+        survey
+            .earlierRecovery()
+            .or(() -> member.get().fence().flatMap(survey::forcedRecovery))
+            .or(() -> predictRefusal(state, request).map(Recovery::unsafe));
     return refusal.isPresent()
         ? Transition.to(state).refusing(refusal.get())
         : Transition.to(

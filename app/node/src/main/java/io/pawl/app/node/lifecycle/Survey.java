@@ -8,6 +8,7 @@ import io.pawl.app.api.ClusterApi.Promise;
 import io.pawl.app.api.MemberStatus;
 import io.pawl.app.api.MemberStatus.Origin;
 import io.pawl.app.api.error.ClusterError;
+import io.pawl.app.node.lifecycle.MemberIdentity.Fence;
 import io.pawl.app.server.service.cluster.ClusterView.Report;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.LogPosition;
@@ -61,6 +62,18 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
         .flatMap(other -> describeRecovery(other).stream())
         .findFirst()
         .map(ClusterError.ALREADY_RECOVERED::fault);
+  }
+
+  /** Detects an earlier recovery that has no origin, by the promise that this member gave it. */
+  Optional<Fault> forcedRecovery(Fence fence) {
+    String advice =
+        "%s has already recovered this cluster by force. To join it, start this node with an empty"
+            + " data directory. To discard it instead, stop its nodes for good and try again.";
+    return foreigners().stream()
+        .map(other -> other.member().node())
+        .filter(fence.recoverers()::contains)
+        .findFirst()
+        .map(node -> ClusterError.ALREADY_RECOVERED.fault(advice.formatted(node)));
   }
 
   /**

@@ -96,6 +96,18 @@ final class ForcedRecoveryProperties {
     assertThat(remains.force(1)).isEmpty();
   }
 
+  @Example
+  void a_second_recovery_is_refused_while_the_first_one_is_reachable() {
+    Survivor intact = new Survivor(Condition.INTACT, 2);
+    Remains remains = new Remains(List.of(intact, intact));
+    assertThat(remains.force(0)).isEmpty();
+
+    assertThat(remains.force(1)).get().asString().contains("n0 has already recovered");
+
+    Survey alone = Survey.of(remains.survey(1).self(), remains.members, List.of());
+    assertThat(remains.force(1, alone)).isEmpty();
+  }
+
   @Provide
   Arbitrary<List<Survivor>> survivors() {
     return Combinators.combine(Arbitraries.of(Condition.class), Arbitraries.of(2, 3, 4, 5))
