@@ -70,7 +70,8 @@ public class InMemoryMachine implements OrderedBytes {
 
   /** Applies a command under a fresh request id, in an entry of its own. */
   public Result execute(Command command) {
-    return apply(List.of(new Proposal(new RequestId(0, -1, ++requests), command))).get(0);
+    long unexpired = view().counter(Bytes.utf8("!results-from"));
+    return apply(List.of(new Proposal(new RequestId(unexpired, -1, ++requests), command))).get(0);
   }
 
   /** Skips ahead to a revision without applying the requests in between. */
