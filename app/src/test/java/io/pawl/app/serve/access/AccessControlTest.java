@@ -209,10 +209,11 @@ final class AccessControlTest {
   @Test
   void a_token_is_never_written_to_disk() throws IOException {
     AccessApi.CreateTokenResponse token = token("dave");
-    // The log is encrypted, so the record is only visible once the store has been synced.
+    operator.put("secret/after-the-token", "text");
+    // The name of a value is readable once the store has been synced, which shows that it has.
     var unused = operator.cluster().takeSnapshot();
 
-    assertThat(TestDirectories.filesContaining("dave", directory))
+    assertThat(TestDirectories.filesContaining("after-the-token", directory))
         .as("files with the token's record")
         .isNotEmpty();
     assertThat(TestDirectories.filesContaining(token.token(), directory)).isEmpty();
