@@ -62,7 +62,7 @@ final class HttpTransport implements AutoCloseable {
 
   /**
    * How long a confirmed revision is reused in idempotency keys. The cluster remembers the result
-   * of a write for two minutes after the revision in its key.
+   * of a write for a minute after the revision in its key.
    */
   private static final long MAX_REVISION_AGE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
