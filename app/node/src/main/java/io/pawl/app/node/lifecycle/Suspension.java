@@ -53,9 +53,9 @@ public record Suspension(MemberIdentity identity, LogSummary log, MemberRole rol
     }
     boolean hasPeers = log.members().isEmpty() ? hasJoinAddresses : log.members().size() > 1;
     String alone =
-        " There is no other member to repair it from. Restore a backup with `pawl init --from` on"
-            + " a node with an empty data directory, or salvage what is still readable with `pawl"
-            + " recover --force`.";
+        " There is no other member to repair it from. If the disk failed only briefly, restart"
+            + " this node. Otherwise, restore a backup with `pawl init --from` on a node with an"
+            + " empty data directory, or salvage what is still readable with `pawl recover --force`.";
     return new Suspension(
         member, log, MemberRole.DAMAGED, damage.description() + (hasPeers ? REJOINS : alone));
   }
