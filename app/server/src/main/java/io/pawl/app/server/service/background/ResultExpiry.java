@@ -15,7 +15,9 @@ import java.util.stream.Stream;
  * process has seen and a monotonic clock, so an election or a restart only delays it.
  */
 public final class ResultExpiry implements Job {
-  /** By default, a client retries for ten seconds, with a revision that is up to five seconds old. */
+  /**
+   * By default, a client retries for ten seconds, with a revision that is up to five seconds old.
+   */
   public static final Duration RETENTION = Duration.ofMinutes(1);
 
   private record Observation(long revision, long nanos) {}
