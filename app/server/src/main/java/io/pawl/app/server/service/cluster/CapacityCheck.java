@@ -4,6 +4,7 @@ package io.pawl.app.server.service.cluster;
 import com.google.common.primitives.Longs;
 import io.pawl.app.api.DiskSpace;
 import io.pawl.app.api.RowCount;
+import io.pawl.app.server.state.Rules;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.machine.Command;
@@ -15,6 +16,7 @@ import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.registry.Register;
 import io.pawl.ports.error.LogError;
+import io.pawl.ports.error.StoreError;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -50,7 +52,7 @@ public final class CapacityCheck {
 
   private final Forecast forecast = new Forecast();
 
-  private record Reported(Shortage shortage, int missedSurveys) {}
+  private record Reported(Shortage shortage, long revision, int missedSurveys) {}
 
   /**
    * Both suppliers are called for every proposal, so they must be fast.
@@ -77,7 +79,9 @@ public final class CapacityCheck {
       String member = report.member().id();
       report
           .status()
-          .map(status -> Shortage.of(status).map(shortage -> new Reported(shortage, 0)))
+          .map(
+              status ->
+                  Shortage.of(status).map(shortage -> new Reported(shortage, status.revision(), 0)))
           .orElseGet(() -> lastReported(member))
           .ifPresent(shortage -> current.put(member, shortage));
     }
@@ -88,7 +92,7 @@ public final class CapacityCheck {
   private Optional<Reported> lastReported(String member) {
     return Optional.ofNullable(shortages.get(member))
         .filter(last -> last.missedSurveys() < MAX_MISSED_SURVEYS)
-        .map(last -> new Reported(last.shortage(), last.missedSurveys() + 1));
+        .map(last -> new Reported(last.shortage(), last.revision(), last.missedSurveys() + 1));
   }
 
   /** Runs on the leader, for every proposal. Returns a result if it must not be appended. */
@@ -137,7 +141,7 @@ public final class CapacityCheck {
     Command command = proposal.command();
     Optional<Result> refusal = Optional.of(shortage.refusal(state.clusterVersion()));
     if (!shortage.admits(command.priority())) {
-      return refusal;
+      return mayPrecedeRestore(shortage, state) ? retryLater(shortage.describe()) : refusal;
     }
     return switch (command.priority()) {
       case LOGIN, RESTORE, SWEEP, ESSENTIAL -> Optional.empty();
@@ -148,6 +152,13 @@ public final class CapacityCheck {
               : refusal;
       case ROUTINE -> refusal;
     };
+  }
+
+  /** A restore can free many rows between two surveys. Its last step changes the rules. */
+  private boolean mayPrecedeRestore(Shortage shortage, State state) {
+    return shortage.error() == StoreError.ROW_LIMIT_REACHED
+        && shortages.values().stream()
+            .anyMatch(it -> it.shortage().equals(shortage) && it.revision() < Rules.version(state));
   }
 
   /** Admits a proposal if it has an effect after those in flight. Otherwise, asks for a retry. */

@@ -255,11 +255,28 @@ final class CapacityCheckTest {
     assertThat(admit(write)).isEmpty();
   }
 
+  @Test
+  void a_row_count_that_may_precede_a_restore_causes_a_retry_instead_of_a_refusal() {
+    space = AMPLE;
+    Proposal write = byClient(registration());
+    capacity.observe(List.of(report(AMPLE, TOO_MANY_ROWS, cluster.leader.revision())));
+
+    cluster.commitElsewhere(DENY); // Changes the rules, as the last step of a restore does.
+    assertThat(outcome(write)).isEqualTo("NO_LEADER");
+
+    capacity.observe(List.of(report(AMPLE, TOO_MANY_ROWS, cluster.leader.revision())));
+    assertThat(outcome(write)).isEqualTo("ROW_LIMIT_REACHED");
+  }
+
   static Report report(DiskSpace disk) {
     return report(disk, FEW_ROWS);
   }
 
   static Report report(DiskSpace disk, RowCount rows) {
+    return report(disk, rows, Long.MAX_VALUE);
+  }
+
+  private static Report report(DiskSpace disk, RowCount rows, long revision) {
     ReplicatedLog.Status log =
         new ReplicatedLog.Status(MemberRole.FOLLOWER, 1, 1, 1, new LogPosition(1, 1));
     return new Report(
@@ -270,7 +287,7 @@ final class CapacityCheckTest {
                 InMemoryMember.CLUSTER,
                 log,
                 Optional.empty(),
-                1,
+                revision,
                 "",
                 new MemberStatus.Versions("", ClusterVersion.INITIAL, ClusterVersion.INITIAL),
                 "",
