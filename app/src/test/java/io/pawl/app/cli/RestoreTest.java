@@ -9,6 +9,7 @@ import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestNode;
 import io.pawl.app.replica.TestDirectories;
+import io.pawl.app.server.state.token.Token;
 import io.pawl.ports.error.StoreError;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
@@ -88,20 +89,22 @@ final class RestoreTest {
     assertThat(restored.err())
         .contains("Permissions are as of the backup.", "tokens were dropped", "needs a new backup");
     assertThat(readWith(revoked)).isEqualTo(401);
-    assertThat(TestDirectories.filesContaining("fired", node.data))
+    assertThat(TestDirectories.filesContaining(Token.digestOf(revoked).toArray(), node.data))
         .as("files from which the token's row could be replayed")
         .isEmpty();
     assertThat(readWith(restored.out().replaceFirst("(?s).*once\\): ", "").strip())).isEqualTo(200);
   }
 
   @Test
-  void a_restore_keeps_the_tokens_on_request_and_warns_about_them() {
+  void a_restore_keeps_the_tokens_on_request_and_warns_about_them() throws IOException {
     Output restored =
         Output.of(
             "init", "--from", backup.toString(), "--keep-tokens", "--addr", node.http().url());
 
     assertThat(restored.err()).contains("Permissions are as of the backup.", "valid again");
     assertThat(readWith(revoked)).isEqualTo(200);
+    assertThat(TestDirectories.filesContaining(Token.digestOf(revoked).toArray(), node.data))
+        .isNotEmpty();
   }
 
   @Test

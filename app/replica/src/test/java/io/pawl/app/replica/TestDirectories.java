@@ -56,7 +56,10 @@ public final class TestDirectories {
 
   /** Returns the files under a directory that contain the given string. */
   public static List<Path> filesContaining(String text, Path directory) throws IOException {
-    byte[] needle = text.getBytes(StandardCharsets.UTF_8);
+    return filesContaining(text.getBytes(StandardCharsets.UTF_8), directory);
+  }
+
+  public static List<Path> filesContaining(byte[] needle, Path directory) throws IOException {
     List<Path> found = new ArrayList<>();
     for (Path file : listRecursively(directory)) {
       if (Files.isRegularFile(file) && Bytes.indexOf(Files.readAllBytes(file), needle) >= 0) {
