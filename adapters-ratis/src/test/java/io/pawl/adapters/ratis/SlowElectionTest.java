@@ -133,7 +133,8 @@ final class SlowElectionTest {
       int port = HostAndPort.fromString(cluster.member(leader).address()).getPort();
       try (ServerSocket silent = new ServerSocket(port, 8, InetAddress.getLoopbackAddress())) {
         silent.setSoTimeout(Deadline.TIMEOUT_MILLIS);
-        try (Socket unused = silent.accept()) {
+        try (Socket candidate = silent.accept()) {
+          assertThat(candidate.getInputStream().read()).isNotNegative();
           Deadline.await(division.getInfo()::isCandidate);
 
           assertThat(grantsPreVote(cluster.member(name), cluster.member(leader))).isTrue();

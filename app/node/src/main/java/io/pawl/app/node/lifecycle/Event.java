@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node.lifecycle;
 
-import com.google.common.collect.Comparators;
 import io.pawl.app.api.ClusterApi.Promise;
 import io.pawl.app.api.MemberStatus;
 import io.pawl.domain.fault.Fault;
@@ -9,6 +8,7 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.machine.State;
 import io.pawl.ports.LogSummary;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -83,7 +83,7 @@ public sealed interface Event {
     /** The last entry recovered. After damage, that can be before or after the end of the log. */
     LogPosition end() {
       return rebuilt.isComplete()
-          ? Comparators.max(rebuilt.applied(), log.last(), LogPosition.BY_RECENCY)
+          ? Collections.max(List.of(rebuilt.applied(), log.last()), LogPosition.BY_RECENCY)
           : rebuilt.applied();
     }
   }
