@@ -65,7 +65,7 @@ final class NodeStartTest {
   private void assertSuspended(String damage) {
     node.launch();
     assertThat(node.http().notReadyReason())
-        .contains("MEMBER_SUSPENDED", damage, "Restore a backup");
+        .contains("MEMBER_SUSPENDED", damage, "restore a backup");
     assertThat(node.http().get("/v1/values/a").statusCode()).isEqualTo(503);
     assertThat(node.http().get("/v1/sys/health").statusCode()).isEqualTo(501);
     assertThat(node.http().get("/v1/sys/health?uninitcode=299").statusCode()).isEqualTo(299);

@@ -268,7 +268,7 @@ final class CorruptionTest {
           () -> "the member is repaired and confirmed",
           () -> {
             String reason = cluster.member(0).notReadyReason();
-            assertThat(reason).doesNotContain("Restore a backup");
+            assertThat(reason).doesNotContain("restore a backup");
             return reason.isEmpty() && !Files.exists(files.resolve("corrupt-store"));
           });
     }
@@ -287,6 +287,6 @@ final class CorruptionTest {
 
     await(
         () -> "the member stays suspended",
-        () -> cluster.member(0).notReadyReason().contains("Restore a backup"));
+        () -> cluster.member(0).notReadyReason().contains("restore a backup"));
   }
 }
