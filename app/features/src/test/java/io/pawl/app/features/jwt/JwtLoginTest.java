@@ -5,6 +5,7 @@ import static io.pawl.app.features.TestFeatures.JWT;
 import static io.pawl.app.features.TestFeatures.KV;
 import static io.pawl.app.features.TestFeatures.LOGIN;
 import static io.pawl.app.features.login.io.TestProvider.reply;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
@@ -88,7 +89,8 @@ class JwtLoginTest {
   void a_full_store_admits_a_login() {
     login(ISSUER.sign(CLAIMS)).expect(200);
 
-    assertThat(Iterables.getLast(api.proposals()).command().priority()).isEqualTo(Priority.LOGIN);
+    assertThat(requireNonNull(Iterables.getLast(api.proposals())).command().priority())
+        .isEqualTo(Priority.LOGIN);
   }
 
   @Test

@@ -111,7 +111,8 @@ class KubernetesLoginTest {
   void a_full_store_admits_a_login() {
     login().expect(200);
 
-    assertThat(Iterables.getLast(api.proposals()).command().priority()).isEqualTo(Priority.LOGIN);
+    assertThat(requireNonNull(Iterables.getLast(api.proposals())).command().priority())
+        .isEqualTo(Priority.LOGIN);
   }
 
   @Test

@@ -121,7 +121,7 @@ class OidcLoginTest extends ProviderFixture {
         .allMatch(record -> record.principal().startsWith("auth/sso/sub:"))
         .allMatch(record -> record.displayName().equals(Optional.of("sso-dana")));
     assertThat(requestsTo("/userinfo")).isZero();
-    assertThat(Iterables.getLast(api.proposals()).command().priority())
+    assertThat(requireNonNull(Iterables.getLast(api.proposals())).command().priority())
         .as("a full store admits the login")
         .isEqualTo(Priority.LOGIN);
   }
