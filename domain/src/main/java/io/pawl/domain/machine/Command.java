@@ -111,7 +111,7 @@ public interface Command {
     }
 
     static Upgrade read(ByteReader in) {
-      CommandHeader.requireVersion2(in);
+      CommandHeader.requireCurrentFormat(in);
       return new Upgrade(ClusterVersion.read(in), in.listToEnd(each -> each.string("id")));
     }
   }
@@ -141,7 +141,7 @@ public interface Command {
     }
 
     static Noop read(ByteReader in) {
-      CommandHeader.requireVersion2(in);
+      CommandHeader.requireCurrentFormat(in);
       return new Noop();
     }
   }

@@ -24,7 +24,7 @@ public final class CommandHeader {
     return version;
   }
 
-  public static ByteReader requireVersion2(ByteReader in) {
+  public static ByteReader requireCurrentFormat(ByteReader in) {
     in.require(
         readVersion(in) == 2,
         CoreError.ENTRY_VERSION_UNKNOWN,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.registry;
 
-import static io.pawl.domain.machine.CommandHeader.requireVersion2;
+import static io.pawl.domain.machine.CommandHeader.requireCurrentFormat;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.CoreRefusal;
@@ -33,12 +33,14 @@ public final class RegistrySlice implements Slice {
     schema.command(Bootstrap.OPCODE, in -> readBootstrap(in, ClusterVersion.INITIAL));
     schema.command(Bootstrap.OPCODE_WITH_VERSION, RegistrySlice::readBootstrapWithVersion);
     schema.command(Rotate.OPCODE, RegistrySlice::readRotateOrRewrap);
-    schema.command(Retire.OPCODE, in -> new Retire(RegistryCodec.readDekId(requireVersion2(in))));
     schema.command(
-        ScheduleRotation.OPCODE, in -> new ScheduleRotation(requireVersion2(in).u64("period_ms")));
+        Retire.OPCODE, in -> new Retire(RegistryCodec.readDekId(requireCurrentFormat(in))));
+    schema.command(
+        ScheduleRotation.OPCODE,
+        in -> new ScheduleRotation(requireCurrentFormat(in).u64("period_ms")));
     schema.command(
         AutoRotate.OPCODE,
-        in -> new AutoRotate(RegistryCodec.readDekId(requireVersion2(in)), readRotation(in)));
+        in -> new AutoRotate(RegistryCodec.readDekId(requireCurrentFormat(in)), readRotation(in)));
     schema.tables(Table.Content.CLUSTER, KeyTable.tables());
     schema.tables(Table.Content.CLUSTER, WriterTable.tables());
     schema.refusals(CoreRefusal.values());

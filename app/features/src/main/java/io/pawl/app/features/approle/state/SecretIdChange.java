@@ -197,7 +197,7 @@ public sealed interface SecretIdChange extends Command {
   }
 
   static SecretIdChange read(ByteReader in) {
-    CommandHeader.requireVersion2(in);
+    CommandHeader.requireCurrentFormat(in);
     int kind = in.u8("kind");
     return switch (kind) {
       case 1 ->

@@ -112,7 +112,7 @@ public sealed interface GroupChange extends Command {
   }
 
   static GroupChange read(ByteReader in) {
-    CommandHeader.requireVersion2(in);
+    CommandHeader.requireCurrentFormat(in);
     int kind = in.u8("kind");
     return switch (kind) {
       case 1 -> new Put(in.list(in.u8("count"), Group::read));

@@ -72,7 +72,7 @@ public record Write(long at, ValueSettings defaults, List<ValueChange> changes) 
   }
 
   static Write read(ByteReader in) {
-    CommandHeader.requireVersion2(in);
+    CommandHeader.requireCurrentFormat(in);
     return new Write(in.u64("at_ms"), ValueSettings.read(in), in.listToEnd(ValueChange::read));
   }
 

@@ -145,7 +145,7 @@ public sealed interface LoginChange extends Command {
   }
 
   static LoginChange read(ByteReader in, Slices slices) {
-    CommandHeader.requireVersion2(in);
+    CommandHeader.requireCurrentFormat(in);
     int kind = in.u8("kind");
     long mountId = in.u64("mount_id");
     return switch (kind) {

@@ -112,7 +112,7 @@ public sealed interface FlowChange extends Command {
   }
 
   static FlowChange read(ByteReader in) {
-    CommandHeader.requireVersion2(in);
+    CommandHeader.requireCurrentFormat(in);
     int kind = in.u8("kind");
     return switch (kind) {
       case 1 -> new Complete(FlowId.read(in), TokenCodec.readToken(TokenCodec.readDigest(in), in));

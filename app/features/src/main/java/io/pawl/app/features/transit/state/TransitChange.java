@@ -183,7 +183,7 @@ public sealed interface TransitChange extends Command {
   }
 
   static TransitChange read(ByteReader in) {
-    CommandHeader.requireVersion2(in);
+    CommandHeader.requireCurrentFormat(in);
     TransitName name = TransitCodec.readName(in);
     int kind = in.u8("kind");
     return switch (kind) {

@@ -2,7 +2,7 @@
 package io.pawl.app.server.state.access;
 
 import static com.google.common.base.Preconditions.checkArgument;
-import static io.pawl.domain.machine.CommandHeader.requireVersion2;
+import static io.pawl.domain.machine.CommandHeader.requireCurrentFormat;
 
 import io.pawl.app.server.state.AccessRefusal;
 import io.pawl.app.server.state.Merge;
@@ -41,21 +41,22 @@ public final class AccessSlice implements Slice, Rules.Owner, Sweepable, Restora
     Slices all = schema.slices();
     schema.command(TokenChange.OPCODE, TokenChange::read);
     schema.command(
-        PolicyChange.Put.OPCODE, in -> new PolicyChange.Put(PolicyCodec.read(requireVersion2(in))));
+        PolicyChange.Put.OPCODE,
+        in -> new PolicyChange.Put(PolicyCodec.read(requireCurrentFormat(in))));
     schema.command(
         PolicyChange.Delete.OPCODE,
-        in -> new PolicyChange.Delete(PolicyCodec.readName(requireVersion2(in))));
+        in -> new PolicyChange.Delete(PolicyCodec.readName(requireCurrentFormat(in))));
     schema.command(
         MountChange.Add.OPCODE,
-        in -> new MountChange.Add(MountCodec.read(requireVersion2(in), all)));
+        in -> new MountChange.Add(MountCodec.read(requireCurrentFormat(in), all)));
     schema.command(
         MountChange.Tune.OPCODE,
-        in -> new MountChange.Tune(MountCodec.read(requireVersion2(in), all)));
+        in -> new MountChange.Tune(MountCodec.read(requireCurrentFormat(in), all)));
     schema.command(
         MountChange.Remove.OPCODE,
-        in -> new MountChange.Remove(requireVersion2(in).string("path")));
+        in -> new MountChange.Remove(requireCurrentFormat(in).string("path")));
     schema.command(
-        MountChange.Sweep.OPCODE, in -> MountChange.Sweep.read(requireVersion2(in), all));
+        MountChange.Sweep.OPCODE, in -> MountChange.Sweep.read(requireCurrentFormat(in), all));
     AccessGuard.declare(schema);
     schema.tables(Table.Content.CREDENTIALS, TokenTable.tables());
     schema.tables(PolicyTable.tables());

@@ -264,7 +264,7 @@ public sealed interface RestoreChange extends Command {
   }
 
   static RestoreChange read(ByteReader in, Slices slices) {
-    int kind = CommandHeader.requireVersion2(in).u8("kind");
+    int kind = CommandHeader.requireCurrentFormat(in).u8("kind");
     return switch (kind) {
       case 1 -> new Begin();
       case 2 ->

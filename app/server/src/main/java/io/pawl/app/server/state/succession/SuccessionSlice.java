@@ -71,7 +71,7 @@ public final class SuccessionSlice implements Slice, Rules.Owner {
     }
 
     static Succession read(ByteReader in) {
-      int kind = CommandHeader.requireVersion2(in).u8("kind");
+      int kind = CommandHeader.requireCurrentFormat(in).u8("kind");
       Function<ByteReader, ?> parser =
           switch (kind) {
             case HAND_OVER -> SuccessionSlice::readSuccessor;

@@ -216,7 +216,7 @@ public sealed interface TokenChange extends Command {
   }
 
   static TokenChange read(ByteReader in) {
-    CommandHeader.requireVersion2(in);
+    CommandHeader.requireCurrentFormat(in);
     int kind = in.u8("kind");
     return switch (kind) {
       case 1 -> new Create(TokenCodec.readToken(TokenCodec.readDigest(in), in));
