@@ -1221,11 +1221,11 @@ components:
         next: {type: string, description: Pass this as `after` to get the next page. Absent on the last page.}
     TokenInfo:
       type: object
-      required: [id, name, policies, created]
+      required: [id, name, display_name, policies, created]
       properties:
         id: {type: string}
         name: {type: string, description: The principal that the token authenticates.}
-        display_name: {type: string, description: A label for people that grants nothing. Release 1.0 omits it.}
+        display_name: {type: string, description: A label for people that grants nothing.}
         person: {type: string, description: 'The display name of the principal, if it is a person.'}
         policies: {type: array, items: {type: string}}
         group_policies: {type: array, items: {type: string}, description: 'Those that its groups grant.'}
@@ -1238,7 +1238,7 @@ components:
         name: {type: string, description: The principal that the token authenticates.}
         operator: {type: boolean, description: Whether the token has all permissions.}
         ttl_seconds: {type: integer, format: int64, description: 'Without a TTL, the token never expires.'}
-        policies: {type: array, items: {type: string}, description: 'In addition to `default` and the rules of the principal. Release 1.1 rejects this field.'}
+        policies: {type: array, items: {type: string}, description: 'In addition to `default` and the rules of the principal.'}
     CreateTokenResponse:
       type: object
       required: [token, id]
@@ -1248,10 +1248,10 @@ components:
         warnings: {type: array, items: {type: string}}
     Changed:
       type: object
-      required: [revision]
+      required: [revision, principal]
       properties:
         revision: {type: integer, format: int64}
-        principal: {type: string, description: What the name in the request meant. Release 1.1 omits it.}
+        principal: {type: string, description: What the name in the request meant.}
         person: {type: string, description: 'The display name of the principal, if it is a person.'}
         uncovered: {type: array, items: {type: string}, description: 'After a denial, the credentials that the principal created or that have its name, and that still work.'}
         warnings: {type: array, items: {type: string}}
@@ -1370,7 +1370,7 @@ components:
         failures: {type: integer, format: int64, description: Since the node started.}
         failing: {type: boolean, description: Whether the latest scheduled backup failed.}
     Clock:
-      description: A reading of a member's wall clock. Release 1.0 does not report it.
+      description: A reading of a member's wall clock.
       type: object
       required: [time, trusted]
       properties:

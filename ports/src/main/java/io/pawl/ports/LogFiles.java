@@ -48,12 +48,6 @@ public interface LogFiles {
   boolean verifyStart(Consumer<Path> verifySnapshot, LogCipher cipher);
 
   /**
-   * Sets the sync mark to the applied index, for a log from Pawl 1.1, which does not maintain the
-   * mark.
-   */
-  void markSynced(long index);
-
-  /**
    * Authenticates the log, and applies the entries that the store is missing, committed or not.
    *
    * @param cipher takes its keys from the applier's state

@@ -133,9 +133,7 @@ final class LocalLeader implements Leader {
     relayedAtNanos.keySet().retainAll(responsive);
     long now = System.nanoTime();
     responsive.forEach(id -> relayedAtNanos.putIfAbsent(id, now));
-    // At cluster version 1, idle followers relay nothing, so their silence proves nothing.
-    if (confirmation.millisAsLeader() < timeout.toMillis()
-        || ClusterVersion.V2.isAfter(applier.clusterVersion())) {
+    if (confirmation.millisAsLeader() < timeout.toMillis()) {
       return Set.of();
     }
     return responsive.stream()

@@ -113,15 +113,6 @@ public record OfflineLog(Path directory, ClusterId cluster) implements LogFiles 
   }
 
   @Override
-  public void markSynced(long index) {
-    try {
-      new StoredLog(group()).syncMark().write(index);
-    } catch (IOException e) {
-      throw failure("write the sync mark", e);
-    }
-  }
-
-  @Override
   public void replay(Applier applier, LogCipher cipher) {
     files().replay(applier, cipher);
   }

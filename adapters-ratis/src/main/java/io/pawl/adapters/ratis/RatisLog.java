@@ -135,11 +135,7 @@ public final class RatisLog implements ReplicatedLog {
     local = new LocalLeader(division, confirmation, cipher, settings.admission(), applier);
     remote =
         new RemoteLeader(
-            settings,
-            applier.catalog(),
-            this::leader,
-            division.getInfo()::getCurrentTerm,
-            applier::clusterVersion);
+            settings, applier.catalog(), this::leader, division.getInfo()::getCurrentTerm);
     barrier =
         new ReadBarrier(() -> route().readIndex(), stateMachine.appliedIndex(), Timeouts.RELAY);
     health = new HealthMonitor(stateMachine, division, logHook, local, remote::readIndex);

@@ -50,17 +50,14 @@ final class RelayChannel implements AutoCloseable {
 
   /**
    * Sends a request once. The future fails if no response arrives within {@link Timeouts#RELAY}.
-   *
-   * @param keepOpen whether the leader responds without waiting for the end of the call
    */
-  CompletableFuture<Bytes> send(
-      MethodDescriptor<Bytes, Bytes> method, Bytes request, boolean keepOpen) {
+  CompletableFuture<Bytes> send(MethodDescriptor<Bytes, Bytes> method, Bytes request) {
     RelayCall call = acquire(method);
-    return call.send(request, keepOpen)
+    return call.send(request)
         .orTimeout(Timeouts.RELAY.toMillis(), TimeUnit.MILLISECONDS)
         .whenComplete(
             (response, failure) -> {
-              if (keepOpen && failure == null) {
+              if (failure == null) {
                 release(method, call);
               } else {
                 // A late response must not be mistaken for that of the next request.
@@ -118,12 +115,9 @@ final class RelayChannel implements AutoCloseable {
       return !nextResponse.isDone();
     }
 
-    CompletableFuture<Bytes> send(Bytes request, boolean keepOpen) {
+    CompletableFuture<Bytes> send(Bytes request) {
       CompletableFuture<Bytes> response = nextResponse;
       call.sendMessage(request);
-      if (!keepOpen) {
-        call.halfClose();
-      }
       return response;
     }
 

@@ -31,9 +31,7 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 /**
  * The gRPC methods through which a member reaches the leader, and their wire format (ADR 0051).
  *
- * <p>A call carries any number of requests, and their responses in the same order. Release 1.0 has
- * unary methods, which look the same on the wire as long as the sender ends each call after one
- * request. It does so at cluster version 1.
+ * <p>A call carries any number of requests, and their responses in the same order.
  *
  * <pre>
  * request     cluster 16 | receiver string | sender string | arguments

@@ -39,7 +39,6 @@ final class RemoteLeader implements Leader, AutoCloseable {
   private final @Nullable SslContext tls;
   private final Supplier<Optional<Member>> leader;
   private final LongSupplier term;
-  private final Supplier<ClusterVersion> clusterVersion;
   private final ProposalBatcher batcher = new ProposalBatcher(this::relay, Timeouts.PROPOSAL);
 
   @GuardedBy("this")
@@ -51,20 +50,17 @@ final class RemoteLeader implements Leader, AutoCloseable {
   /**
    * @param leader supplies the current leader, if known
    * @param term supplies this member's current term
-   * @param clusterVersion supplies the cluster version that this member has applied
    */
   RemoteLeader(
       RatisSettings settings,
       Catalog catalog,
       Supplier<Optional<Member>> leader,
-      LongSupplier term,
-      Supplier<ClusterVersion> clusterVersion) {
+      LongSupplier term) {
     this.settings = settings;
     this.protocol = new RelayProtocol(catalog);
     this.tls = settings.tls() == null ? null : MemberTls.clientContext(settings.tls());
     this.leader = leader;
     this.term = term;
-    this.clusterVersion = clusterVersion;
   }
 
   @Override
@@ -131,9 +127,8 @@ final class RemoteLeader implements Leader, AutoCloseable {
     String receiver = target.leader().id();
     Bytes request =
         new RelayRequest(settings.cluster(), receiver, settings.self().id(), arguments).encode();
-    boolean keepOpen = clusterVersion.get().isAtLeast(ClusterVersion.V2);
     return target
-        .send(method, request, keepOpen)
+        .send(method, request)
         .exceptionallyCompose(
             failure -> {
               discard(target);

@@ -16,14 +16,13 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.Server;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -44,14 +43,8 @@ final class RelayChannelTest {
   RelayChannelTest() throws IOException {
     ServerServiceDefinition service =
         ServerServiceDefinition.builder(RelayProtocol.SERVICE)
-            .addMethod(READ_INDEX, this::accept)
-            .addMethod(
-                PROPOSE.toBuilder().setType(MethodDescriptor.MethodType.UNARY).build(),
-                ServerCalls.asyncUnaryCall(
-                    (request, response) -> {
-                      response.onNext(request);
-                      response.onCompleted();
-                    }))
+            .addMethod(READ_INDEX, (call, headers) -> accept(call, request -> requests.add(call)))
+            .addMethod(PROPOSE, (call, headers) -> accept(call, call::sendMessage))
             .build();
     server =
         NettyServerBuilder.forAddress(
@@ -63,12 +56,7 @@ final class RelayChannelTest {
         new RelayChannel(
             new Member("n1-1", TestCluster.HOST + ":" + server.getPort(), "http"), null);
     // The first request of a JVM loads gRPC's classes, which can take longer than its timeout.
-    await(
-        () ->
-            channel
-                .send(PROPOSE, FIRST, false)
-                .handle((response, failure) -> failure == null)
-                .join());
+    await(() -> channel.send(PROPOSE, FIRST).handle((response, failure) -> failure == null).join());
   }
 
   @AfterEach
@@ -78,18 +66,13 @@ final class RelayChannelTest {
   }
 
   @Test
-  void the_unary_methods_of_release_1_0_respond_if_each_call_is_ended() {
-    assertThat(channel.send(PROPOSE, SECOND, false).join()).isEqualTo(SECOND);
-  }
-
-  @Test
   void consecutive_requests_share_a_call() {
     assertThat(roundTrip(FIRST)).isSameAs(roundTrip(SECOND));
   }
 
   @Test
   void overlapping_requests_get_their_own_responses() {
-    CompletableFuture<Bytes> slow = channel.send(READ_INDEX, FIRST, true);
+    CompletableFuture<Bytes> slow = channel.send(READ_INDEX, FIRST);
     ServerCall<Bytes, Bytes> busy = nextRequest();
 
     assertThat(roundTrip(SECOND)).isNotSameAs(busy);
@@ -101,7 +84,7 @@ final class RelayChannelTest {
   /** Its late read index could precede a write that the next read must see. */
   @Test
   void a_call_that_has_timed_out_is_not_used_again() {
-    CompletableFuture<Bytes> lost = channel.send(READ_INDEX, FIRST, true);
+    CompletableFuture<Bytes> lost = channel.send(READ_INDEX, FIRST);
     ServerCall<Bytes, Bytes> late = nextRequest();
     assertThatThrownBy(lost::join).hasRootCauseInstanceOf(TimeoutException.class);
 
@@ -114,14 +97,14 @@ final class RelayChannelTest {
     ServerCall<Bytes, Bytes> ended = roundTrip(FIRST);
     ended.close(Status.UNAVAILABLE, new Metadata());
     // This response follows the end of the call on the same connection.
-    channel.send(PROPOSE, FIRST, false).join();
+    channel.send(PROPOSE, FIRST).join();
 
     assertThat(roundTrip(SECOND)).isNotSameAs(ended);
   }
 
   @Test
   void closing_lets_a_request_finish_and_leaves_no_call_open() {
-    CompletableFuture<Bytes> inFlight = channel.send(READ_INDEX, FIRST, true);
+    CompletableFuture<Bytes> inFlight = channel.send(READ_INDEX, FIRST);
     ServerCall<Bytes, Bytes> busy = nextRequest();
     ServerCall<Bytes, Bytes> idle = roundTrip(SECOND);
 
@@ -134,7 +117,7 @@ final class RelayChannelTest {
 
   /** Echoes a message, and returns the call that carried it. */
   private ServerCall<Bytes, Bytes> roundTrip(Bytes message) {
-    CompletableFuture<Bytes> response = channel.send(READ_INDEX, message, true);
+    CompletableFuture<Bytes> response = channel.send(READ_INDEX, message);
     ServerCall<Bytes, Bytes> call = nextRequest();
     call.sendMessage(message);
     assertThat(response.join()).isEqualTo(message);
@@ -146,13 +129,14 @@ final class RelayChannelTest {
     return requests.remove();
   }
 
-  private ServerCall.Listener<Bytes> accept(ServerCall<Bytes, Bytes> call, Metadata headers) {
+  private static ServerCall.Listener<Bytes> accept(
+      ServerCall<Bytes, Bytes> call, Consumer<Bytes> onRequest) {
     call.sendHeaders(new Metadata());
     call.request(Integer.MAX_VALUE);
     return new ServerCall.Listener<>() {
       @Override
       public void onMessage(Bytes request) {
-        requests.add(call);
+        onRequest.accept(request);
       }
     };
   }

@@ -12,7 +12,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pawl.adapters.ratis.RelayProtocol.RelayRequest;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Proposal;
@@ -85,8 +84,7 @@ final class RelayTest {
                 new TestCluster(directory, 1).settings("n1", null),
                 new Catalog(List.of()),
                 () -> Optional.of(new Member("n2-1", "127.0.0.1:" + paused.getLocalPort(), "http")),
-                () -> 1,
-                () -> ClusterVersion.V2)) {
+                () -> 1)) {
       CompletableFuture<Result> write = leader.propose(proposal(1));
       CompletableFuture<Long> read = leader.readIndex();
       CompletableFuture<Void> change = leader.remove("n3-1");

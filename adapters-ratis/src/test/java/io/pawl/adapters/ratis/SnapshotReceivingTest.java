@@ -150,16 +150,11 @@ final class SnapshotReceivingTest {
     awaitLoaded(SECOND);
   }
 
-  /** Version 1.0 leaves {@code sm.tmp*} behind if it crashes while it installs a snapshot. */
   @Test
   void a_start_deletes_what_transfers_have_left_behind_and_nothing_else() throws Exception {
     send(snapshotChunks(OLD_TERM, FIRST).subList(0, 2));
     cluster.stop("n2");
-    for (String file :
-        List.of("sm.tmp20260101-120000_000/snapshot.1_5", "tmp/notes/snapshot.txt")) {
-      Files.createDirectories(requireNonNull(group.resolve(file).getParent()));
-      Files.createFile(group.resolve(file));
-    }
+    Files.createFile(Files.createDirectories(group.resolve("tmp/notes")).resolve("snapshot.txt"));
 
     cluster.start("n2");
 

@@ -53,11 +53,7 @@ final class AccessCommands {
     /** Prints the warnings about a change, and returns the principal that the name resolved to. */
     final String report(AccessApi.Changed change, Console console) {
       change.warnings().orElse(List.of()).forEach(console::warn);
-      if (change.principal().isEmpty()) {
-        console.warn(
-            "This member runs an older release, which does not tell people apart, or list the tokens that a denial leaves working.");
-      }
-      return change.principal().orElse(principal);
+      return change.principal();
     }
   }
 

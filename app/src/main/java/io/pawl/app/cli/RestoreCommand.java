@@ -9,10 +9,8 @@ import io.pawl.app.client.ClusterAdmin.RestoreOption;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.RestoreListener;
 import io.pawl.app.replica.SnapshotFile;
-import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.log.ClusterVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,11 +97,6 @@ final class RestoreCommand extends ClusterCommand {
   @Override
   protected Stream<Restored> run(PawlClient pawl, Console console) throws IOException {
     MemberStatus current = pawl.cluster().status().toStatus();
-    // Checked here too, because a member of Pawl 1.1 does not know the request.
-    if (ClusterVersion.V3.isAfter(current.versions().cluster())) {
-      throw CoreError.UPGRADE_REQUIRED.fault(
-          "Restoring a running cluster needs cluster version %s.", ClusterVersion.V3);
-    }
     if (!force) {
       requireOwnBackup(current.cluster());
     }

@@ -84,7 +84,7 @@ final class TokenCommands extends PawlCommand {
           pawl.access().createToken(principal, operator, lifetime, policies.toArray(String[]::new));
       created.warnings().orElse(List.of()).forEach(console::warn);
       if (lifetime.isEmpty() && !policies.isEmpty()) {
-        // In Vault, and in scripts for Pawl 1.x, such a token has a default TTL.
+        // In Vault, such a token has a default TTL.
         console.warn("The token never expires. To create one that does, pass --ttl.");
       }
       return Stream.of(new CreatedToken(created.token(), created.id(), principal));
@@ -129,7 +129,7 @@ final class TokenCommands extends PawlCommand {
 
       /** Starts with the person, who chooses the rest for a token that they create. */
       private static String displayNameOf(AccessApi.TokenInfo token) {
-        return Stream.concat(token.person().stream(), token.displayName().stream())
+        return Stream.concat(token.person().stream(), Stream.of(token.displayName()))
             .distinct()
             .collect(Collectors.joining(": "));
       }

@@ -62,6 +62,10 @@ public enum CoreError implements Sentinel {
       Kind.CONFLICT,
       "This release of Pawl is too old for the cluster version.",
       "Install a release that supports that cluster version. It cannot be lowered."),
+  CLUSTER_TOO_OLD(
+      Kind.CONFLICT,
+      "The cluster version is too old for this release of Pawl.",
+      "Run Pawl 2.0 on every member, run `pawl upgrade`, and wait until `pawl members list` shows cluster version 3 for each. Then install this release."),
   UPGRADE_REQUIRED(
       Kind.NOT_ADMITTED,
       "The feature is newer than the cluster version.",

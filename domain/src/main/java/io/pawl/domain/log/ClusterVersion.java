@@ -10,11 +10,12 @@ import io.pawl.domain.wire.ByteWriter;
 
 /**
  * The generation of commands, rows and rules that a cluster uses (ADR 0065). It is part of the
- * replicated state, and only increases. A release understands every version up to its own {@link
- * #SUPPORTED} one, and behaves like an older release until the cluster version has been raised.
+ * replicated state, and only increases. A release runs at the versions from {@link #MINIMUM} to
+ * {@link #SUPPORTED}, and behaves like an older release until the cluster version has been raised.
+ * It still applies the entries of earlier versions, which an upgraded cluster's log may start with.
  */
 public record ClusterVersion(int value) {
-  /** The version of Pawl 1.0, and of its clusters until they are upgraded. */
+  /** The version of Pawl 1.0, and of an empty state. */
   public static final ClusterVersion INITIAL = new ClusterVersion(1);
 
   /** The version of Pawl 1.1. */
@@ -22,6 +23,9 @@ public record ClusterVersion(int value) {
 
   /** The version of Pawl 2.0. */
   public static final ClusterVersion V3 = new ClusterVersion(3);
+
+  /** The lowest version at which this release runs a cluster. */
+  public static final ClusterVersion MINIMUM = V3;
 
   /** The version of Pawl 3.0. */
   public static final ClusterVersion V4 = new ClusterVersion(4);
@@ -39,6 +43,19 @@ public record ClusterVersion(int value) {
 
   public ByteWriter writeTo(ByteWriter out) {
     return out.u16(value);
+  }
+
+  /**
+   * Checks that this version is at least the {@link #MINIMUM}.
+   *
+   * @param subject what has this version, as the start of a sentence
+   * @throws Fault {@code CLUSTER_TOO_OLD}
+   */
+  public void requireMinimum(String subject) {
+    if (MINIMUM.isAfter(this)) {
+      throw CoreError.CLUSTER_TOO_OLD.fault(
+          "%s has not reached cluster version %s.", subject, MINIMUM);
+    }
   }
 
   public boolean isAfter(ClusterVersion other) {

@@ -20,7 +20,7 @@ public record Proposal(RequestId id, Command command, Guard guard) {
   }
 
   /** The lowest cluster version at which every member can decode both the command and the guard. */
-  ClusterVersion since() {
+  public ClusterVersion since() {
     return command.since().max(guard.since());
   }
 

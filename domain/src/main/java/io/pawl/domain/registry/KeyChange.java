@@ -45,8 +45,7 @@ public sealed interface KeyChange extends Command {
    *
    * @param cohort writers to register under them. The entry format allows any, but members send
    *     none, and register when they first encrypt
-   * @param clusterVersion the version at which a new cluster starts. A restored cluster keeps the
-   *     version of its backup instead
+   * @param clusterVersion the version at which a new cluster starts. A restore ignores it
    */
   record Bootstrap(
       CreatedAt createdAt,

@@ -2,7 +2,6 @@
 package io.pawl.adapters.ratis.patched;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.MoreCollectors;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
@@ -45,12 +44,9 @@ public record SnapshotInbox(Path groupDirectory) {
     }
   }
 
-  /**
-   * Deletes what transfers have left behind. That includes {@code sm.tmp*}, the snapshot directory
-   * that Pawl 1.0 was replacing when it crashed.
-   */
+  /** Deletes what transfers have left behind. */
   public void clear() throws IOException {
-    for (Path leftover : Iterables.concat(transfers(), list(groupDirectory, "sm.tmp*"))) {
+    for (Path leftover : transfers()) {
       MoreFiles.deleteRecursively(leftover, RecursiveDeleteOption.ALLOW_INSECURE);
     }
   }

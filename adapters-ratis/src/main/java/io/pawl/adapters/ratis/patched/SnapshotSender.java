@@ -124,9 +124,8 @@ final class SnapshotSender implements AutoCloseable {
                         ProtoUtils.toRaftGroupIdProtoBuilder(server.getMemberId().getGroupId())))
             .setLeaderTerm(term)
             .setSnapshotChunk(chunk);
-    // Followers read the configuration from the last chunk. The first has it too, because Pawl 1.0
-    // stores it only after a chunk, and needs it before the snapshot replaces the log.
-    if (chunk.getRequestIndex() == 0 || chunk.getDone()) {
+    // Followers read the configuration from the last chunk.
+    if (chunk.getDone()) {
       RaftConfiguration members = server.getRaftConf();
       LogEntryProto entry =
           LogProtoUtils.toLogEntryProto(members, term, members.getLogEntryIndex());

@@ -41,15 +41,14 @@ public final class AccessApi {
    * The metadata of a token, without its secret.
    *
    * @param name the principal that the token authenticates
-   * @param displayName a label for people, such as who logged in; empty if the member runs release
-   *     1.0
+   * @param displayName a label for people, such as who logged in
    * @param person the display name of the principal, if that is a person
    * @param groupPolicies those that its groups grant, if any
    */
   public record TokenInfo(
       String id,
       String name,
-      Optional<String> displayName,
+      String displayName,
       Optional<String> person,
       List<String> policies,
       Optional<List<String>> groupPolicies,
@@ -60,7 +59,7 @@ public final class AccessApi {
   public record Grant(Level level, String prefix) {}
 
   /**
-   * A change to a principal's own rules. Release 1.1 reports only the revision.
+   * A change to a principal's own rules.
    *
    * @param principal what the name in the request turned out to mean
    * @param person its display name, if it is a person
@@ -69,7 +68,7 @@ public final class AccessApi {
    */
   public record Changed(
       long revision,
-      Optional<String> principal,
+      String principal,
       Optional<String> person,
       Optional<List<String>> uncovered,
       Optional<List<String>> warnings) {}

@@ -18,8 +18,9 @@ import java.util.Optional;
  *     keys
  * @param notReadyReason why the member is not ready to participate fully; empty if it is ready
  * @param certificate empty if TLS is disabled
- * @param clock empty if the member runs release 1.0
- * @param rows empty if the member is suspended, or runs release 1.1 or earlier
+ * @param clock empty if the member runs release 1.0, which a joining node must recognize to refuse
+ *     it
+ * @param rows empty if the member is suspended
  * @param writesRefused present while any member is known to be short of disk space or memory
  * @param origin present if the cluster was recovered from another one without losing a write
  * @param backups empty if none are scheduled

@@ -5,7 +5,6 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.Level;
 import io.pawl.app.api.SecretPath;
-import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import java.time.Duration;
 import java.util.List;
@@ -98,15 +97,7 @@ public final class AccessControl {
   /** Like {@link #deny}, but accepts any name, such as one that only a client certificate has. */
   @CanIgnoreReturnValue
   public AccessApi.Changed forceDenial(String principal) {
-    try {
-      return change(Call.of("DELETE", Call.path(RULES, principal) + "?force=true"));
-    } catch (Fault e) {
-      if (e.sentinel() != CoreError.INPUT_MALFORMED) {
-        throw e;
-      }
-      // Release 1.0 rejects the parameter, and denies any name without it.
-      return deny(principal);
-    }
+    return change(Call.of("DELETE", Call.path(RULES, principal) + "?force=true"));
   }
 
   private AccessApi.Changed change(Call call) {

@@ -35,8 +35,8 @@ final class ConcurrentRuleChangesTest {
     final Client operator;
     final Client app;
 
-    Fixture(ClusterVersion version) {
-      api = new InMemoryApi(List.of(KV, TRANSIT, LOGIN, APPROLE), version);
+    Fixture() {
+      api = new InMemoryApi(List.of(KV, TRANSIT, LOGIN, APPROLE));
       operator = api.operator;
       operator.post("sys/mounts/team", "type", "kv-v2").expect(204);
       operator.post("sys/auth/approle", "type", "approle").expect(204);
@@ -60,10 +60,8 @@ final class ConcurrentRuleChangesTest {
   }
 
   /** A change that a request depends on applies to it, even after it has been authorized. */
-  abstract static class RelevantChanges extends Fixture {
-    RelevantChanges(ClusterVersion version) {
-      super(version);
-    }
+  @Nested
+  final class RelevantChanges extends Fixture {
 
     /** Commits a change just before the request's proposal, which follows some read barriers. */
     Reply after(int barriers, Runnable change, Supplier<Reply> request) {
@@ -162,39 +160,14 @@ final class ConcurrentRuleChangesTest {
     }
   }
 
-  @Nested
-  final class AtVersion1 extends RelevantChanges {
-    AtVersion1() {
-      super(ClusterVersion.INITIAL);
-    }
+  @Test
+  void a_member_that_is_still_applying_the_entries_of_cluster_version_1_accepts_a_write() {
+    InMemoryApi api = new InMemoryApi(List.of(KV), ClusterVersion.INITIAL);
+    api.pauseFollowers(Duration.ofMillis(200));
+    api.commit(
+        List.of(new Command.Upgrade(ClusterVersion.MINIMUM, List.of("n1-1", "n2-1", "n3-1"))));
 
-    @Test
-    void a_write_with_a_token_survives_the_upgrade_that_retires_its_guard() {
-      after(0, this::upgrade, this::put).expect(204);
-    }
-
-    @Test
-    void a_login_survives_the_upgrade_that_retires_its_guard() {
-      after(0, this::upgrade, login()).expect(200);
-    }
-
-    private void upgrade() {
-      api.commit(List.of(new Command.Upgrade(ClusterVersion.V3, List.of("n1-1", "n2-1", "n3-1"))));
-    }
-  }
-
-  @Nested
-  final class AtVersion2 extends RelevantChanges {
-    AtVersion2() {
-      super(ClusterVersion.V2);
-    }
-  }
-
-  @Nested
-  final class AtVersion3 extends RelevantChanges {
-    AtVersion3() {
-      super(ClusterVersion.V3);
-    }
+    api.operator.race("DELETE", "sys/policies/acl/app", "").forEach(reply -> reply.expect(204));
   }
 
   @Nested
@@ -202,7 +175,6 @@ final class ConcurrentRuleChangesTest {
     private int round;
 
     WhileATenantKeepsChangingItsRules() {
-      super(ClusterVersion.SUPPORTED);
       changeEveryKindOfRule();
     }
 

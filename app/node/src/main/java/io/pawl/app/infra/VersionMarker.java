@@ -23,9 +23,9 @@ import org.slf4j.LoggerFactory;
  * stops before it can mistake a newer format for damage and repair it. There is no file for version
  * 1.
  *
- * <p>The number is repeated on a second line, beyond the 16 bytes that Pawl 1.1 reads, so that a
- * flipped bit does not pass for a newer version. A damaged file is ignored, and then rewritten: the
- * store and the snapshots contain the version too.
+ * <p>The number is repeated on a second line, so that a flipped bit does not pass for a newer
+ * version. A damaged file is ignored, and then rewritten: the store and the snapshots contain the
+ * version too.
  */
 public final class VersionMarker {
   private static final Logger LOG = LoggerFactory.getLogger(VersionMarker.class);
@@ -70,12 +70,14 @@ public final class VersionMarker {
     }
   }
 
+  /** Returns the initial version if the file is missing or damaged. */
   public ClusterVersion get() {
     return version;
   }
 
+  /** Never records less than the minimum, although a member may replay older entries. */
   public synchronized void raiseTo(ClusterVersion target) {
-    ClusterVersion highest = version.max(target);
+    ClusterVersion highest = version.max(target).max(ClusterVersion.MINIMUM);
     String expected = "%-15s\n%s\n".formatted(highest, highest);
     if (!expected.equals(content)) {
       try {

@@ -12,6 +12,7 @@ import io.pawl.app.infra.VersionMarker;
 import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.LogFiles;
 import io.pawl.ports.Member;
@@ -85,14 +86,15 @@ final class DataDirectory implements AutoCloseable {
    * Creates the directory if necessary, and locks it. Call this after all other startup checks, so
    * that a failed start leaves no directory behind.
    *
-   * @throws Fault {@code RELEASE_TOO_OLD}, {@code STORE_LOCKED}, {@code STATE_MISMATCH}, {@code
-   *     SYMLINK_FOUND} or {@code FILESYSTEM_UNSUPPORTED}
+   * @throws Fault {@code RELEASE_TOO_OLD}, {@code CLUSTER_TOO_OLD}, {@code STORE_LOCKED}, {@code
+   *     STATE_MISMATCH}, {@code SYMLINK_FOUND} or {@code FILESYSTEM_UNSUPPORTED}
    */
   static DataDirectory open(NodeSettings settings, LogEngine logs) {
     Path root = settings.data();
     try {
       FileSystemChecks.requireNoLinks(root.resolve(INTERNAL));
       VersionMarker version = VersionMarker.open(root.resolve(VERSION));
+      requireMinimumVersion(root, version.get());
       FileSystemChecks.requireDurableRename(root.toAbsolutePath());
       DurableFile.createDirectories(root.resolve(CREATED));
       // Ratis names the files of a snapshot relative to its storage directory. The transfer fails
@@ -114,6 +116,19 @@ final class DataDirectory implements AutoCloseable {
       return opened;
     } catch (IOException e) {
       throw DiskFaults.unavailable(root, e);
+    }
+  }
+
+  /**
+   * Refuses a directory that is too old, without writing to it. One without a readable version may
+   * also be new or damaged, so its manifest decides.
+   */
+  private static void requireMinimumVersion(Path root, ClusterVersion marked) throws IOException {
+    Path file = root.resolve(NODE);
+    if (marked.isAfter(ClusterVersion.INITIAL)
+        || (Files.exists(file)
+            && NodeManifest.predatesChecksum(Bytes.wrap(SectorReader.readAll(file))))) {
+      marked.requireMinimum("The data directory " + root);
     }
   }
 
@@ -165,7 +180,7 @@ final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /** Removes others' access, which an old release, a copy or Kubernetes' fsGroup may have added. */
+  /** Removes others' access, which a copy or Kubernetes' fsGroup may have added. */
   private void restrictToOwner() throws IOException {
     FileSystemChecks.restrictToOwner(root.resolve(INTERNAL));
     for (Path marker : MoreFiles.listFiles(root.resolve(CREATED))) {
@@ -216,7 +231,7 @@ final class DataDirectory implements AutoCloseable {
 
   /** Durably makes this the directory's current member. Does nothing if it is already. */
   void adopt(MemberIdentity member) {
-    Bytes content = NodeManifest.encode(member, version.get());
+    Bytes content = NodeManifest.encode(member);
     if (content.equals(manifest)) {
       return;
     }

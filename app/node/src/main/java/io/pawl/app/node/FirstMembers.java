@@ -178,7 +178,6 @@ record FirstMembers(NodeResources node) {
         LOG.warn("Recovering only up to entry {}. {}", replay.applied().index(), fault.detail());
         isComplete = false;
       }
-      new MemberStore(node, member).requireNotAheadOf(replay.applied().index());
       State state = node.catalog().state(replayed);
       authorization.accept(state);
       var unused = replay.writeSnapshot(directory.source());

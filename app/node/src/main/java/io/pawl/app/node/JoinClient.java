@@ -11,6 +11,7 @@ import io.pawl.app.node.lifecycle.Survey;
 import io.pawl.app.replica.UnwrappedKeys;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.Member;
@@ -19,6 +20,7 @@ import java.net.ConnectException;
 import java.net.http.HttpTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -87,9 +89,15 @@ record JoinClient(NodeResources node) {
    * @throws Fault if this node would be a useless member
    */
   boolean verify(MemberStatus peer) {
-    peer.versions().cluster().requireSupported("The cluster at " + peer.member().clientAddress());
+    String subject = "The cluster at " + peer.member().clientAddress();
+    peer.versions().cluster().requireSupported(subject);
     try (UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(peer.cluster()))) {
-      node.peers().keyRing(peer.member().clientAddress()).join().ifPresent(keys::load);
+      Optional<KeyRing> ring = node.peers().keyRing(peer.member().clientAddress()).join();
+      // Ask again, now that reading the keys has made the peer catch up. A cluster without keys is
+      // about to start at the version that its release supports.
+      MemberStatus.Versions current = node.peers().status(peer.member()).join().versions();
+      (ring.isPresent() ? current.cluster() : current.supported()).requireMinimum(subject);
+      ring.ifPresent(keys::load);
       return true;
     } catch (CompletionException unreachable) {
       return false;

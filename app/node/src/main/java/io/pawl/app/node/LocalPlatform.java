@@ -78,7 +78,6 @@ final class LocalPlatform implements Platform {
     MemberFiles files = directory.filesOf(accepted);
     directory.deleteOtherMembers(accepted);
     directory.deleteSource();
-    files.deleteSeed();
     if (files.hasQuarantinedStore() && replica.orElseThrow().log().readBarrier().join()) {
       files.deleteQuarantinedStore();
     }

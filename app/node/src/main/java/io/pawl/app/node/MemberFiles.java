@@ -27,7 +27,6 @@ import org.slf4j.LoggerFactory;
  * log/              the Raft log, votes and snapshots
  * store-ENGINE/     the storage engine's files, with two siblings while they are being rewritten
  * corrupt-store/    the previous store, while it is being rebuilt
- * seed              what an interrupted restore by Pawl 1.1 may have left
  * </pre>
  *
  * <p>The store can be rebuilt from the latest snapshot and the log. This is how a node replaces a
@@ -38,10 +37,6 @@ record MemberFiles(Path home) {
 
   Path log() {
     return home.resolve("log");
-  }
-
-  private Path seed() {
-    return home.resolve("seed");
   }
 
   private Path quarantine() {
@@ -59,8 +54,7 @@ record MemberFiles(Path home) {
   /** Returns the paths that Pawl may have created. */
   private List<Path> ownedPaths() {
     return Stream.concat(
-            Stream.of(log(), quarantine(), seed()),
-            Engines.installed().stream().flatMap(this::storePaths))
+            Stream.of(log(), quarantine()), Engines.installed().stream().flatMap(this::storePaths))
         .toList();
   }
 
@@ -69,10 +63,6 @@ record MemberFiles(Path home) {
     for (Path path : ownedPaths()) {
       FileSystemChecks.requireNoLinks(path);
     }
-  }
-
-  void deleteSeed() {
-    deleteTree(seed());
   }
 
   /** Returns the directory of a store, which it creates if necessary. */

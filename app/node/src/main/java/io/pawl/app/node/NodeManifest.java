@@ -9,23 +9,21 @@ import io.pawl.app.api.error.RequestError;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
 
 /**
  * The file that holds a node's durable lifecycle: a {@link MemberIdentity} as one line of JSON, and
  * its CRC-32C in hexadecimal on a second line.
  *
- * <p>Pawl 1.1 cannot read the checksum, so it is left out while a rollback is possible. A member
- * that has promised to leave its cluster always has one, because 1.1 would break the promise.
+ * <p>Pawl 2.0 adds the checksum shortly after it reaches cluster version 3, so a member that
+ * stopped in between has none.
  */
 final class NodeManifest {
   private NodeManifest() {}
 
-  static Bytes encode(MemberIdentity member, ClusterVersion version) {
+  static Bytes encode(MemberIdentity member) {
     String json = Json.write(member);
-    boolean mayRollBack = ClusterVersion.V3.isAfter(version) && member.original().fence().isEmpty();
-    return Bytes.utf8(mayRollBack ? json : json + trailer(json.getBytes(UTF_8)));
+    return Bytes.utf8(json + trailer(json.getBytes(UTF_8)));
   }
 
   /**
@@ -41,6 +39,11 @@ final class NodeManifest {
       throw RequestError.FILE_UNREADABLE.fault("Checksum mismatch.");
     }
     return Json.read(utf8, MemberIdentity.class);
+  }
+
+  /** Whether a manifest is bare JSON, as it is below cluster version 3. */
+  static boolean predatesChecksum(Bytes content) {
+    return new String(content.toArray(), UTF_8).matches("\\{.*}");
   }
 
   private static String trailer(byte[] json) {

@@ -24,6 +24,14 @@ final class VersionMarkerTest {
     assertThatThrownBy(() -> VersionMarker.open(file)).hasMessageContaining("RELEASE_TOO_OLD");
   }
 
+  @Test
+  void replaying_an_old_log_does_not_mark_the_directory_as_too_old() {
+    Path file = directory.resolve("version");
+    VersionMarker.open(file).raiseTo(ClusterVersion.V2);
+
+    assertThat(VersionMarker.open(file).get()).isEqualTo(ClusterVersion.MINIMUM);
+  }
+
   /** A service manager restarts a node after a disk error, but not after invalid input. */
   @Test
   void a_failed_read_is_a_disk_error() {
@@ -43,15 +51,14 @@ final class VersionMarkerTest {
 
   @Test
   void a_flipped_bit_never_passes_for_a_newer_version_and_is_repaired() throws IOException {
-    Path file = Files.writeString(directory.resolve("version"), "2\n"); // As Pawl 1.1 writes it.
-    VersionMarker.open(file).raiseTo(ClusterVersion.V2);
+    Path file = directory.resolve("version");
+    VersionMarker.open(file).raiseTo(ClusterVersion.V3);
     byte[] intact = Files.readAllBytes(file);
-    assertThat(Files.readString(file).substring(0, 16).strip()).as("for Pawl 1.1").isEqualTo("2");
 
     for (int bit = 0; bit < intact.length * Byte.SIZE; bit++) {
       byte[] damaged = intact.clone();
       damaged[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
-      VersionMarker.open(Files.write(file, damaged)).raiseTo(ClusterVersion.V2);
+      VersionMarker.open(Files.write(file, damaged)).raiseTo(ClusterVersion.V3);
 
       assertThat(file).hasBinaryContent(intact);
     }

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
@@ -22,7 +21,7 @@ import net.jqwik.api.Provide;
 final class NodeManifestProperties {
   private static final MemberIdentity MEMBER =
       MemberIdentity.of("n1-0000abcd", new ClusterId(1, 10), false, "n1:7001", "1 at 2");
-  private static final Bytes MANIFEST = NodeManifest.encode(MEMBER, ClusterVersion.V3);
+  private static final Bytes MANIFEST = NodeManifest.encode(MEMBER);
 
   private static final String JSON =
       "{\"id\":\"n1-0000abcd\",\"cluster\":\"0000000000000001000000000000000a\","
@@ -43,18 +42,17 @@ final class NodeManifestProperties {
   }
 
   @Example
-  void the_format_is_that_of_release_1_1_until_the_cluster_is_upgraded() {
-    assertThat(text(NodeManifest.encode(MEMBER, ClusterVersion.V2))).isEqualTo(JSON + "}");
+  void a_manifest_is_read_with_or_without_a_checksum() {
     assertThat(NodeManifest.decode(Bytes.utf8(JSON + "}"))).isEqualTo(MEMBER);
     assertThat(NodeManifest.decode(MANIFEST)).isEqualTo(MEMBER);
   }
 
   @Example
-  void a_promise_has_a_checksum_at_every_cluster_version() {
+  void a_promise_keeps_its_format() {
     String fenced = JSON + ",\"fence\":{\"recoverers\":[\"n2\"],\"complete_log\":true}}";
     MemberIdentity member = NodeManifest.decode(Bytes.utf8(fenced));
 
-    assertThat(text(NodeManifest.encode(member, ClusterVersion.V2)))
+    assertThat(text(NodeManifest.encode(member)))
         .startsWith(fenced)
         .containsPattern("\n\\p{XDigit}{8}\n$");
   }

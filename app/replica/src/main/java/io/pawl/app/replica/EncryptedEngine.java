@@ -4,9 +4,7 @@ package io.pawl.app.replica;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.WrappedDek;
-import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.machine.Catalog;
-import io.pawl.domain.machine.State;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
@@ -34,19 +32,6 @@ public record EncryptedEngine(
     Engine engine, Catalog catalog, ClusterId cluster, Kek kek, Entropy entropy) implements Engine {
   private static final Logger LOG = LoggerFactory.getLogger(EncryptedEngine.class);
 
-  /** Identifies a store of Pawl 1.1 or earlier, whose rows are not encrypted. */
-  private static final Bytes UNENCRYPTED_MARKER = Bytes.utf8("!mac-key");
-
-  /**
-   * Returns the applied position of a store from Pawl 1.1 or earlier, without authenticating it, or
-   * empty for any other store.
-   */
-  public static Optional<LogPosition> appliedIfUnencrypted(WriterRegistryStore raw) {
-    return raw.get(UNENCRYPTED_MARKER)
-        .map(
-            marker -> raw.get(State.APPLIED).map(State::readApplied).orElse(new LogPosition(0, 0)));
-  }
-
   /** Returns a store's directory, and those that an interrupted rewrite may leave next to it. */
   public static List<Path> directoriesOf(Path store) {
     return new StoreDirectory(store).all();
@@ -63,8 +48,7 @@ public record EncryptedEngine(
    * directory.
    *
    * @throws Fault {@code STORE_CORRUPTED} if a row is forged, missing or stale, {@code
-   *     KEK_MISMATCH} if the store's key cannot be unwrapped, {@code STORE_UNSUPPORTED} if the
-   *     store is not encrypted, or a failure of the engine
+   *     KEK_MISMATCH} if the store's key cannot be unwrapped, or a failure of the engine
    */
   @Override
   public EncryptedStore open(Path directory) {
@@ -133,9 +117,6 @@ public record EncryptedEngine(
   }
 
   private EncryptedStore create(WriterRegistryStore raw) {
-    if (raw.get(UNENCRYPTED_MARKER).isPresent()) {
-      throw StoreError.STORE_UNSUPPORTED.fault("The store is from Pawl 1.1 or earlier.");
-    }
     raw.scan(
         Bytes.EMPTY,
         (key, row) -> {

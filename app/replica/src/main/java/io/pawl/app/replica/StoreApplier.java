@@ -214,7 +214,8 @@ public final class StoreApplier implements Applier {
   }
 
   /**
-   * Installs a backup as the initial state of this cluster.
+   * Installs a backup as the initial state of this cluster, at no less than the minimum cluster
+   * version.
    *
    * @param keys generates the new active keys, whose ids must differ from those in the backup
    * @param amendments take effect as part of the restore, and must not be refused
@@ -231,6 +232,7 @@ public final class StoreApplier implements Applier {
     StateMachine machine = new StateMachine(stored);
     machine.restore(
         tx -> {
+          tx.raiseClusterVersion(ClusterVersion.MINIMUM);
           newKeys.activateInBackup(tx, snapshot.cluster());
           amendments.forEach(command -> command.decide(tx).toResult().orThrow());
         },

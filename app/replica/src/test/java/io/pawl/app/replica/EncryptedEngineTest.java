@@ -97,15 +97,6 @@ final class EncryptedEngineTest {
   }
 
   @Test
-  void an_unencrypted_store_is_refused_and_left_unchanged() {
-    InMemoryStore old = new InMemoryStore();
-    old.commit(Map.of(Bytes.utf8("!mac-key"), Optional.of(Bytes.EMPTY)));
-
-    assertThatThrownBy(() -> open(old, KEK)).hasMessageStartingWith("STORE_UNSUPPORTED");
-    assertThat(rows(old)).hasSize(1);
-  }
-
-  @Test
   void a_row_that_vanishes_from_an_open_store_fails_the_next_snapshot(@TempDir Path directory) {
     StoreApplier applier =
         new StoreApplier(TestStates.CATALOG, TestStates.CLUSTER, store, KEK::unwrap);

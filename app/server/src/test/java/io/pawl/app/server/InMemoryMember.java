@@ -82,7 +82,7 @@ public final class InMemoryMember {
       Entropy entropy) {
     Catalog catalog = Server.catalogOf(features);
     TrustedClock clock = new TrustedClock(scheduler);
-    clock.observe(new ClockComparison(List.of(), 0, 0), scheduler.millis());
+    clock.observe(new ClockComparison(List.of(), 0), scheduler.millis());
     Replica.Settings settings =
         new Replica.Settings(
             catalog,

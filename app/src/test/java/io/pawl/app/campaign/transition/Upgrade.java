@@ -9,12 +9,12 @@ import io.pawl.ports.testkit.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The cluster version is raised from 1 to the highest that this build supports. */
+/** The cluster version is raised from the lowest to the highest that this build supports. */
 public record Upgrade(Testbed cluster) implements Transition {
 
   @Override
   public void prepare() {
-    awaitVersion(ClusterVersion.INITIAL);
+    awaitVersion(ClusterVersion.MINIMUM);
   }
 
   @Override

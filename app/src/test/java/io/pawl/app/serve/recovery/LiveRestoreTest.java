@@ -184,10 +184,6 @@ final class LiveRestoreTest {
       Files.write(node.kek, Files.readAllBytes(golden.kek()));
       node.launch();
       var unused = pawl.cluster().init(golden.backup(), /* keepTokens= */ false);
-      if (version < ClusterVersion.V3.value()) {
-        assertThat(restore(node.http(), golden.backup(), "undo", "--yes", "--force").err())
-            .contains("UPGRADE_REQUIRED", "pawl upgrade");
-      }
       var unusedVersion = pawl.cluster().upgrade();
       retireInheritedKeys(node.http(), pawl);
       pawl.put("secret/" + GoldenFiles.VALUE, "later");

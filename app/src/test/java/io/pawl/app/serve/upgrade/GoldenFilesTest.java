@@ -3,7 +3,9 @@ package io.pawl.app.serve.upgrade;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.hash.HashCode;
 import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.adapters.ratis.stored.SyncMark;
 import io.pawl.adapters.ratis.stored.VoteFile;
@@ -11,7 +13,9 @@ import io.pawl.app.Features;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.GoldenFiles;
+import io.pawl.app.harness.Release;
 import io.pawl.app.harness.TestNode;
+import io.pawl.app.infra.CopyMarker;
 import io.pawl.app.infra.VersionMarker;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.replica.RaftCipher;
@@ -39,7 +43,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Every release must read the files of every earlier one. If this test fails, do not record the
@@ -79,13 +85,13 @@ final class GoldenFilesTest {
     }
   }
 
-  static Stream<GoldenFiles> versionsWithEncryptedStores() {
-    return versions().filter(golden -> golden.clusterVersion() >= ClusterVersion.V3.value());
+  static Stream<GoldenFiles> runnableVersions() {
+    return versions().filter(golden -> golden.clusterVersion() >= ClusterVersion.MINIMUM.value());
   }
 
   /** A node would hide an incompatibility in these files, by repairing them as if corrupt. */
   @ParameterizedTest
-  @MethodSource("versionsWithEncryptedStores")
+  @MethodSource("runnableVersions")
   void the_store_and_the_files_with_checksums_are_intact(GoldenFiles golden) throws IOException {
     TestNode node = nodeWithKekOf(golden);
     TestDirectories.copy(golden.data(), node.data);
@@ -112,14 +118,15 @@ final class GoldenFilesTest {
 
       var unused = pawl.cluster().init(golden.backup(), /* keepTokens= */ true);
 
-      assertThat(pawl.cluster().status().clusterVersion()).contains(golden.clusterVersion());
+      assertThat(pawl.cluster().status().clusterVersion())
+          .contains(Math.max(golden.clusterVersion(), ClusterVersion.MINIMUM.value()));
       assertServes(golden, node, pawl);
     }
   }
 
   /** A checkout is a copy of the data directory, so the node is suspended until it is recovered. */
   @ParameterizedTest
-  @MethodSource("versions")
+  @MethodSource("runnableVersions")
   @Tag("faults")
   void a_node_recovers_the_data_directory_and_serves_its_data(GoldenFiles golden)
       throws IOException {
@@ -132,6 +139,65 @@ final class GoldenFilesTest {
 
       assertServes(golden, node, pawl);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, false", "2, false", "2, true"})
+  void an_older_data_directory_is_refused_and_left_untouched(int version, boolean isMarkerDamaged)
+      throws IOException {
+    GoldenFiles golden = GoldenFiles.of(version);
+    try (TestNode node = nodeWithKekOf(golden)) {
+      TestDirectories.copy(golden.data(), node.data);
+      if (isMarkerDamaged) {
+        Files.writeString(node.data.resolve("pawl.internal/version"), "?");
+      }
+      Map<Path, HashCode> before = TestDirectories.hashes(node.data);
+
+      assertThatThrownBy(node::launch).hasMessageStartingWith("CLUSTER_TOO_OLD");
+
+      assertThat(TestDirectories.hashes(node.data)).isEqualTo(before);
+    }
+  }
+
+  /** The log still starts with the entries of Pawl 1.x, which a new member has to apply. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  @Tag("upgrade")
+  void an_older_cluster_runs_and_can_be_joined_only_once_the_previous_release_has_upgraded_it(
+      int version, @TempDir Path other) throws IOException {
+    GoldenFiles golden = GoldenFiles.of(version);
+    try (TestNode node = nodeWithKekOf(golden);
+        TestNode joiner = new TestNode(other);
+        PawlClient pawl = node.http().pawlClient();
+        PawlClient joined = joiner.http().pawlClient()) {
+      installAsOriginal(golden, node);
+      node.jvmOptions = PreviousReleaseTest.JVM_OPTIONS;
+      node.release = Release.previous();
+      node.start();
+      joiner.name = "n2";
+      joiner.kek = node.kek;
+      joiner.join = List.of(node.httpAddress());
+      joiner.launch();
+      assertThat(joiner.awaitHalt()).hasMessageStartingWith("CLUSTER_TOO_OLD");
+      joiner.stop();
+
+      assertThat(pawl.cluster().upgrade().raised()).isTrue();
+      node.kill();
+      node.release = null;
+      node.jvmOptions = null;
+      node.launch();
+      assertServes(golden, node, pawl);
+      joiner.launch();
+      assertServes(golden, joiner, joined);
+    }
+  }
+
+  private static void installAsOriginal(GoldenFiles golden, TestNode node) throws IOException {
+    TestDirectories.copy(golden.data(), node.data);
+    Path marker =
+        node.data.resolve("pawl.internal/created").resolve(node.memberDirectory().getFileName());
+    String fingerprint = new CopyMarker(marker).fingerprint();
+    node.editManifest(json -> json.replaceFirst("\\d+ at [^\"]+", fingerprint));
   }
 
   private static void assertServes(GoldenFiles golden, TestNode node, PawlClient pawl)

@@ -72,10 +72,6 @@ public enum ClusterError implements Sentinel {
       "This member's log lacks entries that it has acknowledged.",
       "The member rejoins its cluster automatically. This usually follows a disk restore or"
           + " a snapshot rollback."),
-  STORE_NOT_CONVERTIBLE(
-      Kind.CORRUPT,
-      "The store is from Pawl 1.1 or earlier, and has writes that the snapshot and the log have lost.",
-      "Start the node with Pawl 1.1, run `pawl recover --force` if it asks for that, and upgrade again."),
   FILESYSTEM_UNSUPPORTED(
       Kind.ENVIRONMENT,
       "The data directory's file system cannot write, sync and rename files durably.",

@@ -7,6 +7,8 @@ import static io.pawl.app.features.TestFeatures.JWT;
 import static io.pawl.app.features.TestFeatures.KV;
 import static io.pawl.app.features.TestFeatures.LOGIN;
 
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.features.SynchronousProviders;
 import io.pawl.app.features.jwt.io.TestIssuer;
@@ -14,11 +16,15 @@ import io.pawl.app.server.http.InMemoryApi;
 import io.pawl.app.server.http.InMemoryApi.Client;
 import io.pawl.app.server.http.InMemoryApi.Reply;
 import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Identity;
+import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.policy.Rule;
-import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.machine.Command;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.app.server.state.token.TokenChange;
+import io.pawl.app.server.state.token.TokenSpec;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A cluster whose people sign in at {@code auth/sso/}. The group {@code staff} may use the value
@@ -30,12 +36,12 @@ final class Company {
 
   final InMemoryApi api;
   final Client operator;
+  private int oldTokens;
 
-  Company(ClusterVersion version) {
+  Company() {
     api =
         new InMemoryApi(
-            List.of(new SynchronousProviders().asFeature(), KV, GROUPS, LOGIN, JWT, APPROLE),
-            version);
+            List.of(new SynchronousProviders().asFeature(), KV, GROUPS, LOGIN, JWT, APPROLE));
     operator = api.operator;
     enable("sso");
     api.putPolicy(
@@ -108,8 +114,33 @@ final class Company {
     return api.withToken(login(subject, name));
   }
 
-  void upgrade() {
-    api.commit(List.of(new Command.Upgrade(ClusterVersion.V3, List.of("n1-1", "n2-1", "n3-1"))));
+  /** Stores a token as cluster version 2 did, without a person or creators. Returns its secret. */
+  @CanIgnoreReturnValue
+  String issueOldToken(String principal, String displayName, String policy) {
+    String secret = "old-" + oldTokens++;
+    Identity identity =
+        new Identity(
+            principal,
+            ImmutableSortedSet.of(new PolicyName(policy)),
+            Optional.empty(),
+            Optional.empty());
+    TokenSpec spec =
+        new TokenSpec(
+            identity,
+            TokenSpec.of(identity, 0).lifetime(),
+            0,
+            displayName,
+            ImmutableSortedMap.of(),
+            Optional.empty());
+    api.commit(
+        List.of(
+            new TokenChange.Create(
+                Token.issue(Token.digestOf(secret), spec, Optional.empty(), 0))));
+    return secret;
+  }
+
+  static String accessorOf(String secret) {
+    return Token.accessorOf(Token.digestOf(secret));
   }
 
   @CanIgnoreReturnValue

@@ -8,7 +8,6 @@ import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.json.Json;
 import io.pawl.app.server.http.InMemoryApi.Client;
 import io.pawl.app.server.http.InMemoryApi.Reply;
-import io.pawl.domain.log.ClusterVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,7 +19,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 
-/** Obtains tokens in every way, under names that collide, before and after an upgrade. */
+/** Obtains tokens in every way, under names that collide. */
 final class DenialProperties {
   private static final List<String> NAMES = List.of("dana", "eric", "sso-dana", "token-eric");
   private static final int STEPS = 16;
@@ -29,12 +28,8 @@ final class DenialProperties {
   void after_a_complete_denial_no_token_that_a_listing_attributes_to_the_name_works(
       @ForAll long seed) {
     Run run = new Run(new Random(seed));
-    int upgradeAt = run.random.nextInt(STEPS + 4) - 2;
     run.add(run.company.login("1", "dana"));
     for (int step = 0; step < STEPS; step++) {
-      if (step == Math.max(0, upgradeAt)) {
-        run.company.upgrade();
-      }
       run.obtainToken();
     }
     for (int i = 0; i < 3; i++) {
@@ -44,11 +39,11 @@ final class DenialProperties {
   }
 
   private static String shownName(AccessApi.TokenInfo token) {
-    return token.person().or(token::displayName).orElseThrow();
+    return token.person().orElse(token.displayName());
   }
 
   private static final class Run {
-    final Company company = new Company(ClusterVersion.V2);
+    final Company company = new Company();
     final Random random;
     final Map<String, Client> tokens = new LinkedHashMap<>();
 
@@ -66,17 +61,24 @@ final class DenialProperties {
       holders.add(company.operator);
       Client holder = any(holders);
       String create = any(List.of("auth/token/create", "auth/token/create-orphan"));
-      switch (random.nextInt(6)) {
+      switch (random.nextInt(8)) {
         case 0 -> add(company.login(any(List.of("1", "2", "3")), name));
         case 1 -> add(company.api.withCertificate(name).post("auth/cert/login"));
         case 2 -> add(holder.post(create, "display_name", name));
         case 3 -> add(holder.post(create, "display_name", name, "policies", "staff"));
         case 4 -> add(company.operator.post("tokens", "name", name, "operator", true));
+        case 5 -> addOld("auth/sso/people", "sso-" + name);
+        case 6 -> addOld("auth/token/" + name, "token-" + name);
         default ->
             add(
                 holder.post(
                     "tokens", "name", name, "operator", false, "policies", List.of("staff")));
       }
+    }
+
+    void addOld(String principal, String displayName) {
+      String secret = company.issueOldToken(principal, displayName, "staff");
+      tokens.put(Company.accessorOf(secret), company.api.withToken(secret));
     }
 
     void add(Reply reply) {
@@ -102,7 +104,7 @@ final class DenialProperties {
       }
       AccessApi.Changed denial = Json.read(reply.body(), AccessApi.Changed.class);
       String uncovered = denial.uncovered().orElse(List.of()).toString();
-      List<String> names = List.of(name, denial.principal().orElseThrow());
+      List<String> names = List.of(name, denial.principal());
       List<AccessApi.TokenInfo> listing = listing();
       company.api.pauseFollowers(Duration.ofMillis(200));
       for (AccessApi.TokenInfo token : listing) {

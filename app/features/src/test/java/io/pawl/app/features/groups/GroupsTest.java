@@ -14,7 +14,6 @@ import io.pawl.app.server.http.InMemoryApi.Client;
 import io.pawl.app.server.http.InMemoryApi.Reply;
 import io.pawl.app.server.spi.Feature;
 import io.pawl.app.server.state.policy.Memberships;
-import io.pawl.domain.log.ClusterVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -212,14 +211,8 @@ class GroupsTest {
   }
 
   @Test
-  void internal_groups_and_cluster_version_1_are_refused() {
+  void internal_groups_are_refused() {
     operator.post("identity/group", "name", "new").expect(400, "external");
     operator.post(GROUP, "member_entity_ids", "1").expect(400, "member_entity_ids");
-
-    Client old = new InMemoryApi(features, ClusterVersion.INITIAL).operator;
-    old.post(GROUP, "type", "external").expect(400, "pawl upgrade");
-    old.post("sys/auth/sso", "type", "jwt").expect(204);
-    old.post("auth/sso/role/a", "user_claim", "sub", "bound_subject", "a", "groups_claim", "groups")
-        .expect(400, "pawl upgrade");
   }
 }

@@ -10,7 +10,6 @@ import io.pawl.app.server.http.InMemoryApi.Reply;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Principal;
 import io.pawl.app.server.state.policy.Rule;
-import io.pawl.domain.log.ClusterVersion;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Function;
@@ -24,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class OperatorGroupTest {
   private static final String ADMINS = "identity/group/name/admins";
 
-  private final Company company = new Company(ClusterVersion.SUPPORTED);
+  private final Company company = new Company();
   private final InMemoryApi api = company.api;
   private final Client operator = company.operator;
   private final String alias = company.group("admins", "default");
@@ -104,17 +103,13 @@ final class OperatorGroupTest {
 
   /** Vault and OpenBao let a differently spelled name through (CVE-2025-5999, CVE-2025-54996). */
   @Test
-  void only_an_operator_gives_a_group_root_and_only_from_cluster_version_3() {
+  void only_an_operator_gives_a_group_root() {
     for (String spelling : List.of("root", "ROOT", " root\t")) {
       mallory.post(ADMINS, "policies", List.of(spelling)).expect(403);
       mallory
           .post("identity/group", "name", "new", "type", "external", "policies", List.of(spelling))
           .expect(403);
     }
-    new Company(ClusterVersion.V2)
-        .operator
-        .post(ADMINS, "type", "external", "policies", "root")
-        .expect(400, "pawl upgrade");
   }
 
   @Test

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.app.server.http.InMemoryApi;
 import io.pawl.app.server.http.InMemoryApi.Client;
 import io.pawl.app.server.http.InMemoryApi.Reply;
-import io.pawl.domain.log.ClusterVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class PeopleTest {
   private static final String DANA = "auth/sso/sub:1";
 
-  private final Company company = new Company(ClusterVersion.SUPPORTED);
+  private final Company company = new Company();
   private final InMemoryApi api = company.api;
   private final Client operator = company.operator;
 
@@ -255,22 +254,20 @@ final class PeopleTest {
 
   @Test
   void tokens_from_before_the_upgrade_keep_working_and_a_denial_lists_them() {
-    Company old = new Company(ClusterVersion.V2);
-    Reply dana = old.login("1", "dana");
-    old.login("1", "former name").expect(200);
-    Reply ci = old.operator.post("auth/token/create", "policies", "staff", "display_name", "ci");
-    old.operator.post("tokens", "name", "alice", "operator", true).expect(200);
-    old.deny("sso-dana").expect(404, dana.text("auth.accessor"));
-    old.deny(DANA + "?force=true").expect(409, "pawl upgrade");
+    Company old = new Company();
+    String dana = old.issueOldToken("auth/sso/people", "sso-dana", "staff");
+    old.issueOldToken("auth/sso/people", "sso-former name", "staff");
+    String ci = old.issueOldToken("auth/token/ci", "token-ci", "staff");
+    old.issueOldToken("alice", "alice", "root");
+    old.deny("sso-dana").expect(404, Company.accessorOf(dana));
 
-    old.upgrade();
     old.signIn("1", "dana");
 
-    old.deny("dana").expect(200, dana.text("auth.accessor"), "does not record who signed in");
+    old.deny("dana").expect(200, Company.accessorOf(dana), "does not record who signed in");
     old.signIn("2", "sso-former name");
     old.deny("sso-former%20name")
         .expect(200, "\"uncovered\"", "of sso-former name (auth/sso/people)");
-    old.deny("ci?force=true").expect(200, ci.text("auth.accessor"));
+    old.deny("ci?force=true").expect(200, Company.accessorOf(ci));
     old.deny("alice").expect(200, "does not record who created");
     assertReads(old.api.withToken(dana), 200);
   }

@@ -18,7 +18,6 @@ import io.pawl.app.features.state.model.Tables;
 import io.pawl.app.server.http.InMemoryApi;
 import io.pawl.app.server.http.InMemoryApi.Client;
 import io.pawl.app.server.http.InMemoryApi.Reply;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
@@ -234,10 +233,5 @@ class KubernetesLoginTest {
     operator.post("auth/prod/config", fields.apply(true)).expect(204);
 
     assertThat(operator.get("auth/prod/config").text("data.issuer")).isEqualTo(issuer);
-    Client old =
-        new InMemoryApi(List.of(providers.asFeature(), KV, LOGIN, KUBERNETES), ClusterVersion.V2)
-            .operator;
-    old.post("sys/auth/prod", "type", "kubernetes").expect(204);
-    old.post("auth/prod/config", fields.apply(true)).expect(400, "pawl upgrade");
   }
 }

@@ -153,7 +153,7 @@ final class DisputedClockTest {
 
   private void dispute(long othersAhead) {
     Duration offset = Duration.ofSeconds(othersAhead);
-    ClockComparison comparison = new ClockComparison(List.of(offset, offset), 0, 0);
+    ClockComparison comparison = new ClockComparison(List.of(offset, offset), 0);
     follower.member.environment.clock().observe(comparison, follower.time.millis());
   }
 

@@ -17,7 +17,6 @@ import io.pawl.app.server.spi.Feature;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Policy;
 import io.pawl.app.server.state.policy.Rule;
-import io.pawl.domain.log.ClusterVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -89,26 +88,23 @@ final class RoleApiTest {
         .doesNotContainKeys("period", "max_ttl", "num_uses");
   }
 
-  @ParameterizedTest
-  @CsvSource({"1, default, serviceaccount_uid", "2, service, serviceaccount_name"})
-  void settings_without_an_effect_are_read_back_from_cluster_version_2(
-      int version, String tokenType, String aliasSource) {
-    Client client = new InMemoryApi(features, new ClusterVersion(version)).operator;
+  @Test
+  void settings_without_an_effect_are_read_back() {
     String role = "auth/k8s/role/web";
-    client.post("sys/auth/k8s", "type", "kubernetes").expect(204);
-    client
+    operator.post("sys/auth/k8s", "type", "kubernetes").expect(204);
+    operator
         .post(role, "bound_service_account_names", "a", "bound_service_account_namespaces", "b")
         .expect(200);
 
-    client
+    operator
         .post(role, "token_type", "service", "alias_name_source", "serviceaccount_name")
         .expect(200);
-    client.post(role, "policies", "a").expect(200);
+    operator.post(role, "policies", "a").expect(200);
 
-    assertThat(client.get(role).field("data"))
+    assertThat(operator.get(role).field("data"))
         .asInstanceOf(InstanceOfAssertFactories.MAP)
-        .containsEntry("token_type", tokenType)
-        .containsEntry("alias_name_source", aliasSource);
+        .containsEntry("token_type", "service")
+        .containsEntry("alias_name_source", "serviceaccount_name");
   }
 
   @Test

@@ -23,7 +23,6 @@ import io.pawl.app.server.http.InMemoryApi.Client;
 import io.pawl.app.server.http.InMemoryApi.Reply;
 import io.pawl.app.server.spi.Feature;
 import io.pawl.app.server.state.policy.Memberships;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.wire.Bytes;
@@ -371,14 +370,6 @@ class OidcLoginTest extends ProviderFixture {
     operator.send("DELETE", "sys/auth/sso", "").expect(204);
 
     anonymous.get(callback).expect(403, "No login method");
-  }
-
-  @Test
-  void oidc_needs_cluster_version_2() {
-    new InMemoryApi(features, ClusterVersion.INITIAL)
-        .operator
-        .post("sys/auth/sso", "type", "oidc")
-        .expect(400, "pawl upgrade");
   }
 
   @Test

@@ -18,7 +18,6 @@ import io.pawl.app.server.state.restore.Row;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
@@ -284,13 +283,5 @@ final class RestoreRulesTest {
     api.runJobs();
 
     assertThat(restore.outcome()).isEqualTo("finished");
-  }
-
-  @Test
-  void an_older_cluster_is_told_to_upgrade() {
-    InMemoryApi older = new InMemoryApi(List.of(KV), ClusterVersion.V2);
-
-    assertThat(InMemoryRestore.begin(older, 1, false).body())
-        .contains("UPGRADE_REQUIRED", "pawl upgrade");
   }
 }

@@ -54,6 +54,7 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
       Set.of(
           LogError.MEMBER_REMOVED,
           CoreError.RELEASE_TOO_OLD,
+          CoreError.CLUSTER_TOO_OLD,
           CoreError.SLOT_TAKEN,
           AccessError.NOT_PERMITTED);
 

@@ -23,7 +23,6 @@ import io.pawl.app.node.lifecycle.NodeState.Running;
 import io.pawl.app.node.lifecycle.NodeState.Suspended;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.Member;
 import io.pawl.ports.ReplicatedLog;
@@ -84,13 +83,7 @@ final class Recovery {
 
   /** Returns the risk that a recovery would find, as far as the nodes' reports show it. */
   static Optional<String> predictRisk(Survey survey) {
-    return survey
-        .reachable()
-        .filter(it -> ClusterVersion.V3.isAfter(it.versions().supported()))
-        .findFirst()
-        .map(it -> it.member().node())
-        .map("%s cannot promise to leave the cluster until it runs this release."::formatted)
-        .or(() -> findNewerLog(survey.self().log().last(), List.of(), survey))
+    return findNewerLog(survey.self().log().last(), List.of(), survey)
         .or(() -> findRisk(survey.members(), List.of(), survey.expectedPromises()));
   }
 

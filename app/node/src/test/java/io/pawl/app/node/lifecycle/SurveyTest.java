@@ -25,8 +25,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Each member is written as {@code STATE[:TERM:INDEX]}. It is up, down, up without usable keys, up
- * with a skewed clock, up and remembering a dead leader, up on an old release, copied, damaged, in
- * a foreign cluster, or in a cluster that was recovered from that position.
+ * with a skewed clock, up and remembering a dead leader, copied, damaged, in a foreign cluster, or
+ * in a cluster that was recovered from that position.
  */
 final class SurveyTest {
   private static final ClusterId CLUSTER = new ClusterId(1, 2);
@@ -63,7 +63,6 @@ final class SurveyTest {
     "copied down down, 'later writes: n1, n2'",
     "copied damaged foreign, 'later writes: n1, n2'",
     "damaged, later writes: n0",
-    "copied old down, n1 cannot promise",
   })
   void recovery_needs_the_newest_log_and_no_majority_left_out(String members, String refusal) {
     Optional<String> risk = Recovery.predictRisk(survey(members));
@@ -124,8 +123,7 @@ final class SurveyTest {
             state.equals("following") ? Optional.of("n2") : Optional.empty(),
             1,
             "engine",
-            new MemberStatus.Versions(
-                "", state.equals("old") ? ClusterVersion.V2 : ClusterVersion.V3, ClusterVersion.V2),
+            new MemberStatus.Versions("", ClusterVersion.V3, ClusterVersion.V3),
             "file",
             List.of(),
             List.of("keyless", "skewed").contains(state) ? Optional.of(state) : Optional.empty(),

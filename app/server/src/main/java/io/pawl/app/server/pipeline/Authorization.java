@@ -3,7 +3,6 @@ package io.pawl.app.server.pipeline;
 
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.server.pipeline.clock.ClockReading;
-import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.access.AccessGuard;
 import io.pawl.app.server.state.access.Premise;
 import io.pawl.app.server.state.policy.Acl;
@@ -12,7 +11,6 @@ import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.Principal;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Guard;
 import io.pawl.domain.machine.State;
 import java.util.LinkedHashSet;
@@ -33,11 +31,6 @@ final class Authorization {
   private Optional<Identity> identity = Optional.empty();
   private Acl acl = NO_POLICIES;
   private Optional<Fault> denial = Optional.empty();
-
-  /** Starts at a version that no state has, so that an unchecked request's guard never holds. */
-  private long rulesVersion = -1;
-
-  private ClusterVersion clusterVersion = ClusterVersion.INITIAL;
 
   /** The latest time that it may have been, so that the guard holds for no expired token. */
   private long checkedAt;
@@ -60,11 +53,6 @@ final class Authorization {
     premises.clear();
     checkedAt = time.latest();
     try {
-      if (operation.hasEffects()) {
-        // Read the version before the rules, so that a concurrent change makes the guard stale.
-        rulesVersion = Rules.version(state);
-        clusterVersion = state.clusterVersion();
-      }
       authenticate(callerOf(operation), state, time);
       operation.permissions().forEach(this::require);
     } catch (Fault fault) {
@@ -196,17 +184,11 @@ final class Authorization {
     premises.add(premise);
   }
 
-  /** What the request has relied on, as precisely as the cluster version can express it. */
+  /** What the request has relied on. */
   Guard guard() {
-    if (clusterVersion.isAtLeast(ClusterVersion.V2)) {
-      return new AccessGuard.ByPremises(
-          rulesVersion,
-          List.copyOf(premises),
-          token.map(valid -> new AccessGuard.Bearer(valid.digest(), checkedAt)));
-    }
-    return token.isPresent()
-        ? new AccessGuard.ByToken(rulesVersion, token.get().digest(), checkedAt)
-        : new AccessGuard.ByRules(rulesVersion);
+    return new AccessGuard.ByPremises(
+        List.copyOf(premises),
+        token.map(valid -> new AccessGuard.Bearer(valid.digest(), checkedAt)));
   }
 
   /** Why the last check failed, if it did. */

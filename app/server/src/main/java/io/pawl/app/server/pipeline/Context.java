@@ -14,7 +14,6 @@ import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.Principal;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
@@ -132,12 +131,9 @@ public abstract class Context implements Threads {
 
     /**
      * The creators of a new credential: the caller, and those of its token, so that revoking that
-     * token hides nothing from a denial. Empty before cluster version 3.
+     * token hides nothing from a denial.
      */
     public List<String> creators() {
-      if (ClusterVersion.V3.isAfter(state().clusterVersion())) {
-        return List.of();
-      }
       Set<String> creators = new TreeSet<>(Set.of(principal().name()));
       token().ifPresent(own -> creators.addAll(own.spec().creators()));
       return List.copyOf(creators);

@@ -4,6 +4,7 @@ package io.pawl.app.server.pipeline;
 import io.pawl.app.server.pipeline.clock.TrustedClock;
 import io.pawl.app.server.ports.AuditLog;
 import io.pawl.app.server.ports.Metrics;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
@@ -50,6 +51,8 @@ public record Environment(
    */
   public CompletableFuture<Result> propose(Proposal proposal) {
     return StateMachine.gate(state, proposal)
+        // The cluster has reached the minimum, even if this member has yet to apply that.
+        .filter(refusal -> proposal.since().isAfter(ClusterVersion.MINIMUM))
         .map(CompletableFuture::completedFuture)
         .orElseGet(() -> log.orElseThrow().propose(proposal));
   }

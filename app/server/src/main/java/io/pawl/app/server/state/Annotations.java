@@ -6,7 +6,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.Optional;
@@ -62,11 +61,6 @@ public record Annotations(SortedMap<String, String> byName) {
       return ClusterVersion.V3;
     }
     return isEmpty() ? ClusterVersion.INITIAL : ClusterVersion.V2;
-  }
-
-  /** Returns these annotations, or none at cluster version 1, which accepts but drops them. */
-  public Annotations storableIn(State state) {
-    return state.clusterVersion().isAtLeast(ClusterVersion.V2) ? this : NONE;
   }
 
   public ByteWriter writeTo(ByteWriter out) {

@@ -360,7 +360,7 @@ public final class InMemoryApi {
 
   /** Makes every member find that the others' clocks are this far ahead of its own. */
   public void disputeClocks(Duration offset) {
-    ClockComparison comparison = new ClockComparison(List.of(offset, offset), 0, 0);
+    ClockComparison comparison = new ClockComparison(List.of(offset, offset), 0);
     nodes.forEach(node -> node.member().environment.clock().observe(comparison, time.millis()));
   }
 

@@ -2,7 +2,6 @@
 package io.pawl.app.features.groups.state;
 
 import io.pawl.app.server.state.Rules;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Page;
@@ -86,19 +85,11 @@ public final class GroupTable {
 
   /** Reads a rule that only operators can change, so that nobody else can invalidate a guard. */
   public static boolean grantsRoot(State state, String id) {
-    return mayHaveOperators(state) && state.get(ROOTS.concat(Bytes.utf8(id))).isPresent();
+    return state.get(ROOTS.concat(Bytes.utf8(id))).isPresent();
   }
 
   static boolean admitsOperators(State state, long mountId) {
-    return mayHaveOperators(state) && state.counter(OPERATORS.concat(Rows.u64(mountId))) > 0;
-  }
-
-  /**
-   * Before cluster version 3, these rules must not even be looked up. A lookup adds the key to the
-   * request's guard, which a member of an older release could not decode.
-   */
-  private static boolean mayHaveOperators(State state) {
-    return state.clusterVersion().isAtLeast(ClusterVersion.V3);
+    return state.counter(OPERATORS.concat(Rows.u64(mountId))) > 0;
   }
 
   private static void countOperators(Transaction tx, Group group, int delta) {

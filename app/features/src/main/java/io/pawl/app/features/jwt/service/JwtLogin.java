@@ -20,7 +20,6 @@ import io.pawl.app.server.state.policy.Person;
 import io.pawl.app.server.state.policy.PolicyTable;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -88,11 +87,7 @@ public record JwtLogin(LoginService logins, JwtVerifier verifier) {
     ClaimBinding binding = (ClaimBinding) role.binding();
     Optional<String> subject = claims.string("sub").filter(sub -> !sub.isEmpty());
     Optional<String> principal = subject.map(sub -> Person.principal(attempt.mount().path(), sub));
-    Optional<String> person =
-        principal.filter(
-            it ->
-                binding.admitsPeople()
-                    && context.state().clusterVersion().isAtLeast(ClusterVersion.V3));
+    Optional<String> person = principal.filter(it -> binding.admitsPeople());
     String user =
         attempt.displayName(
             claims.string(binding.rules().userClaim()).or(() -> subject).orElse(""));

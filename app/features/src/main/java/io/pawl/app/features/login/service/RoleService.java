@@ -73,7 +73,7 @@ public final class RoleService {
               Optional<Role> current = LoginTable.role(context.state(), mount.id(), name);
               context.require(
                   Permission.on(path, current.isPresent() ? Capability.UPDATE : Capability.CREATE));
-              Role role = edit.apply(current).storableIn(context.state());
+              Role role = edit.apply(current);
               if (role.tokens().policies().stream().anyMatch(PolicyName::isOwnedByPrincipal)) {
                 context.require(Permission.OPERATOR);
               }

@@ -5,15 +5,11 @@ import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.token.TokenSpec;
-import io.pawl.domain.machine.State;
 import java.util.Optional;
 import java.util.SortedMap;
 
 /** A role of a login method: who may log in, and which tokens they get. */
 public record Role(RoleName name, TokenSettings tokens, Binding binding, Annotations annotations) {
-  public Role storableIn(State state) {
-    return new Role(name, tokens, binding, annotations.storableIn(state));
-  }
 
   /** Whom the role's tokens act for, unless they are those of people. */
   Identity identity(TokenSpec.Login login) {

@@ -106,7 +106,7 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
     return Response.json(
         new AccessApi.Changed(
             change.write().revision(),
-            Optional.of(change.principal().name()),
+            change.principal().name(),
             change.principal().person(),
             unlessEmpty(change.uncovered()),
             unlessEmpty(change.warnings())));
@@ -127,7 +127,7 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
     return new AccessApi.TokenInfo(
         token.accessor(),
         token.identity().name(),
-        Optional.of(token.spec().displayName()),
+        token.spec().displayName(),
         token.identity().person().map(Person::displayName),
         names(token.identity().policies()),
         unlessEmpty(names(lease.groupPolicies())),

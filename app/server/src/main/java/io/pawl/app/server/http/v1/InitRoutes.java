@@ -28,7 +28,6 @@ public record InitRoutes(InitService init) {
         call ->
             init.uploadBackup(call.number("from").orElse(0L), call.body())
                 .map(stored -> Response.revision(0)));
-    // Not a parameter of ?from=backup, which Pawl 1.1 would ignore.
     routes.post(
         "/v1/cluster/backup",
         call -> {

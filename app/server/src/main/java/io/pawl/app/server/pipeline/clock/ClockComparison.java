@@ -8,10 +8,9 @@ import java.util.List;
  * How the other members' wall clocks compare with this member's.
  *
  * @param offsets for each member that reported its clock, how far it is ahead of this member's
- * @param abstaining how many members responded without a clock, as release 1.0 does
  * @param unreachable how many members did not respond
  */
-public record ClockComparison(List<Duration> offsets, int abstaining, int unreachable) {
+public record ClockComparison(List<Duration> offsets, int unreachable) {
 
   /** Clocks that differ by no more than this agree. A larger step of one clock is a jump. */
   public static final Duration TOLERANCE = Duration.ofSeconds(5);
@@ -32,7 +31,7 @@ public record ClockComparison(List<Duration> offsets, int abstaining, int unreac
 
   /** Whether a majority has reported its clocks, and all are within {@link #SMALL_DISPUTE}. */
   boolean roughlyConfirms() {
-    return isMajority(1 + offsets.size())
+    return hasQuorum()
         && offsets.stream().allMatch(offset -> offset.abs().compareTo(SMALL_DISPUTE) <= 0);
   }
 
@@ -43,7 +42,7 @@ public record ClockComparison(List<Duration> offsets, int abstaining, int unreac
 
   /** Whether the members that responded, including this one, are a majority of all members. */
   boolean hasQuorum() {
-    return 1 + offsets.size() + abstaining > unreachable;
+    return isMajority(1 + offsets.size());
   }
 
   /** Where this member's clock is, as seen by most of the members that disagree. */

@@ -29,8 +29,6 @@ import io.pawl.app.server.state.token.RoleOwner;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.app.server.state.token.TokenTable;
-import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
@@ -98,7 +96,6 @@ public final class AccessService {
   private static CompletableFuture<Changed> deny(
       String name, NamedPrincipal principal, boolean evenIfUnknown, Context.Write context) {
     requireOther(principal.name(), context);
-    requireSupported(principal, context);
     if (!evenIfUnknown && !principal.isKnown()) {
       return context
           .blocking(
@@ -149,15 +146,6 @@ public final class AccessService {
             .noneMatch(caller -> caller.principals().contains(Person.literal(name))),
         "%s would lock itself out. Ask another operator.",
         context.principal().name());
-  }
-
-  /** Until cluster version 3, the people of a role share its principal. */
-  private static void requireSupported(NamedPrincipal principal, Context context) {
-    if (Person.methodOf(principal.name()).isPresent()
-        && ClusterVersion.V3.isAfter(context.state().clusterVersion())) {
-      throw CoreError.UPGRADE_REQUIRED.fault(
-          "People are principals from cluster version 3. Until then, revoke their tokens, and remove them at the provider.");
-    }
   }
 
   /** Lifts a suspension. */
@@ -215,7 +203,6 @@ public final class AccessService {
   }
 
   private static void requireGrantee(NamedPrincipal principal, Context context) {
-    requireSupported(principal, context);
     checkArgument(
         Person.methodOf(principal.name())
             .map(path -> MountTable.get(context.state(), path).isPresent())

@@ -225,8 +225,7 @@ public final class MountService {
             target.permission("", Capability.UPDATE),
             context ->
                 requireNoGrants(mount, context)
-                    .thenCompose(
-                        none -> context.propose(new MountChange.Add(storable(mount, context))))
+                    .thenCompose(none -> context.propose(new MountChange.Add(mount)))
                     .thenAccept(Result::orThrow)));
   }
 
@@ -266,8 +265,7 @@ public final class MountService {
                 context ->
                     completedFuture(
                         new MountChange.Tune(
-                            storable(
-                                change.apply(controlled(target.find(context), context)), context))))
+                            change.apply(controlled(target.find(context), context)))))
             .map(Decided::orThrow));
   }
 
@@ -290,16 +288,5 @@ public final class MountService {
   private static Mount controlled(Mount mount, Context.Read context) {
     context.requireControlOf(mount);
     return mount;
-  }
-
-  /**
-   * Drops the annotations that the cluster version cannot store. An advertised mount keeps them, so
-   * that the change is refused instead of silently having no effect.
-   */
-  private static Mount storable(Mount mount, Context context) {
-    Mount.Settings settings = mount.settings();
-    return mount.isAdvertised()
-        ? mount
-        : mount.with(settings.with(settings.annotations().storableIn(context.state())));
   }
 }

@@ -18,7 +18,6 @@ import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.app.server.state.token.TokenTable;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
@@ -187,7 +186,7 @@ public record TokenService(Entropy entropy) {
                       .identity()
                       .orElseThrow(
                           () -> AccessError.NOT_AUTHENTICATED.fault("This login requires TLS."));
-              requireOwnRole(role, client, context.state());
+              requireOwnRole(role, client);
               TokenSpec spec = TokenSpec.of(client, CERTIFICATE_LOGIN_TTL.toMillis());
               return issue(secret, spec, Optional.empty(), context);
             })
@@ -198,13 +197,11 @@ public record TokenService(Entropy entropy) {
 
   /**
    * Rejects a role other than the certificate's name, since the client may expect it to restrict
-   * permissions. Cluster version 1 ignores the role, so that a new binary locks nobody out.
+   * permissions.
    */
-  private static void requireOwnRole(String role, Identity client, State state) {
+  private static void requireOwnRole(String role, Identity client) {
     checkArgument(
-        role.isEmpty()
-            || role.equals(client.name())
-            || !state.clusterVersion().isAtLeast(ClusterVersion.V2),
+        role.isEmpty() || role.equals(client.name()),
         "Pawl has no certificate roles. Omit name, or set it to the certificate's name, %s.",
         client.name());
   }

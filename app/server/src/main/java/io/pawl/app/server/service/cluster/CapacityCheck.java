@@ -139,7 +139,7 @@ public final class CapacityCheck {
       return settled;
     }
     Command command = proposal.command();
-    Optional<Result> refusal = Optional.of(shortage.refusal(state.clusterVersion()));
+    Optional<Result> refusal = Optional.of(shortage.refusal());
     if (!shortage.admits(command.priority())) {
       return mayPrecedeRestore(shortage, state) ? retryLater(shortage.describe()) : refusal;
     }

@@ -68,8 +68,7 @@ public final class ClockMonitor {
             .flatMap(report -> timeOf(report).stream())
             .map(theirs -> Duration.between(own, theirs))
             .toList();
-    int unreachable = (int) others.stream().filter(report -> report.status().isEmpty()).count();
-    return new ClockComparison(offsets, others.size() - offsets.size() - unreachable, unreachable);
+    return new ClockComparison(offsets, others.size() - offsets.size());
   }
 
   private boolean isOwn(Report report) {

@@ -2,13 +2,11 @@
 package io.pawl.app.server.service.cluster;
 
 import io.pawl.app.api.ClusterApi;
-import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.AccessService;
 import io.pawl.app.server.service.access.NamedPrincipal;
 import io.pawl.app.server.state.policy.Permission;
-import io.pawl.app.server.state.succession.SuccessionSlice;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
@@ -85,17 +83,7 @@ public record InitService(Initializer node) {
   }
 
   public Operation<ClusterId> recover(boolean force) {
-    return operation(
-        "cluster.recover",
-        context -> node.recover(force, state -> requireRecoverable(state, context)));
-  }
-
-  private static void requireRecoverable(State state, Context.Local context) {
-    context.authorize(state);
-    if (SuccessionSlice.successor(state).isPresent()) {
-      throw ClusterError.ALREADY_RECOVERED.fault(
-          "A restore by Pawl 1.1 has replaced this cluster, and its successor may be running. If that is lost, use `pawl init --from`.");
-    }
+    return operation("cluster.recover", context -> node.recover(force, context::authorize));
   }
 
   /** Fences this node's member, for the member that is recovering their cluster. */

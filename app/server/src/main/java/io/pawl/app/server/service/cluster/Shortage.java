@@ -4,7 +4,6 @@ package io.pawl.app.server.service.cluster;
 import io.pawl.app.api.DiskSpace;
 import io.pawl.app.api.MemberStatus;
 import io.pawl.app.api.RowCount;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.machine.Priority;
 import io.pawl.ports.error.StoreError;
@@ -60,9 +59,7 @@ record Shortage(StoreError error, String reason, Priority lowestAdmitted) {
             admits(Priority.PURGE) ? ", and purges of existing values" : "");
   }
 
-  Refused refusal(ClusterVersion version) {
-    // Pawl 1.1 cannot decode any other error from a leader that is short of space.
-    StoreError known = version.isAtLeast(ClusterVersion.V3) ? error : StoreError.DISK_SPACE_LOW;
-    return new Refused(known, describe());
+  Refused refusal() {
+    return new Refused(error, describe());
   }
 }

@@ -19,8 +19,8 @@ import java.util.Optional;
 
 /**
  * The state that a request was authorized against. Checking it again at apply time keeps a lagging
- * member from accepting a revoked credential. From cluster version 3, the same is true of a member
- * whose store has been tampered with.
+ * member from accepting a revoked credential. The same is true of a member whose store has been
+ * tampered with.
  *
  * <pre>
  * none         00
@@ -32,7 +32,10 @@ import java.util.Optional;
  */
 public sealed interface AccessGuard extends Guard {
 
-  /** For a request without a token, at cluster version 1. Any change to a rule invalidates it. */
+  /**
+   * For a request without a token, in entries of cluster version 1. Any change to a rule
+   * invalidates it.
+   */
   record ByRules(long rulesVersion) implements AccessGuard {
     @Override
     public boolean holdsIn(State state) {
@@ -51,7 +54,7 @@ public sealed interface AccessGuard extends Guard {
   }
 
   /**
-   * For the holder of a token, at cluster version 1.
+   * For the holder of a token, in entries of cluster version 1.
    *
    * @param at the serving member's clock when it authorized the request, in Unix milliseconds
    */
@@ -78,16 +81,20 @@ public sealed interface AccessGuard extends Guard {
   }
 
   /**
-   * For any client's request, from cluster version 2. Changes to rules that the request does not
-   * rely on leave it valid.
+   * For any client's request. Changes to rules that the request does not rely on leave it valid.
    *
-   * @param rulesVersion read before any premise was. At cluster version 2, they are not checked
-   *     while it is current
+   * @param rulesVersion in entries of cluster version 2, the premises are not checked while it is
+   *     current
    */
   record ByPremises(long rulesVersion, List<Premise> premises, Optional<Bearer> bearer)
       implements AccessGuard {
     public ByPremises {
       premises = List.copyOf(premises);
+    }
+
+    /** Creates a guard with a rules version that no state has. */
+    public ByPremises(List<Premise> premises, Optional<Bearer> bearer) {
+      this(-1, premises, bearer);
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.pawl.app.server.state.restore;
 
 import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.server.state.restore.Restore.Phase;
-import io.pawl.app.server.state.succession.SuccessionSlice;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
@@ -105,14 +104,7 @@ public final class RestoreTable {
   public static Optional<Fault> outage(State state) {
     return current(state)
         .filter(restore -> restore.phase().isCommitted())
-        .map(restore -> replacing())
-        .or(() -> SuccessionSlice.successor(state).map(RestoreTable::replacedBy));
-  }
-
-  private static Fault replacedBy(String successor) {
-    return ClusterError.RESTORE_IN_PROGRESS.fault(
-        "A restore by Pawl 1.1 has replaced this cluster with %s. To join that, start this node with an empty data directory.",
-        successor);
+        .map(restore -> replacing());
   }
 
   public static Fault replacing() {

@@ -24,7 +24,8 @@ import java.util.function.Function;
 
 /**
  * Applies the entries with which Pawl 1.1 restored a backup, by handing over to a new cluster. This
- * release proposes none of them.
+ * release proposes none of them. It never runs a cluster that has handed over, because that can no
+ * longer be upgraded.
  *
  * <pre>
  * command          opcode u8 = 1a | version u8 = 2 | kind u8, and then by kind:
@@ -83,11 +84,6 @@ public final class SuccessionSlice implements Slice, Rules.Owner {
       var unused = Decoded.parse(row, CoreError.ENTRY_MALFORMED, parser).orElseThrow();
       return new Succession(kind, row);
     }
-  }
-
-  /** Names the cluster that has replaced this one, which then serves no client. */
-  public static Optional<String> successor(State state) {
-    return state.get(SUCCESSOR, SuccessionSlice::readSuccessor);
   }
 
   /** The id that the cluster had before its first handover, by which clients know it. */

@@ -9,7 +9,6 @@ import io.pawl.app.server.http.InMemoryApi.Client;
 import io.pawl.app.server.http.InMemoryApi.Reply;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Rule;
-import io.pawl.domain.log.ClusterVersion;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -123,18 +122,6 @@ final class MountApiTest {
 
     operator.post("sys/auth/ci/tune", "token_type", "default-service").expect(204);
     operator.get("sys/auth/ci/tune").expect(200, "\"default-service\"", "\"hidden\"");
-  }
-
-  @Test
-  void cluster_version_1_drops_those_settings_and_refuses_to_advertise() {
-    Client old = new InMemoryApi(List.of(Notes.FEATURE), ClusterVersion.INITIAL).operator;
-
-    old.post("sys/auth/ci", "type", "badge", "local", true).expect(204);
-    old.post("sys/auth/ci/tune", "token_type", "service", "listing_visibility", "hidden")
-        .expect(204);
-
-    old.get("sys/auth/ci/tune").expect(200, "default-service");
-    old.post("sys/auth/ci/tune", "listing_visibility", "unauth").expect(400, "pawl upgrade");
   }
 
   @Test

@@ -13,7 +13,6 @@ import io.pawl.app.server.state.policy.Rule;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.app.server.state.token.TokenTable;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.wire.Bytes;
@@ -417,11 +416,8 @@ final class TokenApiTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2, '', 200", "2, app, 200", "2, read-only, 400", "1, read-only, 200"})
-  void a_certificate_login_cannot_select_a_role(int clusterVersion, String name, int status) {
-    new InMemoryApi(List.of(), new ClusterVersion(clusterVersion))
-        .withCertificate("app")
-        .post("auth/cert/login", "name", name)
-        .expect(status);
+  @CsvSource({"'', 200", "app, 200", "read-only, 400"})
+  void a_certificate_login_cannot_select_a_role(String name, int status) {
+    api.withCertificate("app").post("auth/cert/login", "name", name).expect(status);
   }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.server.http.InMemoryApi;
 import io.pawl.app.server.http.InMemoryApi.Client;
-import io.pawl.domain.log.ClusterVersion;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -40,14 +39,6 @@ final class TokenMountTest {
     assertThat(granted("ttl", "1000h")).isEqualTo(2L);
     assertThat(operator.get("sys/auth").field("data.token/.config.max_lease_ttl"))
         .isEqualTo(2 * HOUR);
-  }
-
-  @Test
-  void tuning_needs_cluster_version_3() {
-    Client old = new InMemoryApi(List.of(), ClusterVersion.V2).operator;
-
-    old.post(TUNE, "max_lease_ttl", "2000h").expect(400, "pawl upgrade");
-    old.post(CREATE).expect(200);
   }
 
   @Test

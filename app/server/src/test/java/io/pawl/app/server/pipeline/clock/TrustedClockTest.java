@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class TrustedClockTest {
-  private static final ClockComparison ALONE = new ClockComparison(List.of(), 0, 0);
+  private static final ClockComparison ALONE = new ClockComparison(List.of(), 0);
   private static final Duration JUMP = Duration.ofDays(60);
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Map<String, Duration> OFFSETS =
@@ -30,7 +30,7 @@ final class TrustedClockTest {
   private final Machine machine = new Machine();
   private final TrustedClock clock = new TrustedClock(machine);
 
-  /** Each of the other members agrees, is ahead, is behind, is down, or runs release 1.0 (old). */
+  /** Each of the other members agrees, is ahead, is behind, or is down. */
   @ParameterizedTest(name = "{0} clock among [{1}]")
   @CsvSource({
     "started, '', trusted, trusted",
@@ -40,24 +40,18 @@ final class TrustedClockTest {
     "started, agrees ahead, trusted, trusted",
     "started, ahead down, suspect, suspect",
     "started, agrees down down down, unchecked, unchecked",
-    "started, old down, trusted, trusted",
-    "started, old ahead, suspect, suspect",
     "steady, ahead, trusted, trusted",
     "steady, ahead down, trusted, trusted",
     "steady, down down, trusted, trusted",
     "steady, ahead behind, trusted, trusted",
     "steady, ahead ahead, suspect, suspect",
     "steady, agrees behind behind behind, suspect, suspect",
-    "steady, old ahead, trusted, trusted",
     "jumped, '', suspect, trusted",
     "jumped, agrees, trusted, trusted",
     "jumped, behind, suspect, suspect",
     "jumped, agrees behind, trusted, trusted",
     "jumped, down down, suspect, suspect",
     "jumped, agrees behind behind down, suspect, suspect",
-    "jumped, old old, suspect, trusted",
-    "jumped, old agrees, trusted, trusted",
-    "jumped, old behind, suspect, suspect",
   })
   void the_verdict_depends_on_the_history_and_the_other_members(
       String history, String others, String atOnce, String afterSettling) {
@@ -127,7 +121,7 @@ final class TrustedClockTest {
       machine.error = ownError;
       TrustedClock started = new TrustedClock(machine);
       Duration offset = ownError.isZero() ? error : error.negated();
-      started.observe(new ClockComparison(List.of(offset), 0, 1), machine.millis());
+      started.observe(new ClockComparison(List.of(offset), 1), machine.millis());
       assertIncludes(started.read(), machine.uptime);
 
       // A suspension advances the wall clock and the true time, but not the monotonic clock.
@@ -144,7 +138,7 @@ final class TrustedClockTest {
     machine.uptime = JUMP.multipliedBy(2);
     machine.error = JUMP.negated();
 
-    observe(new ClockComparison(List.of(Duration.ofSeconds(30), JUMP), 0, 0));
+    observe(new ClockComparison(List.of(Duration.ofSeconds(30), JUMP), 0));
 
     assertIncludes(clock.read(), machine.uptime);
   }
@@ -188,7 +182,6 @@ final class TrustedClockTest {
     List<String> states = Splitter.on(' ').splitToList(others);
     return new ClockComparison(
         states.stream().filter(OFFSETS::containsKey).map(OFFSETS::get).toList(),
-        Collections.frequency(states, "old"),
         Collections.frequency(states, "down"));
   }
 

@@ -228,13 +228,6 @@ final class CapacityCheckTest {
   }
 
   @Test
-  void a_cluster_that_may_have_old_members_refuses_with_an_error_that_they_know() {
-    Shortage shortage = Shortage.of("n1", AMPLE, Optional.of(TOO_MANY_ROWS)).orElseThrow();
-
-    assertThat(shortage.refusal(ClusterVersion.V2).sentinel().name()).isEqualTo("DISK_SPACE_LOW");
-  }
-
-  @Test
   void the_row_limit_does_not_admit_purges_to_an_exhausted_disk() {
     space = EXHAUSTED;
     rows = TOO_MANY_ROWS;

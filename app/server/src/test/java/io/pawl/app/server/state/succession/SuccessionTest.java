@@ -56,19 +56,6 @@ final class SuccessionTest {
   }
 
   @Test
-  void a_request_that_was_authorized_before_the_handover_is_refused_after_it() {
-    List<Guard> guards =
-        List.of(
-            new AccessGuard.ByRules(0), new AccessGuard.ByPremises(0, List.of(), Optional.empty()));
-    guards.forEach(guard -> apply(new Command.Noop(), guard).orThrow());
-
-    apply(HAND_OVER, Guard.NONE).orThrow();
-
-    assertThat(guards)
-        .allMatch(guard -> apply(new Command.Noop(), guard) instanceof Result.Refused);
-  }
-
-  @Test
   void a_delayed_handover_is_refused_once_its_restore_has_been_abandoned() {
     List<Premise> premises = new ArrayList<>();
     assertThat(Premise.recording(machine.state(), premises::add).get(SuccessionSlice.FENCE))
@@ -92,7 +79,7 @@ final class SuccessionTest {
 
     copy.restore(tx -> {}, true);
 
-    assertThat(SuccessionSlice.successor(copy.state())).isEmpty();
+    assertThat(copy.state().get(Bytes.utf8("!successor"))).isEmpty();
     assertThat(SuccessionSlice.originalCluster(copy.state())).isEmpty();
   }
 
