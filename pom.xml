@@ -26,6 +26,7 @@
     <module>adapters-mvstore</module>
     <module>adapters-ratis</module>
     <module>app/replica</module>
+    <module>app/protocol</module>
     <module>app/api</module>
     <module>app/server</module>
     <module>app/features</module>
@@ -216,6 +217,11 @@
       </dependency>
       <dependency>
         <groupId>io.pawl</groupId>
+        <artifactId>pawl-protocol</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pawl</groupId>
         <artifactId>pawl-api</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -236,7 +242,7 @@
       </dependency>
       <dependency>
         <groupId>io.pawl</groupId>
-        <artifactId>pawl-api</artifactId>
+        <artifactId>pawl-protocol</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>

@@ -12,7 +12,7 @@
   <artifactId>pawl-api</artifactId>
 
   <name>Pawl :: API</name>
-  <description>JSON, TLS and the bodies of the native API, shared by the server, the client and the KEK providers.</description>
+  <description>The bodies and errors of the secret store's native API, shared by the server and the client.</description>
 
   <properties>
     <pawl.module>io.pawl.app.api</pawl.module>
@@ -20,39 +20,12 @@
 
   <dependencies>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
-      <artifactId>pawl-ports</artifactId>
+      <artifactId>pawl-protocol</artifactId>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <!-- Shares TestCa with the tests of other modules. -->
-          <execution>
-            <id>certificates</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>**/TestCa*</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -84,7 +84,7 @@
       <dependencies>
         <dependency>
           <groupId>io.pawl</groupId>
-          <artifactId>pawl-api</artifactId>
+          <artifactId>pawl-protocol</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

@@ -26,7 +26,7 @@
     <!-- For JSON and TLS. -->
     <dependency>
       <groupId>io.pawl</groupId>
-      <artifactId>pawl-api</artifactId>
+      <artifactId>pawl-protocol</artifactId>
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>

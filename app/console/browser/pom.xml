@@ -43,7 +43,7 @@
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
-      <artifactId>pawl-api</artifactId>
+      <artifactId>pawl-protocol</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -4,13 +4,13 @@ package io.pawl.app;
 import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.adapters.ratis.RatisSettings;
-import io.pawl.app.node.LogEngine;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.ports.Applier;
-import io.pawl.ports.LogCipher;
-import io.pawl.ports.LogFiles;
-import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.log.Applier;
+import io.pawl.ports.log.LogCipher;
+import io.pawl.ports.log.LogEngine;
+import io.pawl.ports.log.LogFiles;
+import io.pawl.ports.log.RunningLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -34,7 +34,7 @@ final class RatisEngine implements LogEngine {
   }
 
   @Override
-  public ReplicatedLog start(
+  public RunningLog start(
       Settings settings, Applier applier, LogCipher cipher, Consumer<Fault> halt) {
     RatisSettings ratis =
         new RatisSettings(

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app;
 
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.SimpleConditionEvent.violated;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
@@ -10,6 +9,7 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.Multimap;
 import com.google.common.io.Resources;
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
@@ -36,9 +36,9 @@ final class Allowlist extends ArchCondition<JavaClass> {
 
   private final Predicate<JavaClass> isOwn;
 
-  Allowlist(String... ownPackages) {
-    super("use only %s and allowlist.txt", List.of(ownPackages));
-    isOwn = resideInAnyPackage(ownPackages);
+  Allowlist(DescribedPredicate<JavaClass> isOwn) {
+    super("use only %s and allowlist.txt", isOwn.getDescription());
+    this.isOwn = isOwn;
   }
 
   @Override

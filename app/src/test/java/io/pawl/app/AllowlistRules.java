@@ -2,19 +2,24 @@
 package io.pawl.app;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.have;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.pawl.ports.peers.ClusterError;
 import java.util.regex.Pattern;
 
 /** What the innermost layers may use. Part of {@link ArchitectureTest}. */
 final class AllowlistRules {
   /** The code that applies commands, and the errors with which it refuses them. */
-  private static final String[] DETERMINISTIC = {
-    "io.pawl.domain..", "io.pawl.app..state..", "io.pawl.app.api.error"
-  };
+  private static final DescribedPredicate<JavaClass> APPLIES_COMMANDS =
+      resideInAnyPackage("io.pawl.domain..", "io.pawl.app..state..", "io.pawl.app.*.error")
+          .or(belongToAnyOf(ClusterError.class));
 
   /** The conversions of a format string that use the locale, the line separator or a hash code. */
   private static final Pattern PLATFORM_CONVERSION = Pattern.compile("%[-#+,(<$.\\d]*[defghntA-Z]");
@@ -22,14 +27,13 @@ final class AllowlistRules {
   /** Every member must reach the same result for a command, regardless of its environment. */
   @ArchTest
   static final ArchRule deterministic_code_uses_only_the_allowlist =
-      classes().that().resideInAnyPackage(DETERMINISTIC).should(new Allowlist(DETERMINISTIC));
+      classes().that(APPLIES_COMMANDS).should(new Allowlist(APPLIES_COMMANDS));
 
   /** For example, {@code %d} prints the digits of the default locale, and {@code %s} does not. */
   @ArchTest
   static final ArchRule deterministic_code_formats_alike_on_every_platform =
       classes()
-          .that()
-          .resideInAnyPackage(DETERMINISTIC)
+          .that(APPLIES_COMMANDS)
           .should(
               have(
                   describe(
@@ -45,7 +49,7 @@ final class AllowlistRules {
           .resideInAPackage("io.pawl.ports..")
           .and()
           .resideOutsideOfPackage("io.pawl.ports.support..")
-          .should(new Allowlist("io.pawl.domain..", "io.pawl.ports.."));
+          .should(new Allowlist(resideInAnyPackage("io.pawl.domain..", "io.pawl.ports..")));
 
   private AllowlistRules() {}
 }

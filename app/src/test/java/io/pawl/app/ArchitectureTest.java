@@ -28,11 +28,11 @@ import io.pawl.app.features.jwt.io.NimbusJwtVerifier;
 import io.pawl.app.features.login.io.ProviderClient;
 import io.pawl.app.features.oidc.io.NimbusOidcProvider;
 import io.pawl.app.repair.DiagnosingEngine;
-import io.pawl.app.replica.BatchWriter;
-import io.pawl.app.replica.CachedStore;
-import io.pawl.app.replica.EncryptedStore;
-import io.pawl.app.replica.MonitoredStore;
 import io.pawl.app.replica.StoreApplier;
+import io.pawl.app.replica.store.BatchWriter;
+import io.pawl.app.replica.store.CachedStore;
+import io.pawl.app.replica.store.EncryptedStore;
+import io.pawl.app.replica.store.MonitoredStore;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.ports.AuditLog;
 import io.pawl.app.server.state.policy.Acl;
@@ -45,13 +45,13 @@ import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.seal.NonceSequence;
 import io.pawl.domain.seal.Receipts;
 import io.pawl.domain.seal.SharedCounter;
-import io.pawl.ports.Applier;
-import io.pawl.ports.ReplicatedLog;
-import io.pawl.ports.Scheduler;
-import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.log.Applier;
+import io.pawl.ports.log.ReplicatedLog;
+import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.GuardedStore;
 import io.pawl.ports.support.StreamingCipher;
 import io.pawl.ports.support.SystemEntropy;
+import io.pawl.ports.system.Scheduler;
 import java.time.InstantSource;
 import java.util.Random;
 import java.util.Set;
@@ -175,7 +175,7 @@ class ArchitectureTest {
               "java.nio.channels..",
               "com.fasterxml..",
               "tools.jackson..",
-              "io.pawl.app.api.json..",
+              "io.pawl.app.protocol.json..",
               "io.pawl.app.server.http..");
 
   /** Time, threads and randomness come from {@code Scheduler} and {@code Entropy}. */
@@ -274,7 +274,7 @@ class ArchitectureTest {
           .that()
           .doNotBelongToAnyOf(StreamingCipher.class)
           .and()
-          .doNotHaveFullyQualifiedName("io.pawl.app.replica.RowCipher")
+          .doNotHaveFullyQualifiedName("io.pawl.app.replica.store.RowCipher")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("com.google.crypto.tink..");

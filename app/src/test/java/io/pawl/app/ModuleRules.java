@@ -40,13 +40,15 @@ final class ModuleRules {
           .optionalLayer("domain")
           .definedBy("io.pawl.domain..")
           .optionalLayer("ports")
-          .definedBy("io.pawl.ports", "io.pawl.ports.error")
+          .definedBy("io.pawl.ports.(kek|log|peers|store|system)")
           .optionalLayer("support")
           .definedBy("io.pawl.ports.support..")
           .optionalLayer("adapters")
           .definedBy("io.pawl.adapters..")
           .optionalLayer("replica")
           .definedBy("io.pawl.app.replica..")
+          .optionalLayer("protocol")
+          .definedBy("io.pawl.app.protocol..")
           .optionalLayer("api")
           .definedBy("io.pawl.app.api..")
           .optionalLayer("client")
@@ -71,21 +73,31 @@ final class ModuleRules {
           .mayOnlyAccessLayers("domain", "ports", "support")
           .whereLayer("replica")
           .mayOnlyAccessLayers("domain", "ports", "support")
-          .whereLayer("api")
+          .whereLayer("protocol")
           .mayOnlyAccessLayers("domain", "ports")
+          .whereLayer("api")
+          .mayOnlyAccessLayers("domain", "ports", "protocol")
           .whereLayer("client")
-          .mayOnlyAccessLayers("domain", "ports", "support", "api")
+          .mayOnlyAccessLayers("domain", "ports", "support", "protocol", "api")
           .whereLayer("kek")
-          .mayOnlyAccessLayers("domain", "ports", "support", "api")
+          .mayOnlyAccessLayers("domain", "ports", "support", "protocol")
           .whereLayer("server")
-          .mayOnlyAccessLayers("domain", "ports", "support", "api", "replica")
+          .mayOnlyAccessLayers("domain", "ports", "support", "protocol", "api", "replica")
           .whereLayer("features")
-          .mayOnlyAccessLayers("domain", "ports", "support", "api", "replica", "server")
+          .mayOnlyAccessLayers("domain", "ports", "support", "protocol", "api", "replica", "server")
           .whereLayer("console")
-          .mayOnlyAccessLayers("domain", "api", "server")
+          .mayOnlyAccessLayers("domain", "protocol", "api", "server")
           .whereLayer("node")
           .mayOnlyAccessLayers(
-              "domain", "ports", "support", "api", "replica", "kek", "server", "console");
+              "domain",
+              "ports",
+              "support",
+              "protocol",
+              "api",
+              "replica",
+              "kek",
+              "server",
+              "console");
 
   @ArchTest
   static final ArchRule the_core_uses_no_http_library =
@@ -141,7 +153,7 @@ final class ModuleRules {
   static final ArchRule the_client_does_not_reach_the_state_machine =
       noClasses()
           .that()
-          .resideInAnyPackage("io.pawl.app.client..", "io.pawl.app.api..")
+          .resideInAnyPackage("io.pawl.app.client..", "io.pawl.app.api..", "io.pawl.app.protocol..")
           .should()
           .transitivelyDependOnClassesThat()
           .resideInAnyPackage("io.pawl.domain.machine..", "io.pawl.domain.registry..");

@@ -4,7 +4,7 @@ package io.pawl.adapters.ratis;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.ports.Member;
+import io.pawl.ports.log.Member;
 import java.util.concurrent.CompletableFuture;
 
 /** The operations that only the leader can perform, whether it is this member or a remote one. */

@@ -7,8 +7,8 @@ import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.ports.ReplicatedLog;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,9 +18,9 @@ import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
 
-/** Implements {@link ReplicatedLog#takeSnapshot} and {@link ReplicatedLog#compact}. */
+/** Implements {@link RunningLog#takeSnapshot} and {@link RunningLog#compact}. */
 record LogCompactor(
-    ReplicatedLog log, RaftServer.Division division, Snapshotter snapshotter, Path groupDirectory) {
+    RunningLog log, RaftServer.Division division, Snapshotter snapshotter, Path groupDirectory) {
   /** Appended only to advance the log. Its result is ignored, so the request ID can be constant. */
   private static final Proposal NOOP = new Proposal(new RequestId(0, 0, 0), new Command.Noop());
 

@@ -6,7 +6,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -22,12 +22,12 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.ports.Applier;
-import io.pawl.ports.LogCipher;
-import io.pawl.ports.Member;
-import io.pawl.ports.MemberRole;
-import io.pawl.ports.ReplicatedLog;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.Applier;
+import io.pawl.ports.log.LogCipher;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,8 +48,8 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.ExitUtils;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link ReplicatedLog} backed by Apache Ratis. Its network port serves only members. */
-public final class RatisLog implements ReplicatedLog {
+/** A {@link RunningLog} backed by Apache Ratis. Its network port serves only members. */
+public final class RatisLog implements RunningLog {
   /**
    * The value of {@code -Djdk.serialFilter} for a member's process. Ratis sends exceptions with
    * Java serialization and deserializes them unchecked. This filter allows only exceptions and the

@@ -10,7 +10,7 @@ import io.pawl.adapters.ratis.timing.Timeouts;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.ports.Member;
+import io.pawl.ports.log.Member;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

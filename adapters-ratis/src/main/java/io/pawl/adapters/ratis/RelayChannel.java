@@ -3,7 +3,7 @@ package io.pawl.adapters.ratis;
 
 import io.pawl.adapters.ratis.timing.Timeouts;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.Member;
+import io.pawl.ports.log.Member;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;

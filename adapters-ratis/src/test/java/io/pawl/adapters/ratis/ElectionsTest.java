@@ -11,7 +11,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.log.ClusterVersion;
-import io.pawl.ports.MemberRole;
+import io.pawl.ports.log.MemberRole;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.apache.ratis.server.protocol.TermIndex;

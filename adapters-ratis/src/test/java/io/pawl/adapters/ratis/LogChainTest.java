@@ -14,7 +14,7 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

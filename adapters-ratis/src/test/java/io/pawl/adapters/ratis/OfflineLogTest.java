@@ -4,8 +4,8 @@ package io.pawl.adapters.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.adapters.ratis.stored.StoredLog;
-import io.pawl.ports.LogSummary;
-import io.pawl.ports.Member;
+import io.pawl.ports.log.LogSummary;
+import io.pawl.ports.log.Member;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -13,7 +13,7 @@ import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

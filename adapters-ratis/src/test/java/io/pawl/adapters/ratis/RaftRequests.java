@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
-import io.pawl.ports.Member;
+import io.pawl.ports.log.Member;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
-import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.ports.testkit.ReplicatedLogContract;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ final class RatisLogContractTest extends ReplicatedLogContract {
 
   private record RatisCluster(TestCluster members) implements Cluster {
     @Override
-    public ReplicatedLog log(String name) {
+    public RunningLog log(String name) {
       return members.log(name);
     }
 

@@ -23,10 +23,10 @@ import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.Registration;
-import io.pawl.ports.Member;
-import io.pawl.ports.ReplicatedLog;
-import io.pawl.ports.error.LogError;
-import io.pawl.ports.error.StoreError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RunningLog;
+import io.pawl.ports.store.StoreError;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -123,7 +123,7 @@ final class RatisLogTest {
   }
 
   /** Compaction is refused during an election, which a busy machine can cause at any time. */
-  private static boolean compacts(ReplicatedLog log) {
+  private static boolean compacts(RunningLog log) {
     try {
       log.compact();
       return true;

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.net.InetAddresses;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.Member;
+import io.pawl.ports.log.Member;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Queue;

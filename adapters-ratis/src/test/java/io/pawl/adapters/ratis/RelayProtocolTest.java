@@ -13,9 +13,9 @@ import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.error.KekError;
-import io.pawl.ports.error.LogError;
-import io.pawl.ports.error.StoreError;
+import io.pawl.ports.kek.KekError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.store.StoreError;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

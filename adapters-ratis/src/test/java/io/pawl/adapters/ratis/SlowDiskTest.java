@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.log.ClusterVersion;
-import io.pawl.ports.Member;
-import io.pawl.ports.MemberRole;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.internals.RatisMethod;
 import io.pawl.adapters.ratis.patched.reflect.RaftState;
 import io.pawl.domain.log.Result;
-import io.pawl.ports.Member;
+import io.pawl.ports.log.Member;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -7,7 +7,7 @@ import io.pawl.adapters.ratis.patched.reflect.OpenSegment;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.LogPosition;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.net.HostAndPort;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
-import io.pawl.ports.Member;
+import io.pawl.ports.log.Member;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.Socket;

@@ -3,8 +3,8 @@ package io.pawl.adapters.rocksdb;
 
 import com.google.common.collect.Sets;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.error.StoreError;
+import io.pawl.ports.store.StoreError;
+import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.DirectoryLock;
 import io.pawl.ports.support.GuardedStore;
 import io.pawl.ports.support.ResourceStack;

@@ -6,11 +6,11 @@ import static java.util.stream.Collectors.joining;
 
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.error.AccessError;
-import io.pawl.app.api.json.Json;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TimeArguments;
 import io.pawl.app.infra.AuditArchive;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.app.server.state.policy.Person;
 import io.pawl.app.server.state.policy.PolicyName;

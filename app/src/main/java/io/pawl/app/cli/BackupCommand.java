@@ -15,7 +15,7 @@ import io.pawl.app.cli.values.ValueReference;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.server.state.mount.ValueOwner.StoredVersion;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.Kek;
+import io.pawl.ports.kek.Kek;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

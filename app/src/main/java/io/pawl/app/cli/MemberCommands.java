@@ -9,6 +9,7 @@ import io.pawl.app.cli.command.ExitCode;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.protocol.MemberApi;
 import io.pawl.domain.log.LogPosition;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ final class MemberCommands {
   private MemberCommands() {}
 
   /** Returns the reachable members that have the most recent log, by last term and then index. */
-  private static List<ClusterApi.Member> withNewestLog(List<ClusterApi.Member> members) {
+  private static List<MemberApi.Member> withNewestLog(List<MemberApi.Member> members) {
     Optional<LogPosition> newest =
         members.stream().flatMap(member -> member.last().stream()).max(LogPosition.BY_RECENCY);
     return members.stream()
@@ -81,7 +82,7 @@ final class MemberCommands {
         @Nullable String writesRefused,
         @Nullable String detail) {
 
-      static Member of(ClusterApi.Member member) {
+      static Member of(MemberApi.Member member) {
         return new Member(
             member.name(),
             member.id(),
@@ -99,7 +100,7 @@ final class MemberCommands {
             member.version().orElse(null),
             member.supportedVersion().orElse(null),
             member.clusterVersion().orElse(null),
-            member.kek().map(ClusterApi.KekInfo::kind).orElse(null),
+            member.kek().map(MemberApi.KekInfo::kind).orElse(null),
             member.kek().map(kek -> Iterables.getFirst(kek.ids(), null)).orElse(null),
             member
                 .certificateExpiry()
@@ -126,12 +127,12 @@ final class MemberCommands {
         @Nullable String leader, boolean quorum, List<String> newest, List<Member> members)
         implements IExitCodeGenerator {
 
-      static ClusterStatus of(ClusterApi.MemberList survey) {
+      static ClusterStatus of(MemberApi.MemberList survey) {
         Optional<String> leader = survey.leader();
         List<String> newest =
             leader.isPresent()
                 ? List.of()
-                : withNewestLog(survey.members()).stream().map(ClusterApi.Member::name).toList();
+                : withNewestLog(survey.members()).stream().map(MemberApi.Member::name).toList();
         List<Member> members = survey.members().stream().map(Member::of).toList();
         return new ClusterStatus(leader.orElse(null), leader.isPresent(), newest, members);
       }
@@ -245,7 +246,7 @@ final class MemberCommands {
   /** A newly initialized cluster, printed with instructions for adding members. */
   private record Initialized(String cluster, String member, String address, String token) {
     static Initialized of(ClusterApi.InitResponse response, PawlClient pawl) {
-      ClusterApi.Member first = pawl.cluster().status();
+      MemberApi.Member first = pawl.cluster().status();
       return new Initialized(
           response.cluster(), first.name(), first.address(), createOperatorToken(pawl));
     }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
-import io.pawl.app.api.error.RequestError;
 import io.pawl.app.cli.command.Progress;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
 import java.io.FilterInputStream;
 import java.io.IOException;

@@ -2,12 +2,13 @@
 package io.pawl.app.cli;
 
 import io.pawl.app.api.ClusterApi;
-import io.pawl.app.api.MemberStatus;
-import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.protocol.MemberApi;
 import io.pawl.domain.log.LogPosition;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.peers.MemberStatus;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -40,11 +41,11 @@ final class RecoverCommand extends ClusterCommand {
       String member, String address, LogPosition last, List<String> missing, List<String> damaged) {
 
     /** Prefers a complete log, because only a replay shows how much a damaged member has. */
-    static RecoveryPlan of(List<ClusterApi.Member> members) {
+    static RecoveryPlan of(List<MemberApi.Member> members) {
       List<MemberStatus> reachable =
           members.stream()
               .filter(it -> it.state().equals("up"))
-              .map(ClusterApi.Member::toStatus)
+              .map(MemberApi.Member::toStatus)
               .toList();
       Comparator<MemberStatus> byLog =
           Comparator.comparing(it -> it.log().last(), LogPosition.BY_RECENCY);
@@ -60,7 +61,7 @@ final class RecoverCommand extends ClusterCommand {
           best.log().last(),
           members.stream()
               .filter(it -> it.state().equals("down"))
-              .map(ClusterApi.Member::name)
+              .map(MemberApi.Member::name)
               .toList(),
           reachable.stream()
               .filter(it -> byLog.compare(it, best) > 0)
@@ -130,7 +131,7 @@ final class RecoverCommand extends ClusterCommand {
       console.warn(RestoreCommand.TRANSIT_WARNING);
       return Stream.of(new Recovered(response.cluster(), pawl.cluster().status().name(), force));
     }
-    ClusterApi.MemberList survey = pawl.cluster().membersAfterElection();
+    MemberApi.MemberList survey = pawl.cluster().membersAfterElection();
     if (survey.leader().isPresent()) {
       return Stream.of(new NothingToRecover(survey.leader().get()));
     }

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
-import io.pawl.app.api.MemberStatus;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.Progress;
 import io.pawl.app.client.ClusterAdmin.RestoreOption;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.RestoreListener;
-import io.pawl.app.replica.SnapshotFile;
+import io.pawl.app.replica.snapshot.SnapshotFile;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.ports.peers.MemberStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

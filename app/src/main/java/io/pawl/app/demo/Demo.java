@@ -8,14 +8,14 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
-import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.ValueApi;
-import io.pawl.app.api.json.Json;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.kek.KekSource;
-import io.pawl.app.replica.SnapshotFile;
+import io.pawl.app.protocol.MemberApi;
+import io.pawl.app.protocol.json.Json;
+import io.pawl.app.replica.snapshot.SnapshotFile;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.Kek;
+import io.pawl.ports.kek.Kek;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,7 +141,7 @@ public final class Demo {
   }
 
   private void tamper() throws IOException {
-    ClusterApi.Member member;
+    MemberApi.Member member;
     try (PawlClient victim = cluster.connect("n1")) {
       member = victim.cluster().status();
     }

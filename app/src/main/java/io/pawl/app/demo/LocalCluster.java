@@ -9,7 +9,6 @@ import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.net.HostAndPort;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.app.Release;
-import io.pawl.app.api.ClusterApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.node.Address;
@@ -17,6 +16,7 @@ import io.pawl.app.node.Node;
 import io.pawl.app.node.NodeSettings;
 import io.pawl.app.node.NodeSettings.Limits;
 import io.pawl.app.node.NodeSettings.Security;
+import io.pawl.app.protocol.MemberApi;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.support.ResourceStack;
@@ -117,9 +117,9 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  private boolean hasConverged(List<ClusterApi.Member> members) {
-    return members.stream().filter(ClusterApi.Member::isLeaderOrFollower).count() == nodes.size()
-        && members.stream().map(ClusterApi.Member::applied).distinct().count() == 1;
+  private boolean hasConverged(List<MemberApi.Member> members) {
+    return members.stream().filter(MemberApi.Member::isLeaderOrFollower).count() == nodes.size()
+        && members.stream().map(MemberApi.Member::applied).distinct().count() == 1;
   }
 
   public void start(String name) {

@@ -4,15 +4,15 @@ package io.pawl.app.demo;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.pawl.app.Features;
-import io.pawl.app.api.ClusterApi;
 import io.pawl.app.infra.Engines;
-import io.pawl.app.replica.EncryptedEngine;
+import io.pawl.app.protocol.MemberApi;
+import io.pawl.app.replica.store.EncryptedEngine;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.Kek;
-import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.WriterRegistryStore.Engine;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.store.WriterRegistryStore;
+import io.pawl.ports.store.WriterRegistryStore.Engine;
 import io.pawl.ports.support.SystemEntropy;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -22,7 +22,7 @@ import java.util.Optional;
 /** Edits the store of a stopped member, as an intruder without the KEK can. */
 record StoreTampering(Engine engine, Path directory, ClusterId cluster) {
 
-  static StoreTampering of(Path memberDirectory, ClusterApi.Member member) {
+  static StoreTampering of(Path memberDirectory, MemberApi.Member member) {
     Engine engine = Engines.named(member.engine().orElseThrow());
     return new StoreTampering(
         engine,

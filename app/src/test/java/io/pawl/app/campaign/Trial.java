@@ -3,7 +3,6 @@ package io.pawl.app.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.api.ClusterApi;
 import io.pawl.app.campaign.check.AcknowledgedWrites;
 import io.pawl.app.campaign.check.DataFiles;
 import io.pawl.app.campaign.check.Linearizability;
@@ -19,6 +18,7 @@ import io.pawl.app.campaign.transition.Trigger;
 import io.pawl.app.harness.Attempt;
 import io.pawl.app.harness.Background;
 import io.pawl.app.harness.GoldenFiles;
+import io.pawl.app.protocol.MemberApi;
 import io.pawl.domain.log.ClusterVersion;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -118,7 +118,7 @@ final class Trial {
   private void verifyIdentities() {
     for (Machine member : cluster.members()) {
       Attempt status = member.http().sendUntilServed("GET", "/v1/status", "");
-      String id = status.as(ClusterApi.Member.class).id();
+      String id = status.as(MemberApi.Member.class).id();
       assertThat(id).as("The id of %s", member).isEqualTo(ids.computeIfAbsent(member, first -> id));
     }
   }

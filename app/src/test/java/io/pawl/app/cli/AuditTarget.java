@@ -3,9 +3,9 @@ package io.pawl.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.api.json.Json;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.fuzz.FuzzTarget;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestNode;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.server.state.token.Token;
-import io.pawl.ports.error.StoreError;
+import io.pawl.ports.store.StoreError;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;

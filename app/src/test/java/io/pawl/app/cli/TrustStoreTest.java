@@ -4,9 +4,9 @@ package io.pawl.app.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.api.tls.TestCa;
 import io.pawl.app.harness.Jvm;
 import io.pawl.app.harness.TestCluster;
+import io.pawl.app.protocol.tls.TestCa;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

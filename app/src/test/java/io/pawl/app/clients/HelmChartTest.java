@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import com.google.common.base.Stopwatch;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.app.api.json.Json;
 import io.pawl.app.cli.Shell;
 import io.pawl.app.docs.Guide;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.ports.support.ResourceStack;
 import java.io.File;
 import java.io.IOException;

@@ -5,12 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.app.api.json.Json;
-import io.pawl.app.api.tls.Credentials;
-import io.pawl.app.api.tls.TestCa;
-import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.cli.Shell;
 import io.pawl.app.harness.TestHttpClient;
+import io.pawl.app.protocol.json.Json;
+import io.pawl.app.protocol.tls.Credentials;
+import io.pawl.app.protocol.tls.TestCa;
+import io.pawl.app.protocol.tls.TlsFiles;
 import io.pawl.ports.testkit.Deadline;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;

@@ -4,11 +4,11 @@ package io.pawl.app.clients;
 import static io.pawl.app.clients.Endpoints.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.api.json.Json;
-import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.clients.Endpoints.Endpoint;
 import io.pawl.app.clients.Endpoints.Request;
 import io.pawl.app.harness.TestHttpClient;
+import io.pawl.app.protocol.json.Json;
+import io.pawl.app.protocol.tls.Credentials;
 import io.pawl.app.server.http.vault.PolicyParser;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.PolicyName;

@@ -3,11 +3,11 @@ package io.pawl.app.clients;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import io.pawl.app.api.json.Json;
-import io.pawl.app.api.tls.TestCa;
 import io.pawl.app.cli.Shell;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
+import io.pawl.app.protocol.json.Json;
+import io.pawl.app.protocol.tls.TestCa;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

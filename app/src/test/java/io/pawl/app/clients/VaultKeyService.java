@@ -2,13 +2,13 @@
 package io.pawl.app.clients;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.app.api.json.Json;
-import io.pawl.app.api.tls.TestCa;
-import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.cli.Shell;
 import io.pawl.app.docs.Guide;
 import io.pawl.app.harness.PawlKeyService;
 import io.pawl.app.harness.TestHttpClient;
+import io.pawl.app.protocol.json.Json;
+import io.pawl.app.protocol.tls.TestCa;
+import io.pawl.app.protocol.tls.TlsFiles;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.fuzz;
 
-import io.pawl.ports.Entropy;
+import io.pawl.ports.system.Entropy;
 import java.util.Random;
 
 /** Every instance yields the same bytes, so that a finding can be reproduced. */

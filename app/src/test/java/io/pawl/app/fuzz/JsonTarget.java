@@ -10,8 +10,11 @@ import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.KeyApi;
 import io.pawl.app.api.Level;
 import io.pawl.app.api.ValueApi;
-import io.pawl.app.api.json.Json;
+import io.pawl.app.protocol.MemberApi;
+import io.pawl.app.protocol.Problem;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.peers.Promise;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -24,8 +27,16 @@ import java.util.stream.Stream;
  */
 final class JsonTarget implements FuzzTarget {
   private final List<Class<? extends Record>> types =
-      Stream.of(Api.class, ValueApi.class, KeyApi.class, AccessApi.class, ClusterApi.class)
-          .flatMap(api -> Stream.of(api.getClasses()))
+      Stream.concat(
+              Stream.of(Problem.class, Promise.class),
+              Stream.of(
+                      Api.class,
+                      ValueApi.class,
+                      KeyApi.class,
+                      AccessApi.class,
+                      ClusterApi.class,
+                      MemberApi.class)
+                  .flatMap(api -> Stream.of(api.getClasses())))
           .filter(Class::isRecord)
           .sorted(Comparator.comparing(Class::getName))
           .<Class<? extends Record>>map(type -> type.asSubclass(Record.class))

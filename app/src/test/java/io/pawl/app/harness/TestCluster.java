@@ -6,14 +6,14 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.app.api.ClusterApi;
-import io.pawl.app.api.tls.Credentials;
-import io.pawl.app.api.tls.TestCa;
 import io.pawl.app.cli.Output;
 import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.node.NodeSettings.Security;
+import io.pawl.app.protocol.MemberApi;
+import io.pawl.app.protocol.tls.Credentials;
+import io.pawl.app.protocol.tls.TestCa;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
@@ -246,7 +246,7 @@ public final class TestCluster implements AutoCloseable {
                 .allMatch(
                     i ->
                         member(i).members().stream()
-                            .map(ClusterApi.Member::name)
+                            .map(MemberApi.Member::name)
                             .sorted()
                             .toList()
                             .equals(names)));
@@ -263,7 +263,7 @@ public final class TestCluster implements AutoCloseable {
               .filter(TestNode::isRunning)
               .map(
                   node ->
-                      node.http().statusIfAvailable().flatMap(ClusterApi.Member::leader).orElse(""))
+                      node.http().statusIfAvailable().flatMap(MemberApi.Member::leader).orElse(""))
               .distinct()
               .forEach(leaders::add);
           return leaders.size() == 1 && !leaders.get(0).isEmpty();

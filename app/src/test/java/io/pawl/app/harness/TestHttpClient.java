@@ -5,11 +5,11 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.api.AccessApi;
-import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.Level;
-import io.pawl.app.api.json.Json;
 import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.protocol.MemberApi;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.io.InputStream;
@@ -186,22 +186,22 @@ public final class TestHttpClient {
   }
 
   /** Returns the status that the node reports for itself. */
-  public ClusterApi.Member status() {
+  public MemberApi.Member status() {
     return Json.readResponse(
-        get("/v1/status").body().getBytes(StandardCharsets.UTF_8), ClusterApi.Member.class);
+        get("/v1/status").body().getBytes(StandardCharsets.UTF_8), MemberApi.Member.class);
   }
 
   /** Like {@link #status}, but empty if the node is unreachable or has no running member. */
-  public Optional<ClusterApi.Member> statusIfAvailable() {
+  public Optional<MemberApi.Member> statusIfAvailable() {
     return Optional.of(attempt("GET", "/v1/status", ""))
         .filter(Attempt::isSuccess)
-        .map(response -> response.as(ClusterApi.Member.class));
+        .map(response -> response.as(MemberApi.Member.class));
   }
 
   /** Returns the member list as this node sees it. */
-  public List<ClusterApi.Member> members() {
+  public List<MemberApi.Member> members() {
     return Json.readResponse(
-            get("/v1/members").body().getBytes(StandardCharsets.UTF_8), ClusterApi.MemberList.class)
+            get("/v1/members").body().getBytes(StandardCharsets.UTF_8), MemberApi.MemberList.class)
         .members();
   }
 

@@ -14,7 +14,7 @@ import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.writer.NodeName;
-import io.pawl.ports.WriterRegistryStore.Engine;
+import io.pawl.ports.store.WriterRegistryStore.Engine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

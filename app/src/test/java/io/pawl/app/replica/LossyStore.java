@@ -3,7 +3,7 @@ package io.pawl.app.replica;
 
 import com.google.common.collect.Maps;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.store.WriterRegistryStore;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;

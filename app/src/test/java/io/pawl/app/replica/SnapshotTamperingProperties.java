@@ -7,13 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.pawl.app.cli.offline.BackupCheck;
+import io.pawl.app.replica.store.Tampering;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.seal.KeyWrap;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.error.KekError;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.kek.KekError;
+import io.pawl.ports.log.LogError;
 import io.pawl.ports.support.StreamingCipher;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.io.ByteArrayOutputStream;

@@ -6,8 +6,8 @@ import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.KeyWrap;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.Entropy;
-import io.pawl.ports.Kek;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.system.Entropy;
 import java.util.Optional;
 
 /** A random KEK that exists only in memory. Once it is closed, nothing can decrypt the data. */

@@ -5,20 +5,20 @@ import com.google.common.net.HostAndPort;
 import com.google.common.util.concurrent.MoreExecutors;
 import io.pawl.adapters.ratis.RatisLog;
 import io.pawl.adapters.ratis.RatisSettings;
-import io.pawl.app.replica.EncryptedEngine;
 import io.pawl.app.replica.Replica;
+import io.pawl.app.replica.store.EncryptedEngine;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.writer.NodeName;
-import io.pawl.ports.Entropy;
-import io.pawl.ports.Kek;
-import io.pawl.ports.Member;
-import io.pawl.ports.ReplicatedLog;
-import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.WriterRegistryStore.Engine;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RunningLog;
+import io.pawl.ports.store.WriterRegistryStore;
+import io.pawl.ports.store.WriterRegistryStore.Engine;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.SystemEntropy;
+import io.pawl.ports.system.Entropy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +60,7 @@ final class LocalCluster implements AutoCloseable {
     replicas.add(replica);
     scheduleKeyMaintenance(replica);
     if (!isFirst) {
-      ReplicatedLog log = replicas.get(0).log();
+      RunningLog log = replicas.get(0).log();
       Retries.call(() -> log.join(member, ClusterVersion.SUPPORTED, /* wasMember= */ false).join());
     }
     Notebook notebook = new Notebook(replica, entropy);
@@ -87,7 +87,7 @@ final class LocalCluster implements AutoCloseable {
     return Replica.open(settings, store, context -> startLog(member, home.resolve("log"), context));
   }
 
-  private ReplicatedLog startLog(Member member, Path logDirectory, Replica.LogContext context) {
+  private RunningLog startLog(Member member, Path logDirectory, Replica.LogContext context) {
     RatisSettings settings =
         new RatisSettings(
             member,

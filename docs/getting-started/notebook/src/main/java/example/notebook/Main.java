@@ -10,7 +10,7 @@ import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.domain.writer.Registration;
-import io.pawl.ports.WriterRegistryStore.Engine;
+import io.pawl.ports.store.WriterRegistryStore.Engine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

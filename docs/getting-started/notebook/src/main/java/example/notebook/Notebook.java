@@ -13,8 +13,8 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.Entropy;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.system.Entropy;
 import java.util.List;
 import java.util.function.Supplier;
 

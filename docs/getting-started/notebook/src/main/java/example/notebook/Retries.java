@@ -4,7 +4,7 @@ package example.notebook;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;

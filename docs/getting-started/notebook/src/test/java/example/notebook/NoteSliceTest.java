@@ -3,8 +3,8 @@ package example.notebook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.replica.KeyGenerator;
-import io.pawl.app.replica.UnwrappedKeys;
+import io.pawl.app.replica.keys.KeyGenerator;
+import io.pawl.app.replica.keys.UnwrappedKeys;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
@@ -25,8 +25,8 @@ import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.domain.writer.Registration;
-import io.pawl.ports.Entropy;
 import io.pawl.ports.support.SystemEntropy;
+import io.pawl.ports.system.Entropy;
 import io.pawl.ports.testkit.InMemoryKek;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.util.ArrayList;

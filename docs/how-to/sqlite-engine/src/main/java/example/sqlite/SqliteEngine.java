@@ -2,8 +2,8 @@
 package example.sqlite;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.error.StoreError;
+import io.pawl.ports.store.StoreError;
+import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.DirectoryLock;
 import io.pawl.ports.support.GuardedStore;
 import io.pawl.ports.support.ResourceStack;

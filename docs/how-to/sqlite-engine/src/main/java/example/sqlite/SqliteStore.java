@@ -3,8 +3,8 @@ package example.sqlite;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.error.StoreError;
+import io.pawl.ports.store.StoreError;
+import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.ShutdownMarker;

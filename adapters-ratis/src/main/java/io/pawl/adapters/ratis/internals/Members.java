@@ -3,7 +3,7 @@ package io.pawl.adapters.ratis.internals;
 
 import static java.util.stream.Collectors.joining;
 
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;

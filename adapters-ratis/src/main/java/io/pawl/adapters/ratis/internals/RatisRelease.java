@@ -2,7 +2,7 @@
 package io.pawl.adapters.ratis.internals;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;

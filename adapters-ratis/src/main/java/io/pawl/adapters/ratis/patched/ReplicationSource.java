@@ -4,7 +4,7 @@ package io.pawl.adapters.ratis.patched;
 import com.google.common.base.Throwables;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
 import io.pawl.ports.support.SectorReader;
 import java.io.IOException;
 import java.nio.file.Path;

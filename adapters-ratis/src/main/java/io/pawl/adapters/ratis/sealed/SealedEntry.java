@@ -4,7 +4,7 @@ package io.pawl.adapters.ratis.sealed;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.ports.LogCipher;
+import io.pawl.ports.log.LogCipher;
 import java.nio.ByteBuffer;
 import java.util.Set;
 import java.util.function.BinaryOperator;

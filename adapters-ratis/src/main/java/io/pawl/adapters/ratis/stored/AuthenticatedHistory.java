@@ -4,7 +4,7 @@ package io.pawl.adapters.ratis.stored;
 import io.pawl.adapters.ratis.sealed.Link;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.AppliedEntry;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

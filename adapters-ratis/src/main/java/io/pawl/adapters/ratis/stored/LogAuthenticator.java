@@ -3,8 +3,8 @@ package io.pawl.adapters.ratis.stored;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.LogCipher;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogCipher;
+import io.pawl.ports.log.LogError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;

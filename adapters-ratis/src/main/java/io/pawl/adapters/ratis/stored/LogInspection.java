@@ -13,7 +13,7 @@ import io.pawl.adapters.ratis.stored.SegmentReader.End;
 import io.pawl.adapters.ratis.stored.SegmentReader.State;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.SectorReader;
 import java.io.IOException;

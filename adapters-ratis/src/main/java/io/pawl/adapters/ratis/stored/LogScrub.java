@@ -2,8 +2,8 @@
 package io.pawl.adapters.ratis.stored;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.LogCipher;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogCipher;
+import io.pawl.ports.log.LogError;
 import java.io.IOException;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;

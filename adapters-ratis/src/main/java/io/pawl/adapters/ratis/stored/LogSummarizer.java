@@ -2,8 +2,8 @@
 package io.pawl.adapters.ratis.stored;
 
 import io.pawl.domain.log.LogPosition;
-import io.pawl.ports.LogSummary;
-import io.pawl.ports.Member;
+import io.pawl.ports.log.LogSummary;
+import io.pawl.ports.log.Member;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

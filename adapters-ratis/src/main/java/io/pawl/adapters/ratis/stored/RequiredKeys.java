@@ -2,7 +2,7 @@
 package io.pawl.adapters.ratis.stored;
 
 import io.pawl.domain.key.DekId;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;

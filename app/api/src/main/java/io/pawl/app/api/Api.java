@@ -9,13 +9,8 @@ package io.pawl.app.api;
  * <p>A response has strings instead of enums, because a newer server may add values.
  */
 public final class Api {
-  /** The media type of a {@link Problem}. */
-  public static final String PROBLEM_TYPE = "application/problem+json";
 
   private Api() {}
-
-  /** An error response in the format of RFC 9457. */
-  public record Problem(String title, int status, String detail, String sentinel, String remedy) {}
 
   /** The response to a write that returns nothing but its revision. */
   public record WriteResponse(long revision) {}

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.api;
 
-import io.pawl.app.api.json.Json;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.domain.key.KeyState;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.wire.Bytes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -57,9 +56,6 @@ public final class KeyApi {
     }
   }
 
-  /** The encoded key ring with its wrapped keys, or empty if the cluster has no keys yet. */
-  public record Ring(Optional<Bytes> ring) {}
-
   /** A request to rotate the key for a purpose. */
   public record RotateRequest(Purpose purpose) {}
 
@@ -71,9 +67,6 @@ public final class KeyApi {
 
   /** The age at which the active keys are rotated, or 0 if they are not. */
   public record Schedule(long periodSeconds) {}
-
-  /** Whether a member's log needs a key. */
-  public record Needed(boolean needed) {}
 
   /** A page of the writers registered under a key. */
   public record WriterList(List<Writer> writers, Optional<String> next) {}

@@ -2,10 +2,10 @@
 package io.pawl.app.client;
 
 import com.google.common.net.UrlEscapers;
-import io.pawl.app.api.Api;
 import io.pawl.app.api.Condition;
 import io.pawl.app.api.SecretPath;
-import io.pawl.app.api.json.Json;
+import io.pawl.app.protocol.Problem;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.domain.wire.Bytes;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -33,7 +33,7 @@ record Call(String method, String target, Bytes body, Map<String, String> header
   /** A request to Vault's API. The {@code Accept} header makes Pawl report an error's sentinel. */
   static Call vault(String method, String target, Bytes body) {
     return new Call(
-        method, target, body, Map.of("X-Vault-Request", "true", "Accept", Api.PROBLEM_TYPE));
+        method, target, body, Map.of("X-Vault-Request", "true", "Accept", Problem.MEDIA_TYPE));
   }
 
   /** A {@code POST} to Vault's API, at a path that is relative to {@code /v1/}. */

@@ -5,8 +5,8 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
-import io.pawl.app.api.error.RequestError;
-import io.pawl.app.api.tls.Credentials;
+import io.pawl.app.protocol.error.RequestError;
+import io.pawl.app.protocol.tls.Credentials;
 import io.pawl.domain.fault.Fault;
 import java.net.URI;
 import java.nio.file.Path;

@@ -4,12 +4,13 @@ package io.pawl.app.client;
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.KeyApi;
-import io.pawl.app.api.error.ClusterError;
+import io.pawl.app.protocol.MemberApi;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
+import io.pawl.ports.peers.ClusterError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +29,7 @@ public final class ClusterAdmin {
   }
 
   /** Returns all members, each with the status that it reports. */
-  public List<ClusterApi.Member> members() {
+  public List<MemberApi.Member> members() {
     return survey().members();
   }
 
@@ -36,17 +37,17 @@ public final class ClusterAdmin {
    * Like {@link #members}, but waits for an election to end, for up to the timeout. An election is
    * routine, and must not be mistaken for the loss of the quorum.
    */
-  public ClusterApi.MemberList membersAfterElection() {
-    return transport.repeatWhile(this::survey, ClusterApi.MemberList::isElecting);
+  public MemberApi.MemberList membersAfterElection() {
+    return transport.repeatWhile(this::survey, MemberApi.MemberList::isElecting);
   }
 
-  private ClusterApi.MemberList survey() {
-    return transport.read(ClusterApi.MemberList.class, Call.get("/v1/members"));
+  private MemberApi.MemberList survey() {
+    return transport.read(MemberApi.MemberList.class, Call.get("/v1/members"));
   }
 
   /** Returns the status of the member that serves the request. Works without a quorum. */
-  public ClusterApi.Member status() {
-    return transport.read(ClusterApi.Member.class, Call.get("/v1/status"));
+  public MemberApi.Member status() {
+    return transport.read(MemberApi.Member.class, Call.get("/v1/status"));
   }
 
   /** Takes a snapshot on the member that serves the request, and compacts its log. */
@@ -59,9 +60,9 @@ public final class ClusterAdmin {
    *
    * @throws Fault {@code COMPACTION_INCOMPLETE}, which names the members that did not
    */
-  public ClusterApi.Compacted compact() {
+  public MemberApi.Compacted compact() {
     return transport.readWithoutFailover(
-        ClusterApi.Compacted.class, Call.of("POST", "/v1/compaction"));
+        MemberApi.Compacted.class, Call.of("POST", "/v1/compaction"));
   }
 
   /**
@@ -82,7 +83,7 @@ public final class ClusterAdmin {
    *     the remaining members would not have a quorum
    */
   public void removeMember(String name) {
-    ClusterApi.Member removed =
+    MemberApi.Member removed =
         members().stream()
             .filter(member -> member.name().equals(name))
             .findFirst()

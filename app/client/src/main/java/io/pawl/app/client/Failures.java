@@ -2,10 +2,10 @@
 package io.pawl.app.client;
 
 import com.google.common.base.Throwables;
-import io.pawl.app.api.error.RequestError;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;

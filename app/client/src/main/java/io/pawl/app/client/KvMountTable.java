@@ -9,6 +9,7 @@ import io.pawl.app.api.SecretPath;
 import io.pawl.app.api.ValueApi;
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.client.VaultApiClient.Data;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +56,7 @@ record KvMountTable(ImmutableSortedMap<String, String> versions) {
     // To a caller without access, a missing mount looks like a forbidden one.
     boolean mayLackMount =
         failure.sentinel() == AccessError.MOUNT_UNKNOWN
-            || (failure.sentinel() == AccessError.NOT_PERMITTED
+            || (failure.sentinel() == RequestError.NOT_PERMITTED
                 && !path.root().equals(ValueApi.DEFAULT_MOUNT));
     if (!mayLackMount) {
       return failure;

@@ -2,7 +2,7 @@
 package io.pawl.app.client;
 
 import com.google.common.base.CharMatcher;
-import io.pawl.app.api.error.RequestError;
+import io.pawl.app.protocol.error.RequestError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

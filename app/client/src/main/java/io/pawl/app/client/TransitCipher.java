@@ -3,8 +3,8 @@ package io.pawl.app.client;
 
 import io.pawl.app.api.Problems;
 import io.pawl.app.api.error.AccessError;
-import io.pawl.app.api.error.RequestError;
 import io.pawl.app.api.error.TransitError;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import java.net.http.HttpResponse;

@@ -4,11 +4,10 @@ package io.pawl.app.client;
 import static java.util.stream.Collectors.joining;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.app.api.Api;
 import io.pawl.app.api.Problems;
-import io.pawl.app.api.error.AccessError;
-import io.pawl.app.api.error.RequestError;
-import io.pawl.app.api.json.Json;
+import io.pawl.app.protocol.Problem;
+import io.pawl.app.protocol.error.RequestError;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -178,7 +177,7 @@ public final class VaultApiClient {
 
   private static void requireSuccess(HttpResponse<byte[]> response) {
     if (response.statusCode() / 100 != 2) {
-      throw hasType(response, Api.PROBLEM_TYPE)
+      throw hasType(response, Problem.MEDIA_TYPE)
           ? Problems.fromResponse(response)
           : foreignError(response);
     }
@@ -198,7 +197,7 @@ public final class VaultApiClient {
 
   private static Sentinel sentinelOf(int status) {
     if (status == 403) {
-      return AccessError.NOT_PERMITTED;
+      return RequestError.NOT_PERMITTED;
     }
     return status / 100 == 4 ? CoreError.INPUT_MALFORMED : RequestError.REQUEST_MALFORMED;
   }

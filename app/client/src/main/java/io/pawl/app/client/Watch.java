@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
-import io.pawl.app.api.Api;
 import io.pawl.app.api.Problems;
 import io.pawl.app.api.SecretPath;
 import io.pawl.app.api.ValueApi;
-import io.pawl.app.api.json.Json;
 import io.pawl.app.client.PawlClient.Event;
+import io.pawl.app.protocol.Problem;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.domain.fault.Fault;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodySubscriber;
@@ -90,7 +90,7 @@ final class Watch implements AutoCloseable {
 
   private @Nullable Event event(byte[] json, int status) {
     if (status != 200) {
-      Fault refusal = Problems.of(Json.readResponse(json, Api.Problem.class));
+      Fault refusal = Json.readResponse(json, Problem.class).toFault(Problems.SENTINELS);
       throw KvMountTable.withHint(refusal, transport, prefix);
     }
     ValueApi.ChangeEvent line = Json.readResponse(json, ValueApi.ChangeEvent.class);

@@ -4,7 +4,7 @@ package io.pawl.app.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterators;
-import io.pawl.app.api.ClusterApi;
+import io.pawl.app.protocol.MemberApi;
 import java.time.Duration;
 import java.util.Iterator;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ class ClusterAdminTest {
   }
 
   /** Surveys a member that cycles through the given responses. */
-  private static ClusterApi.MemberList afterElection(Duration timeout, String... surveys) {
+  private static MemberApi.MemberList afterElection(Duration timeout, String... surveys) {
     Iterator<String> responses = Iterators.cycle(surveys);
     try (ScriptedMember member =
             ScriptedMember.start(request -> ScriptedMember.json(request, 200, responses.next()));

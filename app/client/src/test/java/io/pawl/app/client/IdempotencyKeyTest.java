@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import io.pawl.app.client.WriteResult.Written;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;

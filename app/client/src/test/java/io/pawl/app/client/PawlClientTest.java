@@ -8,17 +8,17 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.app.api.Condition;
 import io.pawl.app.api.ValueApi;
 import io.pawl.app.api.error.AccessError;
-import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.api.error.KvError;
-import io.pawl.app.api.error.RequestError;
-import io.pawl.app.api.tls.Credentials;
-import io.pawl.app.api.tls.TestCa;
 import io.pawl.app.client.PawlClient.Value;
 import io.pawl.app.client.WriteResult.Written;
+import io.pawl.app.protocol.error.RequestError;
+import io.pawl.app.protocol.tls.Credentials;
+import io.pawl.app.protocol.tls.TestCa;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.peers.ClusterError;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.SocketException;
@@ -176,7 +176,7 @@ class PawlClientTest {
   void every_denied_request_throws() {
     try (ScriptedMember member =
             ScriptedMember.start(
-                request -> ScriptedMember.problem(request, 403, AccessError.NOT_PERMITTED));
+                request -> ScriptedMember.problem(request, 403, RequestError.NOT_PERMITTED));
         PawlClient pawl = PawlClient.connect(member.address())) {
       List<ThrowingCallable> calls =
           List.of(
@@ -296,7 +296,7 @@ class PawlClientTest {
                   } else if (request.getRequestURI().getQuery().endsWith("from=0")) {
                     ScriptedMember.json(request, 200, "half");
                   } else {
-                    ScriptedMember.problem(request, 403, AccessError.NOT_PERMITTED);
+                    ScriptedMember.problem(request, 403, RequestError.NOT_PERMITTED);
                   }
                 });
         PawlClient pawl = PawlClient.connect(member.address())) {

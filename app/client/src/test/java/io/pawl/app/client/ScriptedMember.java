@@ -6,7 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
-import io.pawl.app.api.Api;
+import io.pawl.app.protocol.Problem;
 import io.pawl.domain.fault.Sentinel;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -123,7 +123,7 @@ public final class ScriptedMember implements AutoCloseable {
 
   public static void problem(HttpExchange request, int status, Sentinel sentinel)
       throws IOException {
-    request.getResponseHeaders().set("Content-Type", Api.PROBLEM_TYPE);
+    request.getResponseHeaders().set("Content-Type", Problem.MEDIA_TYPE);
     json(
         request,
         status,

@@ -4,11 +4,11 @@ package io.pawl.app.kek;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.CharMatcher;
-import io.pawl.app.api.tls.Credentials;
+import io.pawl.app.protocol.tls.Credentials;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.Kek;
-import io.pawl.ports.KekReplacement;
-import io.pawl.ports.error.KekError;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.kek.KekError;
+import io.pawl.ports.kek.KekReplacement;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,10 +6,10 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
-import io.pawl.app.api.json.Json;
-import io.pawl.app.api.tls.Credentials;
+import io.pawl.app.protocol.json.Json;
+import io.pawl.app.protocol.tls.Credentials;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.error.KekError;
+import io.pawl.ports.kek.KekError;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.net.http.HttpClient;

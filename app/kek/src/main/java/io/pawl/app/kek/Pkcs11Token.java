@@ -3,7 +3,7 @@ package io.pawl.app.kek;
 
 import com.google.common.base.Throwables;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.error.KekError;
+import io.pawl.ports.kek.KekError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ package io.pawl.app.kek;
 import static java.util.Objects.requireNonNull;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.error.KekError;
+import io.pawl.ports.kek.KekError;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -3,7 +3,7 @@ package io.pawl.app.kek;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.ports.Kek;
+import io.pawl.ports.kek.Kek;
 import io.pawl.ports.testkit.KekContract;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,7 +3,7 @@ package io.pawl.app.infra;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.pawl.app.api.error.RequestError;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.server.pipeline.Account;
 import io.pawl.domain.fault.Fault;
 import java.time.Duration;

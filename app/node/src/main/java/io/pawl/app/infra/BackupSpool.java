@@ -3,13 +3,13 @@ package io.pawl.app.infra;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.app.api.DiskSpace;
-import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.server.service.cluster.BackupService;
 import io.pawl.app.server.state.restore.RestoreTable;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.peers.DiskSpace;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;

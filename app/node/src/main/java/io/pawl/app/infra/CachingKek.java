@@ -5,7 +5,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretBytes;
-import io.pawl.ports.Kek;
+import io.pawl.ports.kek.Kek;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

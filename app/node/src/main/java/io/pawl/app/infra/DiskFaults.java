@@ -2,7 +2,7 @@
 package io.pawl.app.infra;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.error.StoreError;
+import io.pawl.ports.store.StoreError;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -2,8 +2,8 @@
 package io.pawl.app.infra;
 
 import com.google.common.collect.ImmutableList;
-import io.pawl.ports.WriterRegistryStore.Engine;
-import io.pawl.ports.error.StoreError;
+import io.pawl.ports.store.StoreError;
+import io.pawl.ports.store.WriterRegistryStore.Engine;
 import java.util.List;
 import java.util.ServiceLoader;
 

@@ -2,8 +2,8 @@
 package io.pawl.app.infra;
 
 import com.google.common.io.MoreFiles;
-import io.pawl.app.api.error.ClusterError;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.peers.ClusterError;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;

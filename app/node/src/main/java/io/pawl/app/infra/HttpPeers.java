@@ -3,23 +3,24 @@ package io.pawl.app.infra;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.pawl.app.api.ClusterApi;
-import io.pawl.app.api.KeyApi;
-import io.pawl.app.api.MemberStatus;
-import io.pawl.app.api.Problems;
-import io.pawl.app.api.json.Json;
-import io.pawl.app.api.tls.Handshakes;
-import io.pawl.app.server.ports.Peers;
+import io.pawl.app.protocol.MemberApi;
+import io.pawl.app.protocol.Problem;
+import io.pawl.app.protocol.json.Json;
+import io.pawl.app.protocol.tls.Handshakes;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
-import io.pawl.ports.Member;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Peers;
+import io.pawl.ports.peers.Promise;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Collection;
@@ -98,16 +99,16 @@ public final class HttpPeers implements Peers {
 
   private CompletableFuture<MemberStatus> status(String address) {
     return send(
-            () -> to(address, "/v1/status?suspended=true", STATUS_TIMEOUT), ClusterApi.Member.class)
-        .thenApply(ClusterApi.Member::toStatus);
+            () -> to(address, "/v1/status?suspended=true", STATUS_TIMEOUT), MemberApi.Member.class)
+        .thenApply(MemberApi.Member::toStatus);
   }
 
   @Override
   public CompletableFuture<Optional<Long>> digest(Member member, long index) {
     return send(
             () -> to(member.clientAddress(), "/v1/digest?index=" + index, STATUS_TIMEOUT),
-            ClusterApi.Digest.class)
-        .thenApply(ClusterApi.Digest::digest);
+            MemberApi.Digest.class)
+        .thenApply(MemberApi.Digest::digest);
   }
 
   @Override
@@ -115,43 +116,43 @@ public final class HttpPeers implements Peers {
     String target = "/v1/compaction?member=" + URLEncoder.encode(member.id(), UTF_8);
     return send(
         () -> to(member.clientAddress(), target, COMPACTION_TIMEOUT).POST(BodyPublishers.noBody()),
-        ClusterApi.Compacted.class);
+        MemberApi.Compacted.class);
   }
 
   @Override
   public CompletableFuture<Boolean> needsKey(Member member, DekId key) {
     String target =
         "/v1/keys/needed?key=" + key + "&member=" + URLEncoder.encode(member.id(), UTF_8);
-    return send(() -> to(member.clientAddress(), target, LOG_SCAN_TIMEOUT), KeyApi.Needed.class)
-        .thenApply(KeyApi.Needed::needed);
+    return send(() -> to(member.clientAddress(), target, LOG_SCAN_TIMEOUT), MemberApi.Needed.class)
+        .thenApply(MemberApi.Needed::needed);
   }
 
-  public CompletableFuture<ClusterApi.MemberList> members(String address) {
-    return send(() -> to(address, "/v1/members", CLUSTER_TIMEOUT), ClusterApi.MemberList.class);
+  public CompletableFuture<MemberApi.MemberList> members(String address) {
+    return send(() -> to(address, "/v1/members", CLUSTER_TIMEOUT), MemberApi.MemberList.class);
   }
 
   public CompletableFuture<Optional<KeyRing>> keyRing(String address) {
-    return send(() -> to(address, "/v1/keys/ring", CLUSTER_TIMEOUT), KeyApi.Ring.class)
+    return send(() -> to(address, "/v1/keys/ring", CLUSTER_TIMEOUT), MemberApi.Ring.class)
         .thenApply(response -> response.ring().map(it -> KeyRingCodec.decode(it).orElseThrow()));
   }
 
-  public CompletableFuture<ClusterApi.JoinResponse> join(
-      String address, ClusterApi.JoinRequest node) {
+  public CompletableFuture<MemberApi.JoinResponse> join(
+      String address, MemberApi.JoinRequest node) {
     return send(
         () ->
             to(address, "/v1/members", CLUSTER_TIMEOUT)
                 .POST(BodyPublishers.ofString(Json.write(node))),
-        ClusterApi.JoinResponse.class);
+        MemberApi.JoinResponse.class);
   }
 
   /** Waits until the other node has stopped its member, and has read its log. */
-  public CompletableFuture<ClusterApi.Promise> requestPromise(
-      Member member, ClusterApi.PromiseRequest request) {
+  public CompletableFuture<Promise> requestPromise(
+      Member member, MemberApi.PromiseRequest request) {
     return send(
         () ->
             to(member.clientAddress(), "/v1/cluster/promise", LOG_SCAN_TIMEOUT)
                 .POST(BodyPublishers.ofString(Json.write(request))),
-        ClusterApi.Promise.class);
+        Promise.class);
   }
 
   @Override
@@ -179,8 +180,15 @@ public final class HttpPeers implements Peers {
     Duration backstop = built.timeout().orElseThrow().plus(CONNECT_TIMEOUT);
     return http.sendAsync(built, BodyHandlers.ofByteArray())
         .whenComplete((response, failure) -> logRefusal(built.uri().getAuthority(), failure))
-        .thenApply(response -> Problems.bodyOrThrow(type, response))
+        .thenApply(response -> bodyOrThrow(type, response))
         .orTimeout(backstop.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  private static <T extends Record> T bodyOrThrow(Class<T> type, HttpResponse<byte[]> response) {
+    if (response.statusCode() != 200) {
+      throw Problem.faultOf(response, Problem.NODE_SENTINELS);
+    }
+    return Json.readResponse(response.body(), type);
   }
 
   /** Callers treat such a peer as unreachable. The server log limits the repeats. */

@@ -4,7 +4,7 @@ package io.pawl.app.infra;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretBytes;
-import io.pawl.ports.Kek;
+import io.pawl.ports.kek.Kek;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.snapshots.Unit;
 import java.util.List;

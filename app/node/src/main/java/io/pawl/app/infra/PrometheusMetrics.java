@@ -4,11 +4,11 @@ package io.pawl.app.infra;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.groupingBy;
 
-import io.pawl.app.api.json.Json;
-import io.pawl.app.api.tls.Credentials;
+import io.pawl.app.protocol.json.Json;
+import io.pawl.app.protocol.tls.Credentials;
 import io.pawl.app.repair.Scrubber;
 import io.pawl.app.server.ports.Metrics;
-import io.pawl.ports.Kek;
+import io.pawl.ports.kek.Kek;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;

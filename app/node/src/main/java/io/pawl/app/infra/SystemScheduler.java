@@ -2,7 +2,7 @@
 package io.pawl.app.infra;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.ports.Scheduler;
+import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;

@@ -3,6 +3,7 @@ package io.pawl.app.node;
 
 import io.pawl.app.server.spi.Feature;
 import io.pawl.domain.machine.Catalog;
+import io.pawl.ports.log.LogEngine;
 import java.util.List;
 
 /**

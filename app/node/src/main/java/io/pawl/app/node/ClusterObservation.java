@@ -6,13 +6,13 @@ import static java.util.stream.Collectors.toMap;
 
 import com.google.common.collect.Streams;
 import com.google.errorprone.annotations.FormatMethod;
-import io.pawl.app.api.MemberStatus;
-import io.pawl.app.api.json.Json;
-import io.pawl.app.server.service.cluster.ClusterView.Report;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.log.ClusterVersion;
-import io.pawl.ports.Member;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Report;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

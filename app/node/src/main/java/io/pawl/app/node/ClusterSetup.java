@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node;
 
-import io.pawl.app.api.ClusterApi;
-import io.pawl.app.api.MemberStatus;
-import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.node.lifecycle.Event;
 import io.pawl.app.node.lifecycle.Lifecycle;
 import io.pawl.app.node.lifecycle.NodeState;
 import io.pawl.app.node.lifecycle.Platform;
 import io.pawl.app.node.lifecycle.Survey;
+import io.pawl.app.protocol.MemberApi;
 import io.pawl.app.server.service.cluster.InitService;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
@@ -16,6 +14,9 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Promise;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -58,7 +59,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
   }
 
   @Override
-  public ClusterApi.Promise leave(ClusterId cluster, NodeName recoverer) {
+  public Promise leave(ClusterId cluster, NodeName recoverer) {
     // Respond at once, because two nodes that recover together would wait for each other.
     NodeState state = supervisor.lifecycle().state();
     if (state instanceof NodeState.Replaying || state instanceof NodeState.Fencing) {
@@ -92,10 +93,10 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
             .requireNotRecovered();
     // Each running member judges by its own configuration, which may be newer than this node's.
     for (MemberStatus running : survey.reachable().filter(it -> !it.isSuspended()).toList()) {
-      List<ClusterApi.Member> members =
+      List<MemberApi.Member> members =
           node.peers()
               .members(running.member().clientAddress())
-              .thenApply(ClusterApi.MemberList::members)
+              .thenApply(MemberApi.MemberList::members)
               .exceptionally(unreachable -> List.of())
               .join();
       throwIfPresent(

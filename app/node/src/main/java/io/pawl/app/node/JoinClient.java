@@ -2,20 +2,20 @@
 package io.pawl.app.node;
 
 import com.google.common.base.Throwables;
-import io.pawl.app.api.ClusterApi;
-import io.pawl.app.api.MemberStatus;
-import io.pawl.app.api.error.ClusterError;
-import io.pawl.app.api.error.RequestError;
 import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.app.node.lifecycle.Survey;
-import io.pawl.app.replica.UnwrappedKeys;
+import io.pawl.app.protocol.MemberApi;
+import io.pawl.app.protocol.error.RequestError;
+import io.pawl.app.replica.keys.UnwrappedKeys;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.seal.Keystore;
-import io.pawl.ports.Member;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.peers.MemberStatus;
 import java.net.ConnectException;
 import java.net.http.HttpTimeoutException;
 import java.util.ArrayList;
@@ -113,8 +113,8 @@ record JoinClient(NodeResources node) {
    */
   long requestJoin(RunningMember replica, MemberIdentity identity, List<Member> formerPeers) {
     Member self = replica.self();
-    ClusterApi.JoinRequest request =
-        new ClusterApi.JoinRequest(
+    MemberApi.JoinRequest request =
+        new MemberApi.JoinRequest(
             identity.cluster(),
             self.id(),
             self.clientAddress(),
@@ -167,7 +167,7 @@ record JoinClient(NodeResources node) {
    * quorum that commits a removal is enough for that. A single report is not, because it may come
    * from a member that was rewound to an old configuration.
    */
-  private boolean isRemoved(RunningMember replica, ClusterApi.JoinRequest request) {
+  private boolean isRemoved(RunningMember replica, MemberApi.JoinRequest request) {
     List<Member> members = replica.log().members();
     List<CompletableFuture<Boolean>> responses =
         members.stream()
@@ -179,7 +179,7 @@ record JoinClient(NodeResources node) {
   }
 
   /** Another member at the peer's address does not count, because it may have joined a fork. */
-  private CompletableFuture<Boolean> confirmsRemoval(Member peer, ClusterApi.JoinRequest request) {
+  private CompletableFuture<Boolean> confirmsRemoval(Member peer, MemberApi.JoinRequest request) {
     return node.peers()
         .status(peer)
         .thenCompose(

@@ -2,16 +2,17 @@
 package io.pawl.app.node;
 
 import com.google.common.base.Throwables;
-import io.pawl.app.api.ClusterApi;
 import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.app.node.lifecycle.Platform;
+import io.pawl.app.protocol.MemberApi;
 import io.pawl.app.repair.Damage;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.State;
-import io.pawl.ports.LogSummary;
-import io.pawl.ports.Member;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.LogSummary;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.Promise;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -129,8 +130,8 @@ final class LocalPlatform implements Platform {
   }
 
   @Override
-  public Optional<ClusterApi.Promise> requestPromise(Member peer, ClusterId cluster) {
-    var request = new ClusterApi.PromiseRequest(cluster.toString(), node.settings().name().value());
+  public Optional<Promise> requestPromise(Member peer, ClusterId cluster) {
+    var request = new MemberApi.PromiseRequest(cluster.toString(), node.settings().name().value());
     try {
       return Optional.of(node.peers().requestPromise(peer, request).join())
           .filter(promise -> promise.id().equals(peer.id()));

@@ -3,7 +3,8 @@ package io.pawl.app.node;
 
 import com.google.common.io.MoreFiles;
 import io.pawl.app.node.lifecycle.MemberIdentity;
-import io.pawl.ports.LogFiles;
+import io.pawl.ports.log.LogEngine;
+import io.pawl.ports.log.LogFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;

@@ -3,16 +3,16 @@ package io.pawl.app.node;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.node.lifecycle.MemberIdentity;
-import io.pawl.app.replica.EncryptedStore;
-import io.pawl.app.replica.KeyGenerator;
-import io.pawl.app.replica.RaftCipher;
-import io.pawl.app.replica.SnapshotFile;
-import io.pawl.app.replica.UnwrappedKeys;
+import io.pawl.app.replica.keys.KeyGenerator;
+import io.pawl.app.replica.keys.RaftCipher;
+import io.pawl.app.replica.keys.UnwrappedKeys;
+import io.pawl.app.replica.snapshot.SnapshotFile;
+import io.pawl.app.replica.store.EncryptedStore;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.seal.Keystore;
-import io.pawl.ports.error.KekError;
-import io.pawl.ports.error.StoreError;
+import io.pawl.ports.kek.KekError;
+import io.pawl.ports.store.StoreError;
 
 /**
  * Opens the store of a member that is about to run. A store that does not open is discarded only

@@ -3,8 +3,6 @@ package io.pawl.app.node;
 
 import static java.util.stream.Collectors.joining;
 
-import io.pawl.app.api.MemberStatus;
-import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.node.lifecycle.Event;
 import io.pawl.app.node.lifecycle.Interpreter;
 import io.pawl.app.node.lifecycle.Lifecycle;
@@ -12,10 +10,12 @@ import io.pawl.app.node.lifecycle.NodeState;
 import io.pawl.app.node.lifecycle.Survey;
 import io.pawl.app.node.lifecycle.Suspension;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.Member;
-import io.pawl.ports.MemberRole;
-import io.pawl.ports.error.KekError;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.kek.KekError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.peers.MemberStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

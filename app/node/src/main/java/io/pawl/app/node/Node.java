@@ -2,9 +2,6 @@
 package io.pawl.app.node;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.app.api.error.RequestError;
-import io.pawl.app.api.tls.MemberCredentials;
-import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.backup.ScheduledBackups;
 import io.pawl.app.infra.AuditDestination;
 import io.pawl.app.infra.CachingKek;
@@ -14,6 +11,9 @@ import io.pawl.app.infra.HttpPeers;
 import io.pawl.app.infra.PrometheusMetrics;
 import io.pawl.app.infra.SystemScheduler;
 import io.pawl.app.kek.KekSource;
+import io.pawl.app.protocol.error.RequestError;
+import io.pawl.app.protocol.tls.MemberCredentials;
+import io.pawl.app.protocol.tls.TlsFiles;
 import io.pawl.app.repair.DiagnosingEngine;
 import io.pawl.app.server.http.HttpServer;
 import io.pawl.app.server.pipeline.Authenticator;
@@ -22,7 +22,7 @@ import io.pawl.app.server.pipeline.clock.TrustedClock;
 import io.pawl.app.server.ports.AuditLog;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.row.OrderedBytes;
-import io.pawl.ports.error.KekError;
+import io.pawl.ports.kek.KekError;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.SystemEntropy;
 import java.net.InetSocketAddress;

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
-import io.pawl.app.api.error.RequestError;
-import io.pawl.app.api.json.Json;
 import io.pawl.app.node.lifecycle.MemberIdentity;
+import io.pawl.app.protocol.error.RequestError;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 

@@ -4,13 +4,13 @@ package io.pawl.app.node;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.net.HostAndPort;
-import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.backup.BackupSchedule;
 import io.pawl.app.infra.AuditDestination;
 import io.pawl.app.kek.KekSource;
+import io.pawl.app.protocol.tls.TlsFiles;
 import io.pawl.app.server.http.OriginCheck;
 import io.pawl.domain.writer.NodeName;
-import io.pawl.ports.Member;
+import io.pawl.ports.log.Member;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;

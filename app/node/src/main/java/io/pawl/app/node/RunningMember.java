@@ -5,19 +5,17 @@ import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterables;
-import io.pawl.app.api.MemberStatus;
-import io.pawl.app.api.RowCount;
 import io.pawl.app.backup.ScheduledBackups;
 import io.pawl.app.console.ConsoleFiles;
 import io.pawl.app.infra.BackupSpool;
 import io.pawl.app.node.lifecycle.Lifecycle;
 import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.app.repair.Scrubber;
-import io.pawl.app.replica.CachedStore;
-import io.pawl.app.replica.EncryptedStore;
-import io.pawl.app.replica.MonitoredStore;
 import io.pawl.app.replica.Replica;
-import io.pawl.app.replica.SnapshotFile;
+import io.pawl.app.replica.snapshot.SnapshotFile;
+import io.pawl.app.replica.store.CachedStore;
+import io.pawl.app.replica.store.EncryptedStore;
+import io.pawl.app.replica.store.MonitoredStore;
 import io.pawl.app.server.Server;
 import io.pawl.app.server.http.Router;
 import io.pawl.app.server.service.cluster.CapacityCheck;
@@ -31,10 +29,14 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
-import io.pawl.ports.Member;
-import io.pawl.ports.MemberRole;
-import io.pawl.ports.ReplicatedLog;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogEngine;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.log.ReplicatedLog;
+import io.pawl.ports.log.RunningLog;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.RowCount;
 import io.pawl.ports.support.ResourceStack;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,7 +65,7 @@ final class RunningMember implements AutoCloseable {
   private final MonitoredStore monitored;
   private final CapacityCheck capacity;
   private final Replica replica;
-  private final ReplicatedLog log;
+  private final RunningLog log;
   private final Server server;
   private final Router router;
   private volatile Optional<ClusterId> originalCluster = Optional.empty();
@@ -176,7 +178,7 @@ final class RunningMember implements AutoCloseable {
         node.directory().version()::raiseTo);
   }
 
-  private ReplicatedLog startLog(Replica.LogContext context) {
+  private RunningLog startLog(Replica.LogContext context) {
     LogEngine.Settings settings =
         new LogEngine.Settings(
             self,
@@ -296,7 +298,7 @@ final class RunningMember implements AutoCloseable {
     return self;
   }
 
-  ReplicatedLog log() {
+  RunningLog log() {
     return log;
   }
 

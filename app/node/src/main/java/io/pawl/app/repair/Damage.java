@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.repair;
 
-import io.pawl.app.api.error.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.ports.error.LogError;
-import io.pawl.ports.error.StoreError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.store.StoreError;
 import java.util.Set;
 
 /**

@@ -8,8 +8,8 @@ import com.google.common.util.concurrent.RateLimiter;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.ReplicatedLog;
-import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.log.LogMaintenance;
+import io.pawl.ports.store.WriterRegistryStore;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executors;
@@ -39,7 +39,7 @@ public final class Scrubber implements AutoCloseable {
   }
 
   private final WriterRegistryStore store;
-  private final ReplicatedLog log;
+  private final LogMaintenance log;
   private final Consumer<Outcome> onOutcome;
   private final Consumer<Fault> onDamage;
   private final RateLimiter limiter = RateLimiter.create(BYTES_PER_SECOND);
@@ -55,7 +55,7 @@ public final class Scrubber implements AutoCloseable {
    */
   public Scrubber(
       WriterRegistryStore store,
-      ReplicatedLog log,
+      LogMaintenance log,
       Consumer<Outcome> onOutcome,
       Consumer<Fault> onDamage) {
     this.store = store;

@@ -4,8 +4,8 @@ package io.pawl.app.infra;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.app.api.DiskSpace;
 import io.pawl.app.server.ScriptedFollower;
+import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;

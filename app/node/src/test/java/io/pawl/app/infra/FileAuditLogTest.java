@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import com.google.common.util.concurrent.MoreExecutors;
-import io.pawl.app.api.json.Json;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.app.server.state.policy.Principal;
 import io.pawl.ports.testkit.Deadline;

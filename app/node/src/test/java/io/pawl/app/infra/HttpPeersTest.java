@@ -3,7 +3,7 @@ package io.pawl.app.infra;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.ports.Member;
+import io.pawl.ports.log.Member;
 import org.junit.jupiter.api.Test;
 
 final class HttpPeersTest {

@@ -5,6 +5,12 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.base.Throwables;
+import io.pawl.app.replica.jobs.Threads;
+import io.pawl.app.replica.keys.KeyGenerator;
+import io.pawl.app.replica.keys.RaftCipher;
+import io.pawl.app.replica.keys.StorageCipher;
+import io.pawl.app.replica.keys.UnwrappedKeys;
+import io.pawl.app.replica.keys.WriterSessions;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
@@ -20,15 +26,15 @@ import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.NodeName;
-import io.pawl.ports.Applier;
-import io.pawl.ports.Entropy;
-import io.pawl.ports.Kek;
-import io.pawl.ports.LogCipher;
-import io.pawl.ports.MemberRole;
-import io.pawl.ports.ReplicatedLog;
-import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.log.Applier;
+import io.pawl.ports.log.LogCipher;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.log.RunningLog;
+import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.ResourceStack;
+import io.pawl.ports.system.Entropy;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -57,7 +63,7 @@ public final class Replica implements AutoCloseable {
   private final KeyGenerator generator;
   private final StoreApplier applier;
   private final RaftCipher raftCipher;
-  private final ReplicatedLog log;
+  private final RunningLog log;
   private final WriterSessions sessions;
 
   /**
@@ -106,7 +112,7 @@ public final class Replica implements AutoCloseable {
    * @throws Fault if the keys cannot be unwrapped, or the log cannot start
    */
   public static Replica open(
-      Settings settings, WriterRegistryStore store, Function<LogContext, ReplicatedLog> startLog) {
+      Settings settings, WriterRegistryStore store, Function<LogContext, RunningLog> startLog) {
     ResourceStack closeables = new ResourceStack();
     try {
       return new Replica(settings, closeables.add(store), startLog, closeables);
@@ -119,7 +125,7 @@ public final class Replica implements AutoCloseable {
   private Replica(
       Settings settings,
       WriterRegistryStore store,
-      Function<LogContext, ReplicatedLog> startLog,
+      Function<LogContext, RunningLog> startLog,
       ResourceStack closeables) {
     this.closeables = closeables;
     entropy = settings.entropy();
@@ -255,7 +261,7 @@ public final class Replica implements AutoCloseable {
     return stored;
   }
 
-  public ReplicatedLog log() {
+  public RunningLog log() {
     return log;
   }
 

@@ -3,6 +3,9 @@ package io.pawl.app.replica;
 
 import static java.util.Objects.requireNonNull;
 
+import io.pawl.app.replica.snapshot.KeyUnwrapper;
+import io.pawl.app.replica.snapshot.SnapshotFile;
+import io.pawl.app.replica.store.BatchWriter;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.AppliedEntry;
@@ -19,9 +22,9 @@ import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.Applier;
-import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.Applier;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.store.WriterRegistryStore;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

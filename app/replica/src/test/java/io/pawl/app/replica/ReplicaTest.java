@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.reflect.Reflection;
+import io.pawl.app.replica.jobs.Threads;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -20,13 +21,13 @@ import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.Entropy;
-import io.pawl.ports.Kek;
-import io.pawl.ports.Member;
-import io.pawl.ports.ReplicatedLog;
-import io.pawl.ports.error.KekError;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.kek.KekError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.support.SystemEntropy;
+import io.pawl.ports.system.Entropy;
 import io.pawl.ports.testkit.InMemoryCluster;
 import io.pawl.ports.testkit.InMemoryKek;
 import io.pawl.ports.testkit.InMemoryStore;
@@ -140,9 +141,9 @@ final class ReplicaTest {
   }
 
   /** Advances the virtual time until each call has completed, which a blocked caller cannot do. */
-  private ReplicatedLog synchronous(ReplicatedLog log) {
+  private RunningLog synchronous(RunningLog log) {
     return Reflection.newProxy(
-        ReplicatedLog.class,
+        RunningLog.class,
         (proxy, method, arguments) -> {
           Object result = method.invoke(log, arguments);
           return result instanceof CompletableFuture<?> future

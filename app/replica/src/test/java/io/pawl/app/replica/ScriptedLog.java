@@ -14,11 +14,11 @@ import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.ports.Applier;
-import io.pawl.ports.Member;
-import io.pawl.ports.MemberRole;
-import io.pawl.ports.ReplicatedLog;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.Applier;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ import java.util.function.IntConsumer;
  * A follower's log, for tests of one exact interleaving. It lags as much as the contract allows: it
  * applies what the leader has committed only when it passes a read barrier.
  */
-public class ScriptedLog implements ReplicatedLog {
+public class ScriptedLog implements RunningLog {
   protected static final Member SELF = new Member("n1-1", "127.0.0.1:1", "127.0.0.1:2");
 
   /** Proposals take no virtual time, so an endless retry would hang instead of timing out. */
@@ -59,7 +59,7 @@ public class ScriptedLog implements ReplicatedLog {
   }
 
   /** Attaches the follower's state machine. Until then, only the leader has one. */
-  protected final ReplicatedLog deliverTo(Applier follower) {
+  protected final RunningLog deliverTo(Applier follower) {
     applier = follower;
     return this;
   }

@@ -2,6 +2,7 @@
 package io.pawl.app.replica;
 
 import com.google.common.collect.Maps;
+import io.pawl.app.replica.store.EncryptedEngine;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
@@ -20,11 +21,11 @@ import io.pawl.domain.row.Table;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.Entropy;
-import io.pawl.ports.Kek;
-import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.WriterRegistryStore.Engine;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.store.WriterRegistryStore;
+import io.pawl.ports.store.WriterRegistryStore.Engine;
 import io.pawl.ports.support.SystemEntropy;
+import io.pawl.ports.system.Entropy;
 import io.pawl.ports.testkit.InMemoryKek;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.io.IOException;
@@ -40,18 +41,18 @@ import java.util.TreeMap;
 /** Builds replicated states whose keys a KEK can unwrap, without a log. */
 public final class TestStates {
   public static final ClusterId CLUSTER = new ClusterId(1, 2);
-  static final Catalog CATALOG = new Catalog(List.of(new RegistrySlice()));
-  static final Kek KEK = new InMemoryKek(1);
-  static final Entropy ENTROPY = new SystemEntropy();
+  public static final Catalog CATALOG = new Catalog(List.of(new RegistrySlice()));
+  public static final Kek KEK = new InMemoryKek(1);
+  public static final Entropy ENTROPY = new SystemEntropy();
 
   private TestStates() {}
 
   /** Opens an in-memory store as a member would open the files of an engine. */
-  static WriterRegistryStore open(WriterRegistryStore disk, Kek kek) {
+  public static WriterRegistryStore open(WriterRegistryStore disk, Kek kek) {
     return open(disk, CATALOG, kek);
   }
 
-  static WriterRegistryStore open(WriterRegistryStore disk, Catalog catalog, Kek kek) {
+  public static WriterRegistryStore open(WriterRegistryStore disk, Catalog catalog, Kek kek) {
     try {
       Path home = Files.createTempDirectory("pawl-store");
       try {
@@ -88,13 +89,13 @@ public final class TestStates {
   }
 
   /** A catalog in which the tables with these prefixes have secret keys. */
-  static Catalog catalogHiding(Set<String> prefixes) {
+  public static Catalog catalogHiding(Set<String> prefixes) {
     List<Table> tables =
         prefixes.stream().map(Bytes::utf8).map(Table::index).map(Table::withSecretKeys).toList();
     return new Catalog(List.of(schema -> schema.tables(tables)));
   }
 
-  static StoreApplier bootstrap(WriterRegistryStore store) {
+  public static StoreApplier bootstrap(WriterRegistryStore store) {
     return bootstrap(CATALOG, store, KEK);
   }
 
@@ -119,14 +120,14 @@ public final class TestStates {
     var unused = applier.apply(new LogPosition(1, index), List.of(proposal)).get(0).orThrow();
   }
 
-  static WrappedKey newKey(Kek kek, long id, Purpose purpose) {
+  public static WrappedKey newKey(Kek kek, long id, Purpose purpose) {
     KeyBinding binding = new KeyBinding(CLUSTER, new DekId(id), purpose);
     try (SecretBytes key = SecretBytes.filledBy(ENTROPY::fill)) {
       return new WrappedKey(binding.id(), kek.wrap(binding, key));
     }
   }
 
-  static Map<Bytes, Bytes> rows(OrderedBytes store) {
+  public static Map<Bytes, Bytes> rows(OrderedBytes store) {
     Map<Bytes, Bytes> rows = new TreeMap<>();
     store.scan(Bytes.EMPTY, (key, row) -> rows.put(key, row) == null);
     return rows;

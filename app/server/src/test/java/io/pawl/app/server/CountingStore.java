@@ -2,7 +2,7 @@
 package io.pawl.app.server;
 
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.util.Map;
 import java.util.Optional;

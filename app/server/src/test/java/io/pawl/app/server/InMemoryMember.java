@@ -2,9 +2,6 @@
 package io.pawl.app.server;
 
 import com.google.common.reflect.Reflection;
-import io.pawl.app.api.DiskSpace;
-import io.pawl.app.api.MemberStatus;
-import io.pawl.app.api.RowCount;
 import io.pawl.app.replica.Replica;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.replica.TestStates;
@@ -21,7 +18,6 @@ import io.pawl.app.server.pipeline.clock.ClockComparison;
 import io.pawl.app.server.pipeline.clock.TrustedClock;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.app.server.ports.Metrics;
-import io.pawl.app.server.ports.Peers;
 import io.pawl.app.server.service.access.AccessService;
 import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.service.cluster.BackupService;
@@ -38,13 +34,17 @@ import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.row.OrderedBytes;
-import io.pawl.ports.Applier;
-import io.pawl.ports.Entropy;
-import io.pawl.ports.Member;
-import io.pawl.ports.ReplicatedLog;
-import io.pawl.ports.Scheduler;
-import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.error.StoreError;
+import io.pawl.ports.log.Applier;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RunningLog;
+import io.pawl.ports.peers.DiskSpace;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Peers;
+import io.pawl.ports.peers.RowCount;
+import io.pawl.ports.store.StoreError;
+import io.pawl.ports.store.WriterRegistryStore;
+import io.pawl.ports.system.Entropy;
+import io.pawl.ports.system.Scheduler;
 import io.pawl.ports.testkit.InMemoryKek;
 import java.net.ConnectException;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ public final class InMemoryMember {
       List<Feature> features,
       Member self,
       WriterRegistryStore store,
-      Function<Applier, ReplicatedLog> startLog,
+      Function<Applier, RunningLog> startLog,
       Scheduler scheduler,
       Entropy entropy) {
     Catalog catalog = Server.catalogOf(features);
@@ -136,7 +136,7 @@ public final class InMemoryMember {
         });
   }
 
-  private MemberStatus status(Member self, ReplicatedLog log) {
+  private MemberStatus status(Member self, RunningLog log) {
     return new MemberStatus(
         self,
         CLUSTER,

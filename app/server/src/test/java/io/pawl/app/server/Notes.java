@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server;
 
-import io.pawl.app.replica.StorageCipher;
+import io.pawl.app.replica.keys.StorageCipher;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.spi.Feature;

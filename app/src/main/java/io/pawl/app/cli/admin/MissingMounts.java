@@ -3,9 +3,9 @@ package io.pawl.app.cli.admin;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.api.error.AccessError;
-import io.pawl.app.api.error.RequestError;
 import io.pawl.app.client.VaultApiClient;
 import io.pawl.app.client.VaultApiClient.Data;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,7 @@ final class MissingMounts {
     try {
       var unused = api.read("sys/internal/ui/mounts/" + path);
     } catch (Fault e) {
-      throw e.sentinel() == AccessError.NOT_PERMITTED
+      throw e.sentinel() == RequestError.NOT_PERMITTED
           ? AccessError.MOUNT_UNKNOWN.fault(e, "No mount or login method serves %s.", path)
           : e;
     }

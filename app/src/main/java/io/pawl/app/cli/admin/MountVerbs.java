@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.admin;
 
-import io.pawl.app.api.error.AccessError;
 import io.pawl.app.cli.admin.Results.Changed;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
@@ -9,6 +8,7 @@ import io.pawl.app.cli.command.TextTable;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient;
 import io.pawl.app.client.VaultApiClient.Data;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +65,7 @@ final class MountVerbs {
       try {
         return api.read(table).orElse(Data.EMPTY);
       } catch (Fault e) {
-        if (e.sentinel() != AccessError.NOT_PERMITTED) {
+        if (e.sentinel() != RequestError.NOT_PERMITTED) {
           throw e;
         }
         return api.read("sys/internal/ui/mounts").orElse(Data.EMPTY).object(visibleSection);

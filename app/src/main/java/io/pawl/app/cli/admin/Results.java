@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.admin;
 
-import io.pawl.app.api.json.Json;
 import io.pawl.app.cli.command.TextTable;
+import io.pawl.app.protocol.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.admin;
 
-import io.pawl.app.api.error.AccessError;
-import io.pawl.app.api.error.RequestError;
 import io.pawl.app.cli.admin.Results.Changed;
 import io.pawl.app.cli.admin.Results.Description;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -100,7 +99,7 @@ final class Verbs {
         var unused = resource.read(api);
       } catch (Fault e) {
         // Continue if the read was denied or could not be audited: the deletion may still succeed.
-        if (e.sentinel() != AccessError.NOT_PERMITTED
+        if (e.sentinel() != RequestError.NOT_PERMITTED
             && e.sentinel() != RequestError.AUDIT_FAILED) {
           throw e;
         }

@@ -2,18 +2,18 @@
 package io.pawl.app.cli.command;
 
 import io.pawl.app.api.error.AccessError;
-import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.api.error.KvError;
-import io.pawl.app.api.error.RequestError;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.ports.error.StoreError;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.store.StoreError;
 import java.util.Map;
 
 /** Adds command-line hints to an error's remedy, which all clients share and so names no option. */
 public final class OptionHints {
   private static final Map<Sentinel, String> HINTS =
       Map.of(
-          AccessError.NOT_AUTHENTICATED,
+          RequestError.NOT_AUTHENTICATED,
           "If you are not logged in, run `pawl login`.",
           AccessError.TOKEN_UNKNOWN,
           "To log in, run `pawl login`, and unset PAWL_TOKEN if it is set.",

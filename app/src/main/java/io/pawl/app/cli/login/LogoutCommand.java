@@ -6,6 +6,7 @@ import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.SavedToken;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.io.IOException;
@@ -46,8 +47,8 @@ public final class LogoutCommand extends ClusterCommand {
                         "No token is saved for this address. Use the same --addr as for `pawl login`."));
     Optional<Sentinel> refusal = revoke(token);
     saved.delete(token);
-    if (refusal.equals(Optional.of(AccessError.NOT_PERMITTED))) {
-      throw AccessError.NOT_PERMITTED.fault(
+    if (refusal.equals(Optional.of(RequestError.NOT_PERMITTED))) {
+      throw RequestError.NOT_PERMITTED.fault(
           "The token was deleted here, but may not revoke itself. Ask an operator to revoke it.");
     }
     return Stream.of(new LoggedOut(refusal.isEmpty()));
@@ -59,7 +60,7 @@ public final class LogoutCommand extends ClusterCommand {
       pawl.vaultApi().write("auth/token/revoke-self", Map.of());
       return Optional.empty();
     } catch (Fault e) {
-      if (e.sentinel() == AccessError.NOT_PERMITTED || e.sentinel() == AccessError.TOKEN_UNKNOWN) {
+      if (e.sentinel() == RequestError.NOT_PERMITTED || e.sentinel() == AccessError.TOKEN_UNKNOWN) {
         return Optional.of(e.sentinel());
       }
       throw new Fault(

@@ -11,7 +11,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.pawl.app.api.error.LoginError;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.migrate;
 
-import io.pawl.app.api.error.AccessError;
 import io.pawl.app.cli.migrate.Finding.Status;
 import io.pawl.app.client.VaultApiClient.Data;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -69,7 +69,7 @@ public record Omissions(Pass pass, String mount) {
     try {
       listing.run();
     } catch (Fault e) {
-      if (e.sentinel() != AccessError.NOT_PERMITTED) {
+      if (e.sentinel() != RequestError.NOT_PERMITTED) {
         throw e;
       }
       pass.report(Status.SKIPPED, path, "Nothing here is copied, and the token may not list it.");

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.migrate;
 
-import io.pawl.app.api.error.RequestError;
 import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.migrate.Finding.Status;
 import io.pawl.app.client.VaultApiClient;
 import io.pawl.app.client.VaultApiClient.Data;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;

@@ -2,12 +2,12 @@
 package io.pawl.app.cli.offline;
 
 import io.pawl.adapters.ratis.stored.StoredLog;
-import io.pawl.app.api.error.RequestError;
 import io.pawl.app.kek.KekSource;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.seal.Envelope;
-import io.pawl.ports.error.KekError;
-import io.pawl.ports.error.StoreError;
+import io.pawl.ports.kek.KekError;
+import io.pawl.ports.store.StoreError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

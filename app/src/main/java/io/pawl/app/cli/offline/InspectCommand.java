@@ -2,11 +2,11 @@
 package io.pawl.app.cli.offline;
 
 import com.google.common.base.CharMatcher;
-import io.pawl.app.api.error.RequestError;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.kek.KekSource;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
 import java.io.IOException;
 import java.io.UncheckedIOException;

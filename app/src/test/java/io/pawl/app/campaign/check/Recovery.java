@@ -4,9 +4,9 @@ package io.pawl.app.campaign.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Stopwatch;
-import io.pawl.app.api.ClusterApi;
 import io.pawl.app.campaign.cluster.Machine;
 import io.pawl.app.campaign.cluster.Operator;
+import io.pawl.app.protocol.MemberApi;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -42,7 +42,7 @@ public record Recovery(Duration writable, Duration ready) {
   private static long highestTerm(List<Machine> members) {
     return members.stream()
         .map(member -> member.http().sendUntilServed("GET", "/v1/status", ""))
-        .mapToLong(status -> status.as(ClusterApi.Member.class).term().orElseThrow())
+        .mapToLong(status -> status.as(MemberApi.Member.class).term().orElseThrow())
         .max()
         .orElseThrow();
   }

@@ -11,7 +11,7 @@ import io.pawl.app.cli.offline.BackupCheck;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.kek.KekSource;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.Kek;
+import io.pawl.ports.kek.Kek;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.campaign.transition;
 
-import io.pawl.app.api.ClusterApi;
 import io.pawl.app.campaign.cluster.Testbed;
 import io.pawl.app.harness.TestHttpClient;
+import io.pawl.app.protocol.MemberApi;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.ports.testkit.Deadline;
 import java.time.Duration;
@@ -36,7 +36,7 @@ public record Upgrade(Testbed cluster) implements Transition {
           () ->
               member
                   .statusIfAvailable()
-                  .flatMap(ClusterApi.Member::clusterVersion)
+                  .flatMap(MemberApi.Member::clusterVersion)
                   .equals(expected));
     }
   }

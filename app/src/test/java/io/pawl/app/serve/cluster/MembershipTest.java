@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.net.HostAndPort;
-import io.pawl.app.api.ClusterApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestCluster.Kind;
 import io.pawl.app.harness.TestHttpClient;
+import io.pawl.app.protocol.MemberApi;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
@@ -270,6 +270,6 @@ final class MembershipTest {
     cluster.start(clone);
     Deadline.await(() -> "the clone exits", () -> !cluster.node(clone).isRunning());
     awaitChange("Starting a clone of a running member", 0, 1, 2, fourth, fifth, sixth);
-    assertThat(cluster.member(0).members()).extracting(ClusterApi.Member::state).containsOnly("up");
+    assertThat(cluster.member(0).members()).extracting(MemberApi.Member::state).containsOnly("up");
   }
 }

@@ -11,7 +11,7 @@ import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.replica.FileDamage;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.store.WriterRegistryStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,13 +4,13 @@ package io.pawl.app.serve.corruption;
 import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
 import io.pawl.app.replica.FileDamage;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.domain.fault.Fault;
+import io.pawl.ports.peers.ClusterError;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Splitter;
 import com.google.common.io.Resources;
 import com.google.common.net.UrlEscapers;
-import io.pawl.app.api.ClusterApi;
 import io.pawl.app.harness.TestNode;
+import io.pawl.app.protocol.MemberApi;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.store.WriterRegistryStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ final class SpuriousRepairTest {
   }
 
   /** A repair restarts the member, which is unready until it has been elected in a new term. */
-  private void assertNotRepairedSince(ClusterApi.Member before) {
+  private void assertNotRepairedSince(MemberApi.Member before) {
     assertThat(node.http().notReadyReason()).isEmpty();
     assertThat(node.http().status().term()).isEqualTo(before.term());
   }
@@ -79,7 +79,7 @@ final class SpuriousRepairTest {
           .forEach(names::add);
     }
     assertThat(names).contains("!!key");
-    ClusterApi.Member before = node.start().http().status();
+    MemberApi.Member before = node.start().http().status();
 
     for (String line : Resources.readLines(Resources.getResource("routes.txt"), UTF_8)) {
       if (!line.isBlank() && !line.startsWith("#")) {
@@ -117,7 +117,7 @@ final class SpuriousRepairTest {
       String key = keys(store).stream().filter(it -> it.startsWith(prefix)).findAny().orElseThrow();
       store.commit(Map.of(Bytes.wrap(key.getBytes(ISO_8859_1)), Optional.of(Bytes.ofHex("ff"))));
     }
-    ClusterApi.Member before = node.start().http().status();
+    MemberApi.Member before = node.start().http().status();
 
     assertThat(node.http().get("/v1/values/a").body()).contains(error);
 

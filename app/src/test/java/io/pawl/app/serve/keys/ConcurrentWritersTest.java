@@ -16,7 +16,7 @@ import io.pawl.domain.key.Purpose;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.seal.Envelope;
-import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.store.WriterRegistryStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -7,19 +7,19 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.pawl.adapters.ratis.stored.StoredEntry;
 import io.pawl.adapters.ratis.stored.StoredLog;
-import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.KeyApi;
-import io.pawl.app.api.error.ClusterError;
-import io.pawl.app.api.json.Json;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.LogFiles;
 import io.pawl.app.harness.TestCluster;
+import io.pawl.app.protocol.MemberApi;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
+import io.pawl.ports.peers.ClusterError;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -232,7 +232,7 @@ final class KeyRetirementTest {
 
   /** A member that cannot authenticate its log rejoins under a new id. */
   private List<String> memberIds() {
-    return pawl.cluster().members().stream().map(ClusterApi.Member::id).toList();
+    return pawl.cluster().members().stream().map(MemberApi.Member::id).toList();
   }
 
   private StoredLog logOf(int member) throws IOException {

@@ -6,13 +6,13 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
-import io.pawl.app.api.json.Json;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestNode;
 import io.pawl.app.harness.TransitLoad;
 import io.pawl.app.harness.TransitLoad.Sample;
 import io.pawl.app.harness.TransitLoad.Session;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import io.pawl.app.api.AccessApi;
-import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
+import io.pawl.app.protocol.tls.Credentials;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

@@ -4,12 +4,12 @@ package io.pawl.app.serve.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.net.HostAndPort;
-import io.pawl.app.api.json.Json;
 import io.pawl.app.cli.Output;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestCluster.Kind;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,10 +4,10 @@ package io.pawl.app.serve.operations;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.api.json.Json;
 import io.pawl.app.cli.Shell;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.URLEncoder;

@@ -4,14 +4,14 @@ package io.pawl.app.serve.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.app.api.RowCount;
 import io.pawl.app.api.ValueApi;
-import io.pawl.app.api.json.Json;
 import io.pawl.app.cli.Output;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
 import io.pawl.app.node.NodeSettings.Limits;
+import io.pawl.app.protocol.json.Json;
+import io.pawl.ports.peers.RowCount;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.http.HttpResponse;

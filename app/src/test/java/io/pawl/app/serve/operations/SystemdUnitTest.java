@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import com.google.common.base.Splitter;
-import io.pawl.app.api.tls.Credentials;
-import io.pawl.app.api.tls.TestCa;
-import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
+import io.pawl.app.protocol.tls.Credentials;
+import io.pawl.app.protocol.tls.TestCa;
+import io.pawl.app.protocol.tls.TlsFiles;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,11 +3,11 @@ package io.pawl.app.serve.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.api.tls.Credentials;
-import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
+import io.pawl.app.protocol.tls.Credentials;
+import io.pawl.app.protocol.tls.TlsFiles;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.ObjectArrays;
-import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.KeyApi;
 import io.pawl.app.cli.Output;
 import io.pawl.app.client.PawlClient;
@@ -17,6 +16,7 @@ import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestCluster.Kind;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
+import io.pawl.app.protocol.MemberApi;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.ports.testkit.Deadline;
@@ -120,7 +120,7 @@ final class LiveRestoreTest {
             new TestCluster(directory, Kind.AUDITED, "mvstore", "rocksdb", "mvstore");
         PawlClient pawl = cluster.client(1)) {
       Path backup = backUpAndChange(pawl);
-      List<String> ids = Lists.transform(pawl.cluster().members(), ClusterApi.Member::id);
+      List<String> ids = Lists.transform(pawl.cluster().members(), MemberApi.Member::id);
       cluster.node(2).awaitAccepted();
       cluster.stop(2);
 
@@ -133,7 +133,7 @@ final class LiveRestoreTest {
       assertThat(cluster.member(2).sendUntilServed("GET", VALUE, "").body()).isEqualTo("backed up");
       assertThat(cluster.member(2).sendUntilServed("GET", "/v1/values/new", "").body())
           .isEqualTo("acknowledged");
-      assertThat(pawl.cluster().members()).map(ClusterApi.Member::id).hasSameElementsAs(ids);
+      assertThat(pawl.cluster().members()).map(MemberApi.Member::id).hasSameElementsAs(ids);
     }
   }
 

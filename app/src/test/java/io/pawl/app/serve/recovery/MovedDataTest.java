@@ -5,11 +5,11 @@ import static io.pawl.app.harness.TestCluster.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.app.api.ClusterApi;
 import io.pawl.app.cli.Output;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestCluster.Kind;
+import io.pawl.app.protocol.MemberApi;
 import io.pawl.app.replica.TestDirectories;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ final class MovedDataTest {
     cluster.start(0);
     cluster.start(1);
     assertThat(cluster.member(2).members())
-        .extracting(ClusterApi.Member::role)
+        .extracting(MemberApi.Member::role)
         .containsOnly(Optional.of("copied"));
     assertThat(
             cluster
@@ -104,7 +104,7 @@ final class MovedDataTest {
     assertThat(force(0).out()).contains("may have been lost", "revoked access may be back");
     assertThat(cluster.member(0).get("/v1/values/late").body()).isEqualTo(SECRET);
     assertThat(cluster.member(2).members())
-        .extracting(ClusterApi.Member::role)
+        .extracting(MemberApi.Member::role)
         .contains(Optional.of("fenced"));
   }
 

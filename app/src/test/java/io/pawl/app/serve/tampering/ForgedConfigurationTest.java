@@ -11,7 +11,7 @@ import io.pawl.app.harness.TestCluster.Kind;
 import io.pawl.app.harness.TestNode;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.domain.key.Purpose;
-import io.pawl.ports.MemberRole;
+import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -9,8 +9,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.hash.HashCode;
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.Condition;
-import io.pawl.app.api.json.Json;
-import io.pawl.app.api.tls.Credentials;
 import io.pawl.app.campaign.check.DataFiles;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient;
@@ -22,6 +20,9 @@ import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
 import io.pawl.app.harness.TransitLoad;
 import io.pawl.app.harness.WriteLoad;
+import io.pawl.app.protocol.MemberApi;
+import io.pawl.app.protocol.json.Json;
+import io.pawl.app.protocol.tls.Credentials;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.ClusterVersion;
@@ -273,7 +274,7 @@ final class PreviousReleaseTest {
     HttpResponse<String> response =
         new TestHttpClient(node.port(), peer.context()).get("/v1/digest?index=" + index);
     assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-    return Json.read(response.body(), ClusterApi.Digest.class).digest();
+    return Json.read(response.body(), MemberApi.Digest.class).digest();
   }
 
   /** The proposals of a caller who is not an operator have guards that both releases must read. */
@@ -324,6 +325,6 @@ final class PreviousReleaseTest {
   }
 
   private List<String> memberIds() {
-    return operator.cluster().members().stream().map(ClusterApi.Member::id).sorted().toList();
+    return operator.cluster().members().stream().map(MemberApi.Member::id).sorted().toList();
   }
 }

@@ -13,6 +13,7 @@ import io.pawl.app.harness.TestCluster.Kind;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
 import io.pawl.app.harness.WriteLoad;
+import io.pawl.app.protocol.MemberApi;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.ports.testkit.Deadline;
@@ -188,6 +189,6 @@ final class RollingUpgradeTest {
   }
 
   private static List<String> memberIds(TestCluster cluster) {
-    return cluster.member(0).members().stream().map(ClusterApi.Member::id).toList();
+    return cluster.member(0).members().stream().map(MemberApi.Member::id).toList();
   }
 }

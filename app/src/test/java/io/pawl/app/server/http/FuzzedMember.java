@@ -33,7 +33,7 @@ import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.Member;
+import io.pawl.ports.log.Member;
 import io.pawl.ports.testkit.InMemoryCluster;
 import io.pawl.ports.testkit.InMemoryLog;
 import io.pawl.ports.testkit.InMemoryStore;

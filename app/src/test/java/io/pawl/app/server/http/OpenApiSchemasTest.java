@@ -18,8 +18,11 @@ import io.pawl.app.api.Api;
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.KeyApi;
 import io.pawl.app.api.ValueApi;
-import io.pawl.app.api.json.Json;
+import io.pawl.app.protocol.MemberApi;
+import io.pawl.app.protocol.Problem;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.peers.Promise;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -34,7 +37,13 @@ import org.junit.jupiter.api.Test;
 /** Compares the schemas in the OpenAPI description with the records of the same names. */
 final class OpenApiSchemasTest {
   private static final List<Class<?>> APIS =
-      List.of(Api.class, ValueApi.class, KeyApi.class, AccessApi.class, ClusterApi.class);
+      List.of(
+          Api.class,
+          ValueApi.class,
+          KeyApi.class,
+          AccessApi.class,
+          ClusterApi.class,
+          MemberApi.class);
 
   private static final Map<Class<?>, ObjectNode> SCALARS =
       Map.of(
@@ -69,7 +78,10 @@ final class OpenApiSchemasTest {
   /** The records that the API classes declare, and those that their fields refer to. */
   private static List<Class<?>> records() {
     List<Class<?>> declared =
-        APIS.stream().flatMap(api -> Stream.of(api.getDeclaredClasses())).toList();
+        Stream.concat(
+                Stream.of(Problem.class, Promise.class),
+                APIS.stream().flatMap(api -> Stream.of(api.getDeclaredClasses())))
+            .toList();
     return ImmutableList.copyOf(
         Traverser.<Class<?>>forGraph(OpenApiSchemasTest::nestedRecords).breadthFirst(declared));
   }

@@ -4,7 +4,7 @@ package io.pawl.app.server.http;
 import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.app.ArchitectureViolationsTest;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.store.WriterRegistryStore;
 import java.nio.file.Path;
 import java.util.Map;
 

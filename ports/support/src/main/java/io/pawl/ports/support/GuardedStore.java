@@ -3,8 +3,8 @@ package io.pawl.ports.support;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.WriterRegistryStore;
-import io.pawl.ports.error.StoreError;
+import io.pawl.ports.store.StoreError;
+import io.pawl.ports.store.WriterRegistryStore;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReadWriteLock;

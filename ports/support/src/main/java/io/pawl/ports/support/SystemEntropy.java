@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.support;
 
-import io.pawl.ports.Entropy;
+import io.pawl.ports.system.Entropy;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 

@@ -4,7 +4,7 @@ package io.pawl.ports.support;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.store.WriterRegistryStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@
 package io.pawl.ports.testkit;
 
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.WriterRegistryStore.Engine;
+import io.pawl.ports.store.WriterRegistryStore.Engine;
 import java.nio.charset.StandardCharsets;
 
 /** What the store contract shares with the child processes that it starts. */

@@ -8,11 +8,11 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.ports.Applier;
-import io.pawl.ports.Member;
-import io.pawl.ports.MemberRole;
-import io.pawl.ports.ReplicatedLog;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.Applier;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.testkit.InMemoryCluster.Appended;
 import io.pawl.ports.testkit.InMemoryCluster.Entry;
 import java.time.Duration;
@@ -30,7 +30,7 @@ import java.util.function.Supplier;
  * the log at its own pace, so a follower is often ahead of the leader. The log is never compacted,
  * so taking a snapshot has no effect.
  */
-public final class InMemoryLog implements ReplicatedLog {
+public final class InMemoryLog implements RunningLog {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final Duration MAX_LATENCY = Duration.ofMillis(5);
 

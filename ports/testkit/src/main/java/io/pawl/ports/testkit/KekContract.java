@@ -8,7 +8,7 @@ import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.Kek;
+import io.pawl.ports.kek.Kek;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;

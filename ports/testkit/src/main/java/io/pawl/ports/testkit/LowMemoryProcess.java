@@ -4,7 +4,7 @@ package io.pawl.ports.testkit;
 import static io.pawl.ports.testkit.EngineFixture.bytes;
 
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.store.WriterRegistryStore;
 import java.lang.ref.Reference;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -12,9 +12,9 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.registry.KeyChange;
-import io.pawl.ports.Member;
-import io.pawl.ports.ReplicatedLog;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RunningLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract of {@link ReplicatedLog}. The test class of an implementation extends this one.
+ * The contract of {@link RunningLog}. The test class of an implementation extends this one.
  *
  * <p>Proposals are identified by a number, the low half of their id. The members' appliers must
  * record these numbers, return {@code Done(number, 0)} for each, and report the target of the
@@ -37,7 +37,7 @@ public abstract class ReplicatedLogContract {
 
   /** Three members under test, addressed by their {@link #NAMES}. */
   protected interface Cluster {
-    ReplicatedLog log(String name);
+    RunningLog log(String name);
 
     /** The numbers of the proposals that a member has applied, in order. */
     List<Long> applied(String name);
@@ -161,7 +161,7 @@ public abstract class ReplicatedLogContract {
     String leader = awaitLeader();
     String follower = othersThan(leader).get(0);
     String survivor = othersThan(leader).get(1);
-    ReplicatedLog closed = cluster.log(leader);
+    RunningLog closed = cluster.log(leader);
     cluster.stop(follower);
     cluster.stop(leader);
 
@@ -178,7 +178,7 @@ public abstract class ReplicatedLogContract {
   @Test
   void a_removed_member_fails_the_barrier_and_cannot_rejoin() {
     List<String> followers = othersThan(awaitLeader());
-    ReplicatedLog relay = cluster.log(followers.get(0));
+    RunningLog relay = cluster.log(followers.get(0));
     assertThat(relay.members()).map(Member::node).isEqualTo(NAMES);
     Member removed = relay.members().get(NAMES.indexOf(followers.get(1)));
     cluster.await(() -> refusalOf(relay.join(removed, ClusterVersion.INITIAL, true)).isEmpty());
@@ -197,7 +197,7 @@ public abstract class ReplicatedLogContract {
   @Test
   void an_upgrade_must_name_every_member_and_keeps_older_nodes_out_under_any_leader() {
     String leader = awaitLeader();
-    ReplicatedLog relay = cluster.log(othersThan(leader).get(0));
+    RunningLog relay = cluster.log(othersThan(leader).get(0));
     List<String> ids = relay.members().stream().map(Member::id).toList();
     Member older = new Member("n4-0", "127.0.0.1:1", "http");
     BooleanSupplier refusesOlder =
@@ -238,7 +238,7 @@ public abstract class ReplicatedLogContract {
         new RequestId(0, 0, number), new Command.Upgrade(new ClusterVersion(2), members));
   }
 
-  private void assertRefusesWithNoLeader(ReplicatedLog log, long number) {
+  private void assertRefusesWithNoLeader(RunningLog log, long number) {
     assertThat(log.readBarrier()).isCompletedWithValue(false);
     assertThat(await(log.propose(proposal(number))))
         .isInstanceOfSatisfying(

@@ -9,7 +9,7 @@ import com.google.common.collect.Sets;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.store.WriterRegistryStore;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Map;

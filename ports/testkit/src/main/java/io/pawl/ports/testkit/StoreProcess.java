@@ -7,7 +7,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.primitives.Longs;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.store.WriterRegistryStore;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;

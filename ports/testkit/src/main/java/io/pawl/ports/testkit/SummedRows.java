@@ -5,7 +5,7 @@ import static io.pawl.ports.testkit.EngineFixture.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.store.WriterRegistryStore;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;

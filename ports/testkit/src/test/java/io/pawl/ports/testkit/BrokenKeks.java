@@ -9,7 +9,7 @@ import io.pawl.domain.seal.KeyWrap;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.Kek;
+import io.pawl.ports.kek.Kek;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;

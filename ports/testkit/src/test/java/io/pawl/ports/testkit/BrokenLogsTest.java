@@ -8,8 +8,8 @@ import com.google.common.reflect.Reflection;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.ports.Member;
-import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RunningLog;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,10 +26,10 @@ import org.junit.platform.commons.support.ReflectionSupport;
 final class BrokenLogsTest {
 
   /** Replaces one method of a correct log. */
-  private record Defect(String method, BiFunction<ReplicatedLog, Object[], Object> replacement) {
-    ReplicatedLog applyTo(ReplicatedLog log) {
+  private record Defect(String method, BiFunction<RunningLog, Object[], Object> replacement) {
+    RunningLog applyTo(RunningLog log) {
       return Reflection.newProxy(
-          ReplicatedLog.class,
+          RunningLog.class,
           (proxy, called, arguments) ->
               called.getName().equals(method)
                   ? replacement.apply(log, arguments)
@@ -116,7 +116,7 @@ final class BrokenLogsTest {
   }
 
   private static Defect onPropose(
-      BiFunction<ReplicatedLog, Proposal, CompletableFuture<Result>> propose) {
+      BiFunction<RunningLog, Proposal, CompletableFuture<Result>> propose) {
     return new Defect("propose", (log, arguments) -> propose.apply(log, (Proposal) arguments[0]));
   }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.testkit;
 
-import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.store.WriterRegistryStore;
 import java.nio.file.Path;
 
 /** Without an injected defect, the store behind {@link BrokenStores} passes every rule. */

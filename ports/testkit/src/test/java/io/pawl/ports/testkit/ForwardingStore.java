@@ -2,7 +2,7 @@
 package io.pawl.ports.testkit;
 
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.WriterRegistryStore;
+import io.pawl.ports.store.WriterRegistryStore;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;

@@ -12,9 +12,9 @@ import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.registry.RegistrySlice;
-import io.pawl.ports.Applier;
-import io.pawl.ports.Member;
-import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.log.Applier;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RunningLog;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,7 +31,7 @@ final class InMemoryLogTest extends ReplicatedLogContract {
     return startCluster(log -> log);
   }
 
-  static Cluster startCluster(UnaryOperator<ReplicatedLog> decorator) {
+  static Cluster startCluster(UnaryOperator<RunningLog> decorator) {
     Cluster cluster = new VirtualCluster(decorator);
     NAMES.forEach(cluster::restart);
     return cluster;
@@ -49,14 +49,14 @@ final class InMemoryLogTest extends ReplicatedLogContract {
     private final Map<String, Recorder> appliers = Maps.toMap(NAMES, name -> new Recorder());
     private final Map<String, InMemoryLog> logs = new HashMap<>();
 
-    private final UnaryOperator<ReplicatedLog> decorator;
+    private final UnaryOperator<RunningLog> decorator;
 
-    VirtualCluster(UnaryOperator<ReplicatedLog> decorator) {
+    VirtualCluster(UnaryOperator<RunningLog> decorator) {
       this.decorator = decorator;
     }
 
     @Override
-    public ReplicatedLog log(String name) {
+    public RunningLog log(String name) {
       return decorator.apply(requireNonNull(logs.get(name)));
     }
 

@@ -4,7 +4,7 @@ package io.pawl.adapters.ratis.patched.reflect;
 import io.pawl.adapters.ratis.internals.RatisField;
 import io.pawl.adapters.ratis.sealed.LogChain;
 import io.pawl.adapters.ratis.stored.StoredLog;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
 import java.io.UncheckedIOException;

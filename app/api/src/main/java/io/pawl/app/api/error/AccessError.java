@@ -6,15 +6,6 @@ import io.pawl.domain.fault.Sentinel;
 
 /** The errors of tokens, policies and mounts. */
 public enum AccessError implements Sentinel {
-  NOT_AUTHENTICATED(
-      Kind.UNAUTHENTICATED,
-      "The client or the node could not be authenticated.",
-      "Send a token, or use valid certificates from the same CA with the principal as the common"
-          + " name. Inspect one with `openssl x509 -noout -subject -issuer -dates -in FILE`."),
-  NOT_PERMITTED(
-      Kind.FORBIDDEN,
-      "Permission denied.",
-      "An operator can find the cause with `pawl access explain`, and change the policies."),
   TOKEN_UNKNOWN(
       Kind.UNAUTHENTICATED,
       "The token is invalid, expired or revoked.",

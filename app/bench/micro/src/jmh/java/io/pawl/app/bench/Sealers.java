@@ -12,8 +12,8 @@ import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.Registration;
-import io.pawl.ports.Entropy;
 import io.pawl.ports.support.SystemEntropy;
+import io.pawl.ports.system.Entropy;
 
 /** Creates sealers without a cluster. */
 final class Sealers {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.Level;
-import io.pawl.app.api.json.Json;
+import io.pawl.app.protocol.json.Json;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

@@ -10,7 +10,7 @@ import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import com.google.common.io.Resources;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.app.api.json.Json;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.ports.testkit.Deadline;
 import java.io.File;
 import java.io.IOException;

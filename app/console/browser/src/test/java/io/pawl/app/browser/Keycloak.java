@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.browser;
 
-import io.pawl.app.api.tls.TestCa;
-import io.pawl.app.api.tls.TlsFiles;
 import io.pawl.app.cli.Shell;
 import io.pawl.app.harness.TestHttpClient;
+import io.pawl.app.protocol.tls.TestCa;
+import io.pawl.app.protocol.tls.TlsFiles;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.google.common.collect.ImmutableMap;
 import io.pawl.app.api.ValueApi;
-import io.pawl.app.api.json.Json;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;

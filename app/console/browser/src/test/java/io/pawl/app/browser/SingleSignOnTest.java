@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.Closer;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.app.api.json.Json;
 import io.pawl.app.cli.Shell;
 import io.pawl.app.docs.Guide;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.URI;

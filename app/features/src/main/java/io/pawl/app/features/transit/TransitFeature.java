@@ -11,7 +11,7 @@ import io.pawl.app.features.transit.state.TransitSlice;
 import io.pawl.app.server.spi.Feature;
 import io.pawl.app.server.spi.Host;
 import io.pawl.domain.machine.Slice;
-import io.pawl.ports.Entropy;
+import io.pawl.ports.system.Entropy;
 import java.time.Duration;
 
 /** Encryption as a service: Vault's transit engine, with nonces from the writer registry. */

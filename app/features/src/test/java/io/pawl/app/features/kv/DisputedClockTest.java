@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.kv;
 
-import static io.pawl.app.api.error.RequestError.CLOCK_UNTRUSTED;
 import static io.pawl.app.features.TestFeatures.KV;
 import static io.pawl.app.features.kv.ValueFixtures.path;
 import static io.pawl.app.server.InMemoryMember.OPERATOR;
 import static io.pawl.app.server.InMemoryMember.resultOf;
 import static io.pawl.app.server.ScriptedFollower.assertFails;
+import static io.pawl.ports.peers.ClusterError.CLOCK_UNTRUSTED;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,6 +20,7 @@ import io.pawl.app.features.kv.service.ValueWrites;
 import io.pawl.app.features.kv.state.KvMounts;
 import io.pawl.app.features.kv.state.ValueChange.Condition;
 import io.pawl.app.features.login.service.LoginService;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.server.AccessFixtures;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.ScriptedFollower;
@@ -120,7 +121,8 @@ final class DisputedClockTest {
 
     follower.await(follower.time.after(TTL.multipliedBy(2)));
     assertFails(follower.run(expiringToken, get("permanent")), AccessError.TOKEN_UNKNOWN);
-    assertFails(follower.run(expiringCertificate, get("permanent")), AccessError.NOT_AUTHENTICATED);
+    assertFails(
+        follower.run(expiringCertificate, get("permanent")), RequestError.NOT_AUTHENTICATED);
     assertFails(follower.run(OPERATOR, get("expiring")), KvError.VALUE_UNKNOWN);
   }
 

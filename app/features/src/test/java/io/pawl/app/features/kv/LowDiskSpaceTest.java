@@ -6,8 +6,6 @@ import static io.pawl.app.features.kv.ValueFixtures.path;
 import static io.pawl.app.features.kv.ValueFixtures.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.api.DiskSpace;
-import io.pawl.app.api.RowCount;
 import io.pawl.app.features.approle.state.SecretIdChange;
 import io.pawl.app.features.kv.service.Edit;
 import io.pawl.app.features.kv.service.ValueWrites;
@@ -27,6 +25,8 @@ import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.peers.DiskSpace;
+import io.pawl.ports.peers.RowCount;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

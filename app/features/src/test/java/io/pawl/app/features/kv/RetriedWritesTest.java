@@ -23,7 +23,7 @@ import io.pawl.app.server.state.policy.Rule;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -7,9 +7,9 @@ import static io.pawl.app.features.TestFeatures.LOGIN;
 import static io.pawl.app.features.TestFeatures.OIDC;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.api.json.Json;
 import io.pawl.app.features.SynchronousProviders;
 import io.pawl.app.features.login.io.ProviderFixture;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.app.server.http.InMemoryApi;
 import io.pawl.app.server.http.InMemoryApi.Client;
 import java.net.URI;

@@ -14,10 +14,10 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Iterables;
-import io.pawl.app.api.json.Json;
 import io.pawl.app.features.SynchronousProviders;
 import io.pawl.app.features.jwt.io.TestIssuer;
 import io.pawl.app.features.login.io.ProviderFixture;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.app.server.http.InMemoryApi;
 import io.pawl.app.server.http.InMemoryApi.Client;
 import io.pawl.app.server.http.InMemoryApi.Reply;

@@ -6,7 +6,6 @@ import static io.pawl.app.features.TestFeatures.TRANSIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.app.api.RowCount;
 import io.pawl.app.features.TestFeatures;
 import io.pawl.app.server.http.InMemoryApi;
 import io.pawl.app.server.http.InMemoryApi.Client;
@@ -26,6 +25,7 @@ import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
+import io.pawl.ports.peers.RowCount;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

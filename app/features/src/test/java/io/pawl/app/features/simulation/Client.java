@@ -3,14 +3,14 @@ package io.pawl.app.features.simulation;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.pawl.app.api.error.RequestError;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.pipeline.Caller;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.pipeline.Outcome;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.peers.ClusterError;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -33,7 +33,7 @@ record Client(World world, SimulatedCluster cluster) {
       Set.of(
           LogError.NO_LEADER,
           LogError.OVERLOADED,
-          RequestError.CLOCK_UNTRUSTED,
+          ClusterError.CLOCK_UNTRUSTED,
           CoreError.KEY_REPLACED,
           CoreError.AUTHORIZATION_STALE);
 

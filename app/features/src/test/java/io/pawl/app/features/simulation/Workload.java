@@ -20,6 +20,7 @@ import io.pawl.app.features.simulation.Call.Invocation;
 import io.pawl.app.features.simulation.Call.Kind;
 import io.pawl.app.features.simulation.Call.Status;
 import io.pawl.app.features.simulation.Call.Version;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.mount.ValueSettings;
@@ -146,7 +147,7 @@ final class Workload {
     if (response.failedWith(KvError.VALUE_UNKNOWN)) {
       return isInDoubt ? Status.IN_DOUBT : Status.NOT_FOUND;
     }
-    if (response.failure().get().isAnyOf(AccessError.TOKEN_UNKNOWN, AccessError.NOT_PERMITTED)) {
+    if (response.failure().get().isAnyOf(AccessError.TOKEN_UNKNOWN, RequestError.NOT_PERMITTED)) {
       return isInDoubt ? Status.IN_DOUBT : Status.DENIED;
     }
     throw new AssertionError(invocation + " failed unexpectedly: " + response);

@@ -11,7 +11,7 @@ import io.pawl.app.features.transit.service.TransitService;
 import io.pawl.app.features.transit.service.TransitService.Item;
 import io.pawl.app.features.transit.state.TransitSlice;
 import io.pawl.app.features.transit.state.TransitTable;
-import io.pawl.app.replica.WriterSessions;
+import io.pawl.app.replica.keys.WriterSessions;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.ScriptedFollower;
 import io.pawl.app.server.pipeline.Outcome;
@@ -26,7 +26,7 @@ import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.seal.Nonce;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.NodeName;
-import io.pawl.ports.Entropy;
+import io.pawl.ports.system.Entropy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,7 +4,7 @@ package io.pawl.app.features.transit;
 import static io.pawl.app.features.TestFeatures.TRANSIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.api.json.Json;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.app.server.http.InMemoryApi;
 import io.pawl.app.server.http.InMemoryApi.Reply;
 import io.pawl.app.server.http.InMemoryRestore;

@@ -10,7 +10,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
-import io.pawl.app.api.json.Json;
 import io.pawl.app.features.kv.state.ValueName;
 import io.pawl.app.features.kv.state.ValueTable;
 import io.pawl.app.features.transit.state.KeyMaterial;
@@ -18,6 +17,7 @@ import io.pawl.app.features.transit.state.TransitChange;
 import io.pawl.app.features.transit.state.TransitKey;
 import io.pawl.app.features.transit.state.TransitName;
 import io.pawl.app.features.transit.state.TransitTable;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.app.server.http.InMemoryApi;
 import io.pawl.app.server.http.InMemoryApi.Client;
 import io.pawl.app.server.http.InMemoryApi.Reply;

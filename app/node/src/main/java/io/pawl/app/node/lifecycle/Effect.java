@@ -2,7 +2,7 @@
 package io.pawl.app.node.lifecycle;
 
 import io.pawl.domain.key.ClusterId;
-import io.pawl.ports.Member;
+import io.pawl.ports.log.Member;
 import java.util.Optional;
 import org.slf4j.event.Level;
 

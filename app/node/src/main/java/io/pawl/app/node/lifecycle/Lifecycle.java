@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node.lifecycle;
 
-import io.pawl.app.api.ClusterApi.Promise;
-import io.pawl.app.api.MemberStatus;
-import io.pawl.app.api.error.AccessError;
-import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.node.lifecycle.Effect.Allocate;
 import io.pawl.app.node.lifecycle.Effect.CleanUp;
 import io.pawl.app.node.lifecycle.Effect.Create;
@@ -28,14 +24,18 @@ import io.pawl.app.node.lifecycle.NodeState.Replaying;
 import io.pawl.app.node.lifecycle.NodeState.Running;
 import io.pawl.app.node.lifecycle.NodeState.Starting;
 import io.pawl.app.node.lifecycle.NodeState.Suspended;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.repair.Damage;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.ports.error.KekError;
-import io.pawl.ports.error.LogError;
-import io.pawl.ports.error.StoreError;
+import io.pawl.ports.kek.KekError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Promise;
+import io.pawl.ports.store.StoreError;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -56,7 +56,7 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
           CoreError.RELEASE_TOO_OLD,
           CoreError.CLUSTER_TOO_OLD,
           CoreError.SLOT_TAKEN,
-          AccessError.NOT_PERMITTED);
+          RequestError.NOT_PERMITTED);
 
   /**
    * The part of a node's configuration that its lifecycle depends on.

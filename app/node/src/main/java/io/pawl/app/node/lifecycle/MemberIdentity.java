@@ -3,8 +3,8 @@ package io.pawl.app.node.lifecycle;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.app.api.MemberStatus.Origin;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.ports.peers.MemberStatus.Origin;
 import java.util.List;
 import java.util.Optional;
 

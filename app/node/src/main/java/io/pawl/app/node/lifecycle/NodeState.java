@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node.lifecycle;
 
-import io.pawl.app.api.ClusterApi.Promise;
-import io.pawl.app.api.MemberStatus.Origin;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.Member;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.MemberStatus.Origin;
+import io.pawl.ports.peers.Promise;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node.lifecycle;
 
-import io.pawl.app.api.ClusterApi.Promise;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
-import io.pawl.ports.LogSummary;
-import io.pawl.ports.Member;
+import io.pawl.ports.log.LogSummary;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.Promise;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

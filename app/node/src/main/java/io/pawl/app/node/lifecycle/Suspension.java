@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node.lifecycle;
 
-import io.pawl.app.api.ClusterApi.Promise;
-import io.pawl.app.api.MemberStatus.Origin;
-import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.node.lifecycle.MemberIdentity.Fence;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.ports.LogSummary;
-import io.pawl.ports.MemberRole;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.LogSummary;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.peers.MemberStatus.Origin;
+import io.pawl.ports.peers.Promise;
 
 /**
  * A member that must not run under its id, because it has promised not to, or because its data is a

@@ -4,12 +4,12 @@ package io.pawl.app.node.lifecycle;
 import static io.pawl.app.node.lifecycle.Simulation.TO_COMPLETION;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.api.ClusterApi.Promise;
-import io.pawl.app.api.MemberStatus;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.ports.Member;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Promise;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashSet;

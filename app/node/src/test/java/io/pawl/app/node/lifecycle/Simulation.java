@@ -3,16 +3,16 @@ package io.pawl.app.node.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.api.ClusterApi.Promise;
-import io.pawl.app.api.MemberStatus;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.LogPosition;
-import io.pawl.ports.Member;
-import io.pawl.ports.MemberRole;
-import io.pawl.ports.error.LogError;
-import io.pawl.ports.error.StoreError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Promise;
+import io.pawl.ports.store.StoreError;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

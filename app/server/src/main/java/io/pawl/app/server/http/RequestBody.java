@@ -2,7 +2,7 @@
 package io.pawl.app.server.http;
 
 import io.netty.buffer.ByteBuf;
-import io.pawl.app.api.error.RequestError;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.server.pipeline.MemoryBudget.Lease;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;

@@ -8,9 +8,9 @@ import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.AsciiString;
 import io.pawl.app.api.Api;
-import io.pawl.app.api.json.Json;
+import io.pawl.app.protocol.Problem;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
@@ -64,33 +64,10 @@ public record Response(
 
   /** A problem document (RFC 9457). */
   public static Response problem(Fault fault) {
-    Sentinel sentinel = fault.sentinel();
-    int status = statusOf(sentinel);
-    Api.Problem document =
-        new Api.Problem(
-            sentinel.description(), status, fault.detail(), sentinel.name(), sentinel.remedy());
-    Response problem = json(status, document).with("content-type", Api.PROBLEM_TYPE);
+    Problem document = Problem.of(fault);
+    int status = document.status();
+    Response problem = json(status, document).with("content-type", Problem.MEDIA_TYPE);
     return status == 503 ? problem.with("retry-after", 1) : problem;
-  }
-
-  public static int statusOf(Sentinel sentinel) {
-    return switch (sentinel.kind()) {
-      case INVALID -> 400;
-      case UNAUTHENTICATED -> 401;
-      case FORBIDDEN -> 403;
-      case NOT_FOUND -> 404;
-      case UNSUPPORTED -> 405;
-      case CONFLICT, CORRUPT, ENVIRONMENT, NOT_ADMITTED -> 409;
-      case GONE -> 410;
-      case PRECONDITION_FAILED -> 412;
-      case REQUEST_TOO_LARGE -> 413;
-      case RESULT_TOO_LARGE -> 422;
-      case PRECONDITION_REQUIRED -> 428;
-      case OVERLOADED, RATE_LIMITED -> 429;
-      case BUG -> 500;
-      case STALE, NO_QUORUM, UNRESOLVED, DEPENDENCY_FAILED, NOT_SERVING, STORE_FAILED -> 503;
-      case NO_SPACE -> 507;
-    };
   }
 
   /** Whether this is a final HTTP status whose response may have a body. */

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.http;
 
-import io.pawl.app.api.error.RequestError;
+import io.pawl.app.protocol.Problem;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.server.pipeline.Caller;
 import io.pawl.app.server.pipeline.MemoryBudget.Lease;
 import io.pawl.app.server.pipeline.MountLookup;
@@ -99,7 +100,7 @@ public record Router(
     if (outcome instanceof Outcome.Failure<Response> failure) {
       response = api.error(call, failure.fault());
       failure.idempotencyKey().ifPresent(key -> response.with(IDEMPOTENCY_KEY, key));
-      if (Response.statusOf(failure.fault().sentinel()) == 429) {
+      if (Problem.statusOf(failure.fault().sentinel()) == 429) {
         response.with("retry-after", 1);
       }
     } else {

@@ -2,7 +2,7 @@
 package io.pawl.app.server.pipeline;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import io.pawl.app.replica.Caches;
+import io.pawl.app.replica.store.Caches;
 import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.access.Premise;
 import io.pawl.app.server.state.policy.Acl;

@@ -2,6 +2,7 @@
 package io.pawl.app.server.pipeline;
 
 import io.pawl.app.api.error.AccessError;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.server.pipeline.clock.ClockReading;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.Principal;
@@ -52,16 +53,18 @@ public record Authenticator(boolean hasTls, Set<String> operators) {
       return Principal.UNRESTRICTED;
     }
     Caller.Certificate certificate =
-        caller.certificate().orElseThrow(() -> AccessError.NOT_AUTHENTICATED.fault(NO_CERTIFICATE));
+        caller
+            .certificate()
+            .orElseThrow(() -> RequestError.NOT_AUTHENTICATED.fault(NO_CERTIFICATE));
     if (time.evaluate(now -> certificate.expiresAt() <= now)) {
-      throw AccessError.NOT_AUTHENTICATED.fault(
+      throw RequestError.NOT_AUTHENTICATED.fault(
           "The certificate of %s has expired.", certificate.name());
     }
     if (certificate.isMember()) {
       return new Principal(certificate.name(), Principal.Kind.MEMBER);
     }
     if (!Principal.isAvailable(certificate.name())) {
-      throw AccessError.NOT_AUTHENTICATED.fault(
+      throw RequestError.NOT_AUTHENTICATED.fault(
           "The certificate's name is too long, or starts with %s.", Principal.ASSIGNED);
     }
     return Principal.client(certificate.name(), operators.contains(certificate.name()));

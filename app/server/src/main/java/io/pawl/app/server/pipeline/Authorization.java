@@ -2,6 +2,7 @@
 package io.pawl.app.server.pipeline;
 
 import io.pawl.app.api.error.AccessError;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.server.pipeline.clock.ClockReading;
 import io.pawl.app.server.state.access.AccessGuard;
 import io.pawl.app.server.state.access.Premise;
@@ -138,7 +139,7 @@ final class Authorization {
 
   private void require(Permission permission) {
     if (!permits(permission)) {
-      throw AccessError.NOT_PERMITTED.fault("%s %s.", principal.name(), lack(permission));
+      throw RequestError.NOT_PERMITTED.fault("%s %s.", principal.name(), lack(permission));
     }
   }
 

@@ -9,9 +9,9 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
-import io.pawl.ports.Entropy;
-import io.pawl.ports.ReplicatedLog;
-import io.pawl.ports.Scheduler;
+import io.pawl.ports.log.ReplicatedLog;
+import io.pawl.ports.system.Entropy;
+import io.pawl.ports.system.Scheduler;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 

@@ -4,7 +4,7 @@ package io.pawl.app.server.pipeline;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.app.server.state.policy.Principal;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Future;

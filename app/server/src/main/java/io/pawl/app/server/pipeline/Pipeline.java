@@ -6,7 +6,8 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import io.pawl.app.api.error.AccessError;
-import io.pawl.app.replica.Caches;
+import io.pawl.app.protocol.error.RequestError;
+import io.pawl.app.replica.store.Caches;
 import io.pawl.app.server.pipeline.OperationSpec.Trait;
 import io.pawl.app.server.pipeline.clock.ClockReading;
 import io.pawl.app.server.ports.AuditRecord;
@@ -20,8 +21,8 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Guard;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.error.LogError;
-import io.pawl.ports.error.StoreError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.store.StoreError;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -210,7 +211,7 @@ public final class Pipeline {
   }
 
   private <T> CompletableFuture<T> retry(Execution execution, Operation<T> operation, Fault fault) {
-    if (execution.isOverdue() || fault.sentinel() == AccessError.NOT_AUTHENTICATED) {
+    if (execution.isOverdue() || fault.sentinel() == RequestError.NOT_AUTHENTICATED) {
       return failedFuture(fault);
     }
     if (execution.authorization().owesUse()) {

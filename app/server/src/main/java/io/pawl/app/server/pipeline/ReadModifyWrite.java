@@ -8,7 +8,7 @@ import io.pawl.app.server.pipeline.Operation.Decided;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

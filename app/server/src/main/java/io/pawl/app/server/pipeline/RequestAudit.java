@@ -4,7 +4,7 @@ package io.pawl.app.server.pipeline;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import io.pawl.app.api.error.AccessError;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.server.pipeline.OperationSpec.Trait;
 import io.pawl.app.server.ports.AuditMarkers;
 import io.pawl.app.server.ports.AuditRecord;
@@ -83,7 +83,7 @@ final class RequestAudit {
       return completedFuture(null);
     }
     // The body of a read may deny it too. A write that has started always gets its outcome.
-    boolean isDeniedRead = !operation.writes() && outcome.equals(AccessError.NOT_PERMITTED.name());
+    boolean isDeniedRead = !operation.writes() && outcome.equals(RequestError.NOT_PERMITTED.name());
     if (!hasStarted || operation.is(Trait.REFUSES) || isDeniedRead) {
       return reject(operation, outcome);
     }

@@ -3,7 +3,7 @@ package io.pawl.app.server.spi;
 
 import static com.google.common.base.Preconditions.checkState;
 
-import io.pawl.app.replica.StorageCipher;
+import io.pawl.app.replica.keys.StorageCipher;
 import io.pawl.app.server.http.Routes;
 import io.pawl.app.server.pipeline.Environment;
 import io.pawl.app.server.service.background.Job;

@@ -10,8 +10,7 @@ import com.google.common.reflect.Reflection;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
-import io.pawl.app.api.RowCount;
-import io.pawl.app.api.json.Json;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.pipeline.Account;
@@ -28,11 +27,13 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.Entropy;
-import io.pawl.ports.Member;
-import io.pawl.ports.MemberRole;
-import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.log.ReplicatedLog;
+import io.pawl.ports.log.RunningLog;
+import io.pawl.ports.peers.RowCount;
 import io.pawl.ports.support.SystemEntropy;
+import io.pawl.ports.system.Entropy;
 import io.pawl.ports.testkit.InMemoryCluster;
 import io.pawl.ports.testkit.InMemoryLog;
 import io.pawl.ports.testkit.InMemoryStore;
@@ -222,9 +223,9 @@ public final class InMemoryApi {
     return new Node(started.get(0), store, member.replica.applier(), member, router);
   }
 
-  private ReplicatedLog withRival(ReplicatedLog log) {
+  private RunningLog withRival(RunningLog log) {
     return Reflection.newProxy(
-        ReplicatedLog.class,
+        RunningLog.class,
         (proxy, method, arguments) -> {
           if (method.getName().equals("propose")) {
             proposals.add((Proposal) arguments[0]);

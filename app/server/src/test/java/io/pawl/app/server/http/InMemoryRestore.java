@@ -4,7 +4,7 @@ package io.pawl.app.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.api.ClusterApi;
-import io.pawl.app.api.json.Json;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.app.server.http.InMemoryApi.Reply;
 import io.pawl.app.server.state.restore.RestoreTable;
 import io.pawl.domain.wire.Bytes;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.pipeline;
 
-import static io.pawl.app.api.error.AccessError.NOT_PERMITTED;
+import static io.pawl.app.protocol.error.RequestError.NOT_PERMITTED;
 import static io.pawl.app.server.InMemoryMember.certificate;
 import static io.pawl.app.server.InMemoryMember.resultOf;
 import static io.pawl.app.server.InMemoryMember.token;
@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.app.api.error.AccessError;
-import io.pawl.app.api.error.ClusterError;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.server.AccessFixtures;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.Notes;
@@ -36,6 +36,7 @@ import io.pawl.app.server.state.restore.RestoreTable;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.peers.ClusterError;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -126,7 +127,7 @@ final class AuthorizationTest {
 
     assertThat(resultOf(follower.run(caller, read(GRANTED)))).isTrue();
     follower.await(follower.time.after(Duration.ofSeconds(1)));
-    assertFails(follower.run(caller, read(GRANTED)), AccessError.NOT_AUTHENTICATED);
+    assertFails(follower.run(caller, read(GRANTED)), RequestError.NOT_AUTHENTICATED);
   }
 
   @Test

@@ -5,7 +5,7 @@ import static io.pawl.app.server.pipeline.Collisions.assertCollisionsAreCheap;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.google.common.collect.Lists;
-import io.pawl.app.replica.Caches;
+import io.pawl.app.replica.store.Caches;
 import io.pawl.app.server.state.policy.Acl;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Policy;

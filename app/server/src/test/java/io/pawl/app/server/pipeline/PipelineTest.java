@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.pawl.app.api.error.AccessError;
-import io.pawl.app.api.error.RequestError;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.server.AccessFixtures;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.Notes;
@@ -33,7 +33,7 @@ import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -171,7 +171,7 @@ final class PipelineTest {
   void a_denied_principal_cannot_write() {
     follower.commitElsewhere(AccessFixtures.deny("app"));
 
-    assertFails(follower.run(certificate("app"), put("second")), AccessError.NOT_PERMITTED);
+    assertFails(follower.run(certificate("app"), put("second")), RequestError.NOT_PERMITTED);
     assertThat(read()).isEqualTo("first");
   }
 
@@ -311,7 +311,7 @@ final class PipelineTest {
     assertFails(follower.run(APP, notes.get(NAME)), LogError.NO_LEADER);
     assertFails(follower.run(APP, put("second")), LogError.NO_LEADER);
     assertThat(resultOf(follower.run(APP, local))).isEqualTo("up");
-    assertFails(follower.run(certificate("eve"), local), AccessError.NOT_PERMITTED);
+    assertFails(follower.run(certificate("eve"), local), RequestError.NOT_PERMITTED);
   }
 
   @Test
@@ -321,8 +321,8 @@ final class PipelineTest {
           throw new AssertionError("The body must not be parsed.");
         };
 
-    assertFails(follower.run(ANONYMOUS, notes.get(NAME)), AccessError.NOT_AUTHENTICATED);
-    assertFails(follower.run(ANONYMOUS, KEY, 1 << 20, parser), AccessError.NOT_AUTHENTICATED);
+    assertFails(follower.run(ANONYMOUS, notes.get(NAME)), RequestError.NOT_AUTHENTICATED);
+    assertFails(follower.run(ANONYMOUS, KEY, 1 << 20, parser), RequestError.NOT_AUTHENTICATED);
     assertThat(follower.barriers).isZero();
     assertFails(follower.run(token("wrong"), KEY, 1 << 20, parser), AccessError.TOKEN_UNKNOWN);
     assertThat(outcomes())

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.http.v1;
 
-import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.server.http.vault.VaultApi;
 import io.pawl.app.server.service.cluster.StandbyService;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.State;
+import io.pawl.ports.peers.ClusterError;
 import java.util.List;
 import java.util.Optional;
 

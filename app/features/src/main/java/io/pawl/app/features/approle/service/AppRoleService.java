@@ -32,7 +32,7 @@ import io.pawl.app.server.state.token.Token;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.Entropy;
+import io.pawl.ports.system.Entropy;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

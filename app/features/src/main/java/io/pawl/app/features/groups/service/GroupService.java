@@ -20,7 +20,7 @@ import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.State;
-import io.pawl.ports.Entropy;
+import io.pawl.ports.system.Entropy;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.jwt.service;
 
-import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.error.LoginError;
 import io.pawl.app.features.jwt.state.ClaimBinding;
 import io.pawl.app.features.jwt.state.Claims;
@@ -12,6 +11,7 @@ import io.pawl.app.features.login.service.LoginService.Verified;
 import io.pawl.app.features.login.service.RoleService;
 import io.pawl.app.features.login.state.LoginChange;
 import io.pawl.app.features.login.state.Role;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.TokenService;
@@ -95,7 +95,7 @@ public record JwtLogin(LoginService logins, JwtVerifier verifier) {
     refuseIf(binding.violation(claims));
     // A denied person must not come back through a role for workloads either.
     if (principal.isPresent() && PolicyTable.isSuspended(context.state(), principal.get())) {
-      throw AccessError.NOT_PERMITTED.fault("%s lost all permissions to `pawl deny`.", user);
+      throw RequestError.NOT_PERMITTED.fault("%s lost all permissions to `pawl deny`.", user);
     }
     return new Verified(
         role,

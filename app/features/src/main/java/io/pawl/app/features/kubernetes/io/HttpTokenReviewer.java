@@ -3,12 +3,12 @@ package io.pawl.app.features.kubernetes.io;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.pawl.app.api.json.Json;
 import io.pawl.app.features.kubernetes.service.TokenReviewer;
 import io.pawl.app.features.kubernetes.state.KubernetesConfig;
 import io.pawl.app.features.kubernetes.state.ServiceAccount;
 import io.pawl.app.features.login.io.ProviderClient;
 import io.pawl.app.features.login.state.Endpoint;
+import io.pawl.app.protocol.json.Json;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 import java.util.Map;

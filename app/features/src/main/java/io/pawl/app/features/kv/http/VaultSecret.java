@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.kv.http;
 
-import io.pawl.app.api.json.Json;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.app.server.http.vault.Fields;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;

@@ -3,11 +3,11 @@ package io.pawl.app.features.kv.service;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.app.api.error.RequestError;
 import io.pawl.app.features.kv.state.ValueChange;
 import io.pawl.app.features.kv.state.ValueChange.Condition;
 import io.pawl.app.features.kv.state.ValueChange.Permitted;
 import io.pawl.app.features.kv.state.ValueChange.Put;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.seal.Sealer;

@@ -10,7 +10,7 @@ import io.pawl.app.features.kv.state.ValueName;
 import io.pawl.app.features.kv.state.ValueTable;
 import io.pawl.app.features.kv.state.ValueVersion;
 import io.pawl.app.features.kv.state.Write;
-import io.pawl.app.replica.StorageCipher;
+import io.pawl.app.replica.keys.StorageCipher;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;

@@ -3,10 +3,10 @@ package io.pawl.app.features.kv.service;
 
 import static com.google.common.base.Preconditions.checkState;
 
-import io.pawl.app.api.error.RequestError;
 import io.pawl.app.features.kv.state.KvMounts;
 import io.pawl.app.features.kv.state.ValueChange;
 import io.pawl.app.features.kv.state.ValueName;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;

@@ -24,7 +24,7 @@ import io.pawl.app.features.kv.state.ValueHistory;
 import io.pawl.app.features.kv.state.ValueMetadata;
 import io.pawl.app.features.kv.state.ValueTable;
 import io.pawl.app.features.kv.state.Write;
-import io.pawl.app.replica.StorageCipher;
+import io.pawl.app.replica.keys.StorageCipher;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.mount.Mount;

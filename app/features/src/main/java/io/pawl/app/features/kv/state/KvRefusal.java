@@ -3,8 +3,8 @@ package io.pawl.app.features.kv.state;
 
 import static io.pawl.domain.fault.RefusalCode.code;
 
-import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.error.KvError;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.fault.Sentinel;
@@ -30,11 +30,11 @@ public enum KvRefusal implements RefusalCode {
       "{name} has no version before {version} to restore."),
   CREATE_DENIED(
       code(8).withNames("name"),
-      AccessError.NOT_PERMITTED,
+      RequestError.NOT_PERMITTED,
       "{name} does not exist, and no policy grants create."),
   UPDATE_DENIED(
       code(9).withNames("name"),
-      AccessError.NOT_PERMITTED,
+      RequestError.NOT_PERMITTED,
       "{name} exists, and no policy grants update."),
   CONDITION_REQUIRED(
       code(10).withNames("name"), KvError.CONDITION_REQUIRED, "{name} has cas_required set."),

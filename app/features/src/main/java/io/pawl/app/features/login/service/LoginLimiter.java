@@ -7,7 +7,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.google.common.base.Ascii;
 import com.google.common.hash.Hashing;
 import io.pawl.app.api.error.LoginError;
-import io.pawl.app.replica.Caches;
+import io.pawl.app.replica.store.Caches;
 import io.pawl.app.server.pipeline.Account;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;

@@ -25,7 +25,7 @@ import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.Entropy;
+import io.pawl.ports.system.Entropy;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -8,7 +8,7 @@ import io.pawl.app.features.oidc.state.OidcConfig;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.Entropy;
+import io.pawl.ports.system.Entropy;
 import java.security.MessageDigest;
 import java.util.Optional;
 

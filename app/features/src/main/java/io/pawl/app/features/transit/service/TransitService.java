@@ -18,7 +18,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.Entropy;
+import io.pawl.ports.system.Entropy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

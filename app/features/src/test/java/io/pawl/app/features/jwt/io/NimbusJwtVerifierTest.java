@@ -10,12 +10,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.Ticker;
 import com.google.common.hash.Hashing;
-import io.pawl.app.api.json.Json;
-import io.pawl.app.api.tls.TestCa;
 import io.pawl.app.features.jwt.state.Claims;
 import io.pawl.app.features.jwt.state.SigningKeys;
 import io.pawl.app.features.login.io.ProviderFixture;
 import io.pawl.app.features.login.io.TestProvider;
+import io.pawl.app.protocol.json.Json;
+import io.pawl.app.protocol.tls.TestCa;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

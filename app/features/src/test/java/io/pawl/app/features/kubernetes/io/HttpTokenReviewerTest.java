@@ -9,12 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
 import com.sun.net.httpserver.HttpHandler;
-import io.pawl.app.api.json.Json;
 import io.pawl.app.features.kubernetes.state.KubernetesConfig;
 import io.pawl.app.features.kubernetes.state.ServiceAccount;
 import io.pawl.app.features.login.io.ProviderFixture;
 import io.pawl.app.features.login.io.TestProvider;
 import io.pawl.app.features.login.state.Endpoint;
+import io.pawl.app.protocol.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

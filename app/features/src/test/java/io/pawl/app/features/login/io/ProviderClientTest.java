@@ -5,8 +5,8 @@ import static io.pawl.app.features.login.io.TestProvider.reply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.app.api.tls.TestCa;
 import io.pawl.app.features.login.state.Endpoint;
+import io.pawl.app.protocol.tls.TestCa;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.http.HttpRequest;

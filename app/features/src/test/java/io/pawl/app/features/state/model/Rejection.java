@@ -7,6 +7,7 @@ import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.error.KvError;
 import io.pawl.app.api.error.LoginError;
 import io.pawl.app.api.error.TransitError;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.fault.Sentinel;
@@ -60,7 +61,7 @@ final class Rejection extends Exception {
       case "TOKEN_EXISTS", "TOKEN_TOO_DEEP" -> CoreError.INPUT_MALFORMED;
       case "TOKEN_NOT_RENEWABLE" -> AccessError.TOKEN_NOT_RENEWABLE;
       case "TOKENS_FULL" -> AccessError.TOKENS_FULL;
-      case "CREATE_DENIED", "UPDATE_DENIED" -> AccessError.NOT_PERMITTED;
+      case "CREATE_DENIED", "UPDATE_DENIED" -> RequestError.NOT_PERMITTED;
       case "CONDITION_REQUIRED" -> KvError.CONDITION_REQUIRED;
       case "METADATA_TOO_LARGE", "MOUNT_TYPE_FIXED" -> CoreError.INPUT_MALFORMED;
       case "MOUNT_PATH_IN_USE" -> AccessError.MOUNT_CONFLICT;

@@ -7,7 +7,7 @@ import static java.util.stream.Collectors.toSet;
 import com.google.common.collect.Lists;
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.error.AccessError;
-import io.pawl.app.api.json.Json;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;

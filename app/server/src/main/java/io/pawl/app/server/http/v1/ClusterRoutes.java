@@ -5,19 +5,20 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.Lists;
 import io.pawl.app.api.ClusterApi;
+import io.pawl.app.protocol.MemberApi;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.cluster.BackupService;
-import io.pawl.app.server.service.cluster.ClusterView;
 import io.pawl.app.server.service.cluster.CompactionService;
 import io.pawl.app.server.service.cluster.MembershipService;
 import io.pawl.app.server.service.cluster.StatusService;
 import io.pawl.app.server.service.cluster.UpgradeService;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.Member;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.Report;
 import java.util.List;
 
 /** Probes, status, members and backups. */
@@ -35,15 +36,14 @@ public record ClusterRoutes(
     routes.get(
         "/metrics",
         call -> status.export().map(text -> Response.of(200, PROMETHEUS, Bytes.utf8(text))));
-    routes.get(
-        "/v1/status", call -> status.status().map(ClusterApi.Member::of).map(Response::json));
+    routes.get("/v1/status", call -> status.status().map(MemberApi.Member::of).map(Response::json));
     routes.get("/v1/revision", call -> status.revision().map(Response::revision));
     routes.get(
         "/v1/digest",
         call ->
             status
                 .digest(call.number("index").orElse(0L))
-                .map(digest -> Response.json(new ClusterApi.Digest(digest))));
+                .map(digest -> Response.json(new MemberApi.Digest(digest))));
 
     routes.get("/v1/members", call -> status.members().map(ClusterRoutes::members));
     routes.post("/v1/members", this::join);
@@ -64,10 +64,10 @@ public record ClusterRoutes(
         call ->
             compaction
                 .compactLocally(call.parameter("member").orElseThrow())
-                .map(name -> Response.json(new ClusterApi.Compacted(List.of(name)))));
+                .map(name -> Response.json(new MemberApi.Compacted(List.of(name)))));
     routes.post(
         "/v1/compaction",
-        call -> compaction.compactAll().map(ClusterApi.Compacted::new).map(Response::json));
+        call -> compaction.compactAll().map(MemberApi.Compacted::new).map(Response::json));
     routes.post(
         "/v1/backup",
         call ->
@@ -95,27 +95,26 @@ public record ClusterRoutes(
         : Response.of(503, "text/plain", Bytes.utf8(String.join("\n", problems) + "\n"));
   }
 
-  static Response members(List<ClusterView.Report> reports) {
-    return Response.json(
-        new ClusterApi.MemberList(Lists.transform(reports, ClusterRoutes::member)));
+  static Response members(List<Report> reports) {
+    return Response.json(new MemberApi.MemberList(Lists.transform(reports, ClusterRoutes::member)));
   }
 
-  private static ClusterApi.Member member(ClusterView.Report report) {
+  private static MemberApi.Member member(Report report) {
     return report
         .status()
-        .map(ClusterApi.Member::of)
-        .orElseGet(() -> ClusterApi.Member.down(report.member()));
+        .map(MemberApi.Member::of)
+        .orElseGet(() -> MemberApi.Member.down(report.member()));
   }
 
   private Operation<Response> join(Call call) {
-    ClusterApi.JoinRequest node = call.json(ClusterApi.JoinRequest.class);
+    MemberApi.JoinRequest node = call.json(MemberApi.JoinRequest.class);
     return membership
         .join(
             new Member(node.id(), node.listen(), node.address()),
             node.cluster(),
             new ClusterVersion(node.supportedVersion()),
             node.member())
-        .map(acknowledged -> Response.json(new ClusterApi.JoinResponse(acknowledged)));
+        .map(acknowledged -> Response.json(new MemberApi.JoinResponse(acknowledged)));
   }
 
   private static String memberId(Call call) {

@@ -2,6 +2,7 @@
 package io.pawl.app.server.http.v1;
 
 import io.pawl.app.api.ClusterApi;
+import io.pawl.app.protocol.MemberApi;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
@@ -37,7 +38,7 @@ public record InitRoutes(InitService init) {
   }
 
   private Operation<Response> promise(Call call) {
-    ClusterApi.PromiseRequest request = call.json(ClusterApi.PromiseRequest.class);
+    MemberApi.PromiseRequest request = call.json(MemberApi.PromiseRequest.class);
     return init.leave(ClusterId.parse(request.cluster()), new NodeName(request.recoverer()))
         .map(Response::json);
   }

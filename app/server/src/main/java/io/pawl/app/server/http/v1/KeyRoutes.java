@@ -5,7 +5,8 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.Lists;
 import io.pawl.app.api.KeyApi;
-import io.pawl.app.api.json.Json;
+import io.pawl.app.protocol.MemberApi;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
@@ -65,7 +66,7 @@ public record KeyRoutes(KeyService keys, RetirementService retirement, WriterSer
         call ->
             retirement
                 .isNeededBy(call.parameter("member").orElse(""), keyId(call))
-                .map(needed -> Response.json(new KeyApi.Needed(needed))));
+                .map(needed -> Response.json(new MemberApi.Needed(needed))));
 
     routes.get("/v1/writers", this::listWriters);
     routes.post("/v1/writers/*", this::register);
@@ -123,7 +124,7 @@ public record KeyRoutes(KeyService keys, RetirementService retirement, WriterSer
   }
 
   private static Response ring(Optional<KeyRing> ring) {
-    return Response.json(new KeyApi.Ring(ring.map(KeyRingCodec::encode)));
+    return Response.json(new MemberApi.Ring(ring.map(KeyRingCodec::encode)));
   }
 
   private static KeyApi.Key key(KeyService.KeyUsage usage) {

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.http.v1;
 
-import io.pawl.app.api.ClusterApi;
 import io.pawl.app.api.error.AccessError;
+import io.pawl.app.protocol.MemberApi;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
@@ -40,7 +41,7 @@ public final class NativeApi {
         "/v1/status",
         call ->
             call.isTrue("suspended")
-                ? standby.status().map(ClusterApi.Member::of).map(Response::json)
+                ? standby.status().map(MemberApi.Member::of).map(Response::json)
                 : standby.refuse());
     routes.get("/v1/members", call -> standby.members().map(ClusterRoutes::members));
     routes.post("/v1/members", call -> standby.refuse());
@@ -54,7 +55,7 @@ public final class NativeApi {
    */
   private static boolean needsState(Call call, Fault fault) {
     return fault.sentinel() == AccessError.TOKEN_UNKNOWN
-        || (fault.sentinel() == AccessError.NOT_AUTHENTICATED
+        || (fault.sentinel() == RequestError.NOT_AUTHENTICATED
             && call.method().equals("GET")
             && call.presentsToken());
   }

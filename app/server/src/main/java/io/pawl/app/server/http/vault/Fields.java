@@ -9,7 +9,7 @@ import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import com.google.common.primitives.Longs;
-import io.pawl.app.api.json.Json;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.token.Lifetime;

@@ -13,7 +13,7 @@ import static java.util.stream.Collectors.toSet;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
-import io.pawl.app.api.json.Json;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.PathPattern;
 import io.pawl.app.server.state.policy.Policy;

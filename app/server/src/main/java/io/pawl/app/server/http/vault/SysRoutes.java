@@ -3,13 +3,13 @@ package io.pawl.app.server.http.vault;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.app.api.MemberStatus;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
 import io.pawl.app.server.service.cluster.StandbyService;
 import io.pawl.app.server.service.cluster.StatusService;
-import io.pawl.ports.Member;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.MemberStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

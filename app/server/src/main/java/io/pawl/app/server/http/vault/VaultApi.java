@@ -4,7 +4,7 @@ package io.pawl.app.server.http.vault;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.app.api.error.AccessError;
-import io.pawl.app.api.error.RequestError;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;

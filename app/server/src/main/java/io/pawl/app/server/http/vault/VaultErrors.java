@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.http.vault;
 
-import io.pawl.app.api.Api;
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.error.GroupError;
 import io.pawl.app.api.error.KvError;
 import io.pawl.app.api.error.LoginError;
-import io.pawl.app.api.error.RequestError;
 import io.pawl.app.api.error.TransitError;
+import io.pawl.app.protocol.Problem;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.domain.fault.CoreError;
@@ -32,8 +32,8 @@ final class VaultErrors {
       Map.of(
           LoginError.SECRET_ID_UNKNOWN, "failed to find accessor entry. ",
           AccessError.TOKEN_UNKNOWN, "permission denied: invalid token. ",
-          AccessError.NOT_AUTHENTICATED, "permission denied. ",
-          AccessError.NOT_PERMITTED, "permission denied. ",
+          RequestError.NOT_AUTHENTICATED, "permission denied. ",
+          RequestError.NOT_PERMITTED, "permission denied. ",
           AccessError.LOGIN_METHOD_UNKNOWN, "permission denied. ",
           AccessError.TOKEN_NOT_FOUND, "bad token, token not found or invalid accessor. ",
           AccessError.MOUNT_CONFLICT, "path is already in use. ");
@@ -51,7 +51,7 @@ final class VaultErrors {
   private record Errors(List<String> errors) {}
 
   static Response render(Call call, Fault fault) {
-    if (call.header("Accept").equals(Optional.of(Api.PROBLEM_TYPE))) {
+    if (call.header("Accept").equals(Optional.of(Problem.MEDIA_TYPE))) {
       // Pawl's own client needs the sentinel.
       return Response.problem(fault);
     }
@@ -88,7 +88,7 @@ final class VaultErrors {
     if (error.isAnyOf(AccessError.MOUNT_UNKNOWN, TransitError.TRANSIT_KEY_UNKNOWN)) {
       return 400;
     }
-    int status = Response.statusOf(error);
+    int status = Problem.statusOf(error);
     return switch (status) {
       case 401 -> 403;
       case 409, 412, 428 -> 400;

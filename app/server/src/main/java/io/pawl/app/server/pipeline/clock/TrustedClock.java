@@ -4,10 +4,10 @@ package io.pawl.app.server.pipeline.clock;
 import static io.pawl.app.server.pipeline.clock.ClockComparison.SMALL_DISPUTE;
 import static io.pawl.app.server.pipeline.clock.ClockComparison.TOLERANCE;
 
-import io.pawl.app.api.error.RequestError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.Scheduler;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -94,7 +94,7 @@ public final class TrustedClock {
     Verdict current = verdict;
     Optional<String> suspicion = suspicion(current);
     if (suspicion.isPresent()) {
-      return Optional.of(RequestError.CLOCK_UNTRUSTED.fault(suspicion.get()));
+      return Optional.of(ClusterError.CLOCK_UNTRUSTED.fault(suspicion.get()));
     }
     if (current.origin().isEmpty()) {
       String detail = "This member has not compared its clock with a majority yet.";

@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.api.error.AccessError;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.pipeline.Operation.Decided;
@@ -207,7 +208,7 @@ public final class MountService {
                         .filter(mount -> context.permits(new Permission.Within(mount.path())))
                         .orElseThrow(
                             () ->
-                                AccessError.NOT_PERMITTED.fault(
+                                RequestError.NOT_PERMITTED.fault(
                                     "Nothing is mounted at this path, or no policy grants access to the mount."))))
         .withResources(path);
   }

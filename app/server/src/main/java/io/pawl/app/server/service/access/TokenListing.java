@@ -3,7 +3,7 @@ package io.pawl.app.server.service.access;
 
 import static io.pawl.app.server.service.access.TokenService.isUsable;
 
-import io.pawl.app.api.error.RequestError;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.TokenService.Lease;

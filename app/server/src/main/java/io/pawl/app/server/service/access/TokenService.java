@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.io.BaseEncoding;
 import io.pawl.app.api.error.AccessError;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.mount.TokenMount;
@@ -23,7 +24,7 @@ import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.Entropy;
+import io.pawl.ports.system.Entropy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -185,7 +186,7 @@ public record TokenService(Entropy entropy) {
                   context
                       .identity()
                       .orElseThrow(
-                          () -> AccessError.NOT_AUTHENTICATED.fault("This login requires TLS."));
+                          () -> RequestError.NOT_AUTHENTICATED.fault("This login requires TLS."));
               requireOwnRole(role, client);
               TokenSpec spec = TokenSpec.of(client, CERTIFICATE_LOGIN_TTL.toMillis());
               return issue(secret, spec, Optional.empty(), context);

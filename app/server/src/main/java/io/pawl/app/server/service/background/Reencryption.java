@@ -3,8 +3,8 @@ package io.pawl.app.server.service.background;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.pawl.app.replica.StorageCipher;
-import io.pawl.app.replica.Threads;
+import io.pawl.app.replica.jobs.Threads;
+import io.pawl.app.replica.keys.StorageCipher;
 import io.pawl.app.server.state.Reencryptable;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;

@@ -6,10 +6,10 @@ import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.log.LogMaintenance;
 
 /** Snapshots and backups. After the read barrier, any member has every acknowledged write. */
-public record BackupService(ReplicatedLog log, Spool spool) {
+public record BackupService(LogMaintenance log, Spool spool) {
 
   /** It takes {@code sudo}, so that a policy which may read everything does not include it. */
   private static final Permission TAKE_BACKUPS = Permission.on("sys/backup", Capability.SUDO);

@@ -2,8 +2,6 @@
 package io.pawl.app.server.service.cluster;
 
 import com.google.common.primitives.Longs;
-import io.pawl.app.api.DiskSpace;
-import io.pawl.app.api.RowCount;
 import io.pawl.app.server.state.Rules;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Refused;
@@ -15,8 +13,11 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.registry.Register;
-import io.pawl.ports.error.LogError;
-import io.pawl.ports.error.StoreError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.peers.DiskSpace;
+import io.pawl.ports.peers.Report;
+import io.pawl.ports.peers.RowCount;
+import io.pawl.ports.store.StoreError;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -73,9 +74,9 @@ public final class CapacityCheck {
   }
 
   /** Takes note of the members' shortages. Call this periodically. */
-  public synchronized void observe(List<ClusterView.Report> survey) {
+  public synchronized void observe(List<Report> survey) {
     Map<String, Reported> current = new HashMap<>();
-    for (ClusterView.Report report : survey) {
+    for (Report report : survey) {
       String member = report.member().id();
       report
           .status()

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.service.cluster;
 
-import io.pawl.app.api.MemberStatus;
 import io.pawl.app.server.pipeline.clock.ClockComparison;
 import io.pawl.app.server.pipeline.clock.TrustedClock;
-import io.pawl.app.server.service.cluster.ClusterView.Report;
-import io.pawl.ports.Member;
-import io.pawl.ports.Scheduler;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Report;
+import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

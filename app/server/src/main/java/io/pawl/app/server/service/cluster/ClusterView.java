@@ -6,14 +6,15 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableList;
-import io.pawl.app.api.MemberStatus;
-import io.pawl.app.api.error.ClusterError;
-import io.pawl.app.server.ports.Peers;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.ports.Member;
-import io.pawl.ports.MemberRole;
-import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.log.RunningLog;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Peers;
+import io.pawl.ports.peers.Report;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -32,17 +33,10 @@ import java.util.stream.Collectors;
  * @param digests this member's state digest after a log entry, if it still knows it
  */
 public record ClusterView(
-    ReplicatedLog log,
+    RunningLog log,
     Peers peers,
     Supplier<MemberStatus> self,
     LongFunction<Optional<Long>> digests) {
-
-  /**
-   * What a member has reported about itself.
-   *
-   * @param status empty if it is unreachable, or its address now belongs to another member
-   */
-  public record Report(Member member, Optional<MemberStatus> status) {}
 
   /** Asks every member for its status. Never fails. */
   public CompletableFuture<List<Report>> memberStatuses() {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.service.cluster;
 
-import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.policy.Permission;
-import io.pawl.ports.Member;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.ClusterError;
 import java.util.List;
 import java.util.Optional;
 

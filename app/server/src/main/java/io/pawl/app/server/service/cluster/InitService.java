@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.service.cluster;
 
-import io.pawl.app.api.ClusterApi;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.AccessService;
@@ -12,6 +11,7 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.peers.Promise;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -48,7 +48,7 @@ public record InitService(Initializer node) {
     ClusterId recover(boolean force, Consumer<State> authorization);
 
     /** Stops this node's member for good, unless its cluster has a quorum. */
-    ClusterApi.Promise leave(ClusterId cluster, NodeName recoverer);
+    Promise leave(ClusterId cluster, NodeName recoverer);
   }
 
   public Operation<ClusterId> initialize() {
@@ -87,7 +87,7 @@ public record InitService(Initializer node) {
   }
 
   /** Fences this node's member, for the member that is recovering their cluster. */
-  public Operation<ClusterApi.Promise> leave(ClusterId cluster, NodeName recoverer) {
+  public Operation<Promise> leave(ClusterId cluster, NodeName recoverer) {
     return Operation.localWrite(
             "member.fence",
             new Permission.Join(recoverer),

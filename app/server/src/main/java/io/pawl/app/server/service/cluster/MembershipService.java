@@ -7,12 +7,12 @@ import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
-import io.pawl.ports.Member;
-import io.pawl.ports.ReplicatedLog;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.LogMembership;
+import io.pawl.ports.log.Member;
 
 /** Adds and removes members. The log relays each step to the leader. */
-public record MembershipService(ClusterId cluster, ReplicatedLog log) {
+public record MembershipService(ClusterId cluster, LogMembership log) {
 
   /**
    * Takes one step towards making a node a member. Nodes call this until it succeeds, and then

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.service.cluster;
 
-import io.pawl.app.api.DiskSpace;
-import io.pawl.app.api.MemberStatus;
-import io.pawl.app.api.RowCount;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.machine.Priority;
-import io.pawl.ports.error.StoreError;
+import io.pawl.ports.peers.DiskSpace;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.RowCount;
+import io.pawl.ports.store.StoreError;
 import java.util.Optional;
 
 /**

@@ -3,10 +3,11 @@ package io.pawl.app.server.service.cluster;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.pawl.app.api.MemberStatus;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.fault.Fault;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Report;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,7 @@ import java.util.function.Supplier;
 public final class StandbyService {
   private final Supplier<Fault> reason;
   private final Supplier<Optional<StoredMember>> stored;
-  private final SingleFlight<List<ClusterView.Report>> surveys = new SingleFlight<>();
+  private final SingleFlight<List<Report>> surveys = new SingleFlight<>();
 
   /** A member that is not running, as found in the data directory. */
   public interface StoredMember {
@@ -30,7 +31,7 @@ public final class StandbyService {
      * Asks the other members for their status. Fails with {@code ALREADY_RECOVERED} if they have
      * moved on to a new cluster, because they would otherwise appear to be down.
      */
-    CompletableFuture<List<ClusterView.Report>> survey();
+    CompletableFuture<List<Report>> survey();
   }
 
   /**
@@ -57,7 +58,7 @@ public final class StandbyService {
         .certificateOnly();
   }
 
-  public Operation<List<ClusterView.Report>> members() {
+  public Operation<List<Report>> members() {
     return StatusService.listMembers(surveys, () -> member().survey()).certificateOnly();
   }
 

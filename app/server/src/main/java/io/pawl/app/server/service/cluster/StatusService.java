@@ -3,9 +3,6 @@ package io.pawl.app.server.service.cluster;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.pawl.app.api.DiskSpace;
-import io.pawl.app.api.MemberStatus;
-import io.pawl.app.api.RowCount;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.ports.AuditLog;
@@ -17,8 +14,12 @@ import io.pawl.app.server.state.policy.Principal;
 import io.pawl.app.server.state.restore.RestoreTable;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
-import io.pawl.ports.Member;
-import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.ReplicatedLog;
+import io.pawl.ports.peers.DiskSpace;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Report;
+import io.pawl.ports.peers.RowCount;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,7 @@ import java.util.function.Supplier;
 /** Reports on this member and the cluster. Everything but {@link #revision} needs no quorum. */
 public record StatusService(
     ClusterView cluster,
-    SingleFlight<List<ClusterView.Report>> surveys,
+    SingleFlight<List<Report>> surveys,
     State state,
     BooleanSupplier canUnwrapKeys,
     BooleanSupplier canEncryptLog,
@@ -84,7 +85,7 @@ public record StatusService(
     return monitor("status", context -> completedFuture(cluster.self().get()));
   }
 
-  public Operation<List<ClusterView.Report>> members() {
+  public Operation<List<Report>> members() {
     return listMembers(surveys, cluster::memberStatuses);
   }
 
@@ -92,9 +93,8 @@ public record StatusService(
    * Clients share a survey, so that they cannot multiply the load on the other members. Everyone
    * else gets a fresh one, because a recovery relies on it.
    */
-  static Operation<List<ClusterView.Report>> listMembers(
-      SingleFlight<List<ClusterView.Report>> shared,
-      Supplier<CompletableFuture<List<ClusterView.Report>>> survey) {
+  static Operation<List<Report>> listMembers(
+      SingleFlight<List<Report>> shared, Supplier<CompletableFuture<List<Report>>> survey) {
     return monitor(
         "member.list",
         context -> {

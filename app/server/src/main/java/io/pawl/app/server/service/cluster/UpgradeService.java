@@ -3,15 +3,15 @@ package io.pawl.app.server.service.cluster;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.pawl.app.api.MemberStatus;
-import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
-import io.pawl.app.server.service.cluster.ClusterView.Report;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Report;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

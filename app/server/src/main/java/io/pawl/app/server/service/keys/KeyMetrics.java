@@ -2,7 +2,7 @@
 package io.pawl.app.server.service.keys;
 
 import com.google.common.base.Ascii;
-import io.pawl.app.replica.WriterSessions;
+import io.pawl.app.replica.keys.WriterSessions;
 import io.pawl.app.server.ports.Metrics.Gauge;
 import io.pawl.app.server.ports.Metrics.Sample;
 import io.pawl.app.server.ports.Metrics.Total;

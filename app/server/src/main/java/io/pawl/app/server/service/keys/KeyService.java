@@ -4,9 +4,7 @@ package io.pawl.app.server.service.keys;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.base.Ascii;
-import io.pawl.app.api.MemberStatus;
-import io.pawl.app.api.error.ClusterError;
-import io.pawl.app.replica.KeyGenerator;
+import io.pawl.app.replica.keys.KeyGenerator;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.cluster.ClusterView;
@@ -23,6 +21,9 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.registry.WriterTable;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Report;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -140,7 +141,7 @@ public record KeyService(KeyGenerator generator, ClusterView cluster) {
         .thenApply(result -> new Rewrapped(result.orThrow().revision(), command.keys().size()));
   }
 
-  private void requireKek(ClusterView.Report report) {
+  private void requireKek(Report report) {
     String node = report.member().node();
     MemberStatus status =
         report

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.service.keys;
 
-import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.cluster.ClusterView;
 import io.pawl.app.server.state.policy.Permission;
@@ -14,7 +13,8 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.KeyTable;
-import io.pawl.ports.Member;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.ClusterError;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;

@@ -3,10 +3,9 @@ package io.pawl.app.server.service.restore;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.app.api.error.AccessError;
-import io.pawl.app.api.error.ClusterError;
-import io.pawl.app.replica.BackupReader;
-import io.pawl.app.replica.UnwrappedKeys;
+import io.pawl.app.protocol.error.RequestError;
+import io.pawl.app.replica.keys.UnwrappedKeys;
+import io.pawl.app.replica.snapshot.BackupReader;
 import io.pawl.app.server.state.Reencryptable;
 import io.pawl.app.server.state.policy.PolicyTable;
 import io.pawl.app.server.state.restore.RestoreChange.Stage;
@@ -19,7 +18,8 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.error.StoreError;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.store.StoreError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -123,7 +123,7 @@ final class Upload implements AutoCloseable {
       }
     } else if (PolicyTable.suspends(key, row, terms.operator())) {
       // The current denials survive, so with those of the backup, no operator might be left.
-      throw AccessError.NOT_PERMITTED.fault(
+      throw RequestError.NOT_PERMITTED.fault(
           "The backup denies %s, so restoring it would lock you out. Use the certificate of another operator.",
           terms.operator());
     }

@@ -3,12 +3,12 @@ package io.pawl.app.server.state.restore;
 
 import static io.pawl.domain.fault.RefusalCode.code;
 
-import io.pawl.app.api.error.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.fault.RefusalCode.Format;
 import io.pawl.domain.fault.RefusalCode.Layout;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.peers.ClusterError;
 
 /** The refusals of a restore's commands, and of the commands that it holds back. */
 public enum RestoreRefusal implements RefusalCode {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.state.restore;
 
-import io.pawl.app.api.error.ClusterError;
 import io.pawl.app.server.state.restore.Restore.Phase;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.State;
@@ -11,6 +10,7 @@ import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.peers.ClusterError;
 import java.util.List;
 import java.util.Optional;
 

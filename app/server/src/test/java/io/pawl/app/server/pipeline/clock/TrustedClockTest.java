@@ -6,9 +6,9 @@ import static io.pawl.app.server.pipeline.clock.TrustedClock.SETTLING_TIME;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
-import io.pawl.app.api.error.RequestError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.Scheduler;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -174,7 +174,7 @@ final class TrustedClockTest {
     return clock
         .problem()
         .map(Fault::sentinel)
-        .map(sentinel -> sentinel == RequestError.CLOCK_UNTRUSTED ? "suspect" : "unchecked")
+        .map(sentinel -> sentinel == ClusterError.CLOCK_UNTRUSTED ? "suspect" : "unchecked")
         .orElse("trusted");
   }
 

@@ -15,7 +15,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.error.LogError;
+import io.pawl.ports.log.LogError;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

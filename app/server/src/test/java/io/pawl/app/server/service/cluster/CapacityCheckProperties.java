@@ -3,8 +3,6 @@ package io.pawl.app.server.service.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.api.DiskSpace;
-import io.pawl.app.api.RowCount;
 import io.pawl.app.server.AccessFixtures;
 import io.pawl.app.server.Notes;
 import io.pawl.app.server.NotesSlice;
@@ -20,6 +18,8 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Guard;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.ports.peers.DiskSpace;
+import io.pawl.ports.peers.RowCount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

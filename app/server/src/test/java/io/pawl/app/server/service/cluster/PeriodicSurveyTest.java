@@ -3,11 +3,11 @@ package io.pawl.app.server.service.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.api.DiskSpace;
-import io.pawl.app.server.service.cluster.ClusterView.Report;
 import io.pawl.domain.log.LogPosition;
-import io.pawl.ports.MemberRole;
-import io.pawl.ports.ReplicatedLog;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.log.ReplicatedLog;
+import io.pawl.ports.peers.DiskSpace;
+import io.pawl.ports.peers.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

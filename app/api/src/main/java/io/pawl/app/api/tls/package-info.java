@@ -1,8 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/**
- * Loads certificates and creates TLS contexts. Start with {@link io.pawl.app.api.tls.Credentials}.
- */
-@NullMarked
-package io.pawl.app.api.tls;
-
-import org.jspecify.annotations.NullMarked;

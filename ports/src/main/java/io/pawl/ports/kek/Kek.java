@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.kek;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.SecretBytes;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A handle to a key encryption key (KEK), which wraps and unwraps data encryption keys (DEKs)
+ * without exposing its own key material. Thread-safe.
+ *
+ * <p>Operations that use the key throw a {@link io.pawl.domain.fault.Fault} with {@code
+ * KEK_UNAVAILABLE} if the device or service that holds it is down or denies access, and {@link
+ * IllegalStateException} after {@link #close()}.
+ */
+public interface Kek extends AutoCloseable {
+
+  /** Returns the provider type, such as {@code file}, {@code pkcs11} or {@code transit}. */
+  String kind();
+
+  /** Wraps a DEK under a fresh nonce. It can only be unwrapped with the same binding. */
+  WrappedDek wrap(KeyBinding binding, SecretBytes dek);
+
+  /**
+   * Unwraps a DEK, which the caller must close. Returns empty if the key was wrapped with a
+   * different KEK or binding, or is corrupted; these cases are indistinguishable. An outage must
+   * throw instead, because a member discards data that appears to be corrupted.
+   */
+  Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped);
+
+  /**
+   * Wraps a DEK that must not be lost, and checks that the result unwraps to it. A remote KEK can
+   * report success and still return something else.
+   *
+   * @throws Fault {@code KEK_MISMATCH} if it does not
+   */
+  default WrappedDek wrapAndVerify(KeyBinding binding, SecretBytes dek) {
+    WrappedDek wrapped = wrap(binding, dek);
+    Optional<SecretBytes> unwrapped = all().get(0).unwrap(binding, wrapped);
+    boolean isSame = unwrapped.filter(dek::isSameAs).isPresent();
+    unwrapped.ifPresent(SecretBytes::close);
+    if (!isSame) {
+      throw KekError.KEK_MISMATCH.fault("The KEK cannot unwrap a key that it has just wrapped.");
+    }
+    return wrapped;
+  }
+
+  /** Returns whether {@link #unwrap} would succeed. */
+  default boolean canUnwrap(KeyBinding binding, WrappedDek wrapped) {
+    Optional<SecretBytes> dek = unwrap(binding, wrapped);
+    dek.ifPresent(SecretBytes::close);
+    return dek.isPresent();
+  }
+
+  /**
+   * Returns a fingerprint of eight hex digits that identifies this KEK without revealing it. The
+   * same key has the same id in a file and in a PKCS#11 token. Works during an outage.
+   */
+  String id();
+
+  /** Returns the underlying KEKs: this one, or the new and the old one during a KEK rotation. */
+  default List<Kek> all() {
+    return List.of(this);
+  }
+
+  @Override
+  void close();
+}

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.kek;
+
+import io.pawl.domain.fault.Kind;
+import io.pawl.domain.fault.Sentinel;
+
+/** The errors of a key encryption key. */
+public enum KekError implements Sentinel {
+  KEK_REQUIRED(
+      Kind.ENVIRONMENT,
+      "A key encryption key (KEK) is required.",
+      "Pass the cluster's KEK with --kek."),
+  KEK_INSECURE(
+      Kind.ENVIRONMENT,
+      "Other users could read or replace the KEK or its PIN.",
+      "A KEK or PIN file must be a regular file with mode 0600 or stricter, or 0640 if root owns"
+          + " it. A PKCS#11 key must be sensitive and not extractable. A key service must support"
+          + " associated data."),
+  KEK_MALFORMED(
+      Kind.ENVIRONMENT,
+      "The KEK is not exactly 32 raw bytes.",
+      "Use a file created by `pawl kek generate`, without a trailing newline."),
+  KEK_EXISTS(
+      Kind.CONFLICT,
+      "The KEK file already exists.",
+      "Choose another file name. Overwriting a KEK would destroy every key that it has wrapped."),
+  KEK_MISMATCH(
+      Kind.DEPENDENCY_FAILED,
+      "The KEK cannot unwrap this cluster's keys.",
+      "Use the KEK that wrapped the keys. While replacing a KEK, pass both: --kek NEW"
+          + " --old-kek OLD."),
+  KEK_UNAVAILABLE(
+      Kind.DEPENDENCY_FAILED,
+      "The KEK file, PKCS#11 token or key service is unavailable.",
+      "Check the KEK's file, device or service, and the PIN or token for it. A running node"
+          + " retries automatically; rerun any other command.");
+
+  private final Definition definition;
+
+  KekError(Kind kind, String description, String remedy) {
+    this.definition = new Definition(kind, description, remedy);
+  }
+
+  @Override
+  public Definition definition() {
+    return definition;
+  }
+}

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.kek;
+
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.SecretBytes;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The pair of KEKs that a process holds during a KEK rotation. It unwraps with either one, so it
+ * works both before and after the cluster's keys are rewrapped. All other operations use the new
+ * KEK.
+ */
+public record KekReplacement(Kek current, Kek previous) implements Kek {
+
+  @Override
+  public String kind() {
+    return current.kind();
+  }
+
+  @Override
+  public List<Kek> all() {
+    return List.of(current, previous);
+  }
+
+  @Override
+  public WrappedDek wrap(KeyBinding binding, SecretBytes dek) {
+    return current.wrap(binding, dek);
+  }
+
+  @Override
+  public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
+    return current.unwrap(binding, wrapped).or(() -> previous.unwrap(binding, wrapped));
+  }
+
+  @Override
+  public String id() {
+    return current.id();
+  }
+
+  @Override
+  public void close() {
+    try (previous) {
+      current.close();
+    }
+  }
+}

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.log;
+
+import io.pawl.domain.fault.Kind;
+import io.pawl.domain.fault.Sentinel;
+
+/** The errors of the replicated log, its snapshots and its membership. */
+public enum LogError implements Sentinel {
+  OVERLOADED(
+      Kind.OVERLOADED, "The node is overloaded.", "The request had no effect. Retry shortly."),
+  NO_LEADER(
+      Kind.NO_QUORUM,
+      "No leader is reachable.",
+      "The request had no effect. Check with `pawl members list` that a majority is up, then retry."),
+  LOG_FAILED(
+      Kind.ENVIRONMENT,
+      "The replicated log could not be read or written.",
+      "Check the disk, its free space and the file permissions, then restart the node."),
+  LOG_NOT_PURGED(
+      Kind.CONFLICT,
+      "The member wrote a snapshot, but has not purged its log.",
+      "Wait until `pawl members list` shows that the member has caught up, then retry. If that fails, restart the member."),
+  LOG_UNSUPPORTED(
+      Kind.ENVIRONMENT,
+      "The class path has an unsupported release of the Raft library.",
+      "Reinstall Pawl, or pin the library to the version that Pawl depends on."),
+  VOTE_LOST(
+      Kind.CORRUPT,
+      "This member has lost its Raft term and vote, so it could vote twice in an election.",
+      "The member rejoins its cluster automatically. If a majority is affected, run `pawl"
+          + " recover`."),
+  LOG_DAMAGED(
+      Kind.CORRUPT,
+      "The Raft log is corrupt.",
+      "The member rejoins its cluster automatically. If it is the only member, restore a"
+          + " backup, or salvage what is readable with `pawl recover --force`."),
+  LOG_ENTRY_TOO_LARGE(
+      Kind.CONFLICT,
+      "The encrypted entry would exceed Ratis' size limit.",
+      "Split the change into smaller requests."),
+  LOG_ENTRY_ALTERED(
+      Kind.CORRUPT,
+      "An encrypted log entry was modified, corrupted or moved.",
+      "The member rejoins its cluster automatically. If it is the only member, restore a backup."),
+  LOG_ENTRY_PLAIN(
+      Kind.CORRUPT,
+      "The log contains an entry that is neither encrypted nor authenticated.",
+      "The member rejoins its cluster automatically. If it is the only member, restore a backup."),
+  MEMBERS_CHANGING(
+      Kind.UNRESOLVED,
+      "A membership change is in progress.",
+      "Wait for it to finish. `pawl members list` shows the result."),
+  MEMBERS_MISSING(
+      Kind.CONFLICT,
+      "Too few members are reachable for a membership change, which could cost the cluster its"
+          + " quorum.",
+      "Start the unreachable members. A joining node then continues automatically."),
+  MEMBER_REMOVED(
+      Kind.CONFLICT,
+      "This node has been removed from the cluster or replaced.",
+      "Check with `pawl members list` that the removal was intended. If it was not, keep this data"
+          + " directory, which may be the only good copy. If it was, the node can rejoin with an"
+          + " empty one."),
+  NAME_IN_USE(
+      Kind.CONFLICT,
+      "A running member already has this name.",
+      "Choose another name. To replace that member, stop it first."),
+  SNAPSHOT_MALFORMED(
+      Kind.CORRUPT,
+      "The snapshot or backup is incomplete, corrupt or has been tampered with.",
+      "Take the backup again, or get another copy of it. A Pawl member replaces its own snapshot"
+          + " automatically."),
+  SNAPSHOT_VERSION_UNKNOWN(
+      Kind.CORRUPT,
+      "The snapshot has an unsupported format version.",
+      "Use the version of Pawl that wrote it, or a newer one."),
+  SNAPSHOT_FOREIGN(
+      Kind.CONFLICT, "The snapshot belongs to another cluster.", "Use a snapshot of this cluster."),
+  SNAPSHOT_EMPTY(
+      Kind.CONFLICT,
+      "The member has not applied any entries, so there is nothing to snapshot.",
+      "Wait until `pawl members list` shows an applied entry, then retry."),
+  STATE_MISMATCH(
+      Kind.CONFLICT,
+      "The data directory belongs to another node or cluster.",
+      "Give each node its own data directory. To join another cluster, start the node with"
+          + " an empty one."),
+  ADDRESS_UNAVAILABLE(
+      Kind.ENVIRONMENT,
+      "The node cannot listen on its address.",
+      "Stop the process that is using the port, or choose another port.");
+
+  private final Definition definition;
+
+  LogError(Kind kind, String description, String remedy) {
+    this.definition = new Definition(kind, description, remedy);
+  }
+
+  @Override
+  public Definition definition() {
+    return definition;
+  }
+}

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.log;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.ClusterId;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+
+/**
+ * The log and the snapshots of a member that is not running. The methods throw {@code LOG_FAILED}
+ * if a file cannot be read or written.
+ */
+public interface LogFiles {
+  Path directory();
+
+  ClusterId cluster();
+
+  /** Durably creates the empty log of a new member, which does not count as {@link #isErased}. */
+  void create();
+
+  /**
+   * Creates the log of a restored cluster's first member, which starts after a snapshot of its
+   * store. That snapshot is the only source from which the store could be rebuilt.
+   */
+  void createAfter(Applier restored);
+
+  /**
+   * Returns whether the member has neither entries nor a vote. A member of a cluster must not start
+   * like that, because it would vote as if it had never acknowledged anything.
+   */
+  boolean isErased();
+
+  /** Reads the whole log, without any key. */
+  LogSummary summarize();
+
+  /** Returns whether the snapshot and the log cover every entry, judging by their file names. */
+  boolean canRebuildStore();
+
+  /**
+   * Decrypts what a rebuild of the store would start from: the latest snapshot, or else the first
+   * entry. This shows whether the member has the right KEK, without changing anything.
+   *
+   * @param verifySnapshot has the contract of {@link Applier#verifySnapshot}
+   * @param cipher needs no keys beforehand
+   * @return false if there is nothing to decrypt
+   * @throws Fault {@code KEK_MISMATCH}, or a fault that names the damage
+   */
+  boolean verifyStart(Consumer<Path> verifySnapshot, LogCipher cipher);
+
+  /**
+   * Authenticates the log, and applies the entries that the store is missing, committed or not.
+   *
+   * @param cipher takes its keys from the applier's state
+   * @throws Fault {@code LOG_DAMAGED} if the log is corrupt, after applying what precedes the
+   *     damage
+   */
+  void replay(Applier applier, LogCipher cipher);
+}

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.log;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.log.LogPosition;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntConsumer;
+
+/** Shrinks and checks one member's entries and snapshots, while that member keeps running. */
+public interface LogMaintenance {
+  /**
+   * Writes a snapshot of every entry applied so far, and then deletes what it replaces, except for
+   * the last file of the log that it covers. Fails with {@code LOG_NOT_PURGED} if the log keeps
+   * more.
+   *
+   * <p>After a restart has interrupted a purge, it may have to append an entry first, and fails
+   * with {@code NO_LEADER} without a quorum.
+   */
+  CompletableFuture<LogPosition> takeSnapshot();
+
+  /**
+   * Replaces all of this member's entries and snapshots with one new snapshot, and makes its store
+   * durable. Blocks until the old files are gone. Requires a quorum. On the leader, it also commits
+   * the configuration again, under the newest key.
+   */
+  void compact();
+
+  /**
+   * Rereads this member's entries, vote, configuration and latest snapshot, while it keeps running.
+   *
+   * @param pace receives the number of bytes of each read. It may block, or throw to end the scrub
+   * @throws Fault if a file is damaged, or {@code LOG_FAILED} if one cannot be read
+   */
+  void scrub(IntConsumer pace);
+
+  /**
+   * Whether this member needs a key to authenticate its stored entries or its configuration. Blocks
+   * while it reads them.
+   */
+  boolean needsKey(DekId key);
+}

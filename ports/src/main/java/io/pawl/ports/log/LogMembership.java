@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.log;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.log.ClusterVersion;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The members that share a {@link ReplicatedLog}. A follower relays each change to the leader.
+ * Futures complete on the log's own threads, so callbacks must not block.
+ */
+public interface LogMembership {
+  /**
+   * Returns the current leader, if this member knows of one. A member reports itself only after it
+   * has applied everything that earlier leaders acknowledged.
+   */
+  Optional<Member> leader();
+
+  /** Returns all members, including this one. */
+  List<Member> members();
+
+  /**
+   * Advances the process of adding a node to the cluster by one step. The leader makes one
+   * membership change at a time: it first removes any unreachable member with the same name, and
+   * then adds the node.
+   *
+   * <p>Until the node is a member, the future fails with a {@link Fault}. Retry after {@code
+   * MEMBERS_CHANGING}, {@code MEMBERS_MISSING} or {@code NO_LEADER}.
+   *
+   * @param supported the highest cluster version that the node supports. A new node is refused with
+   *     {@code RELEASE_TOO_OLD} if the cluster is beyond it, or is being upgraded beyond it
+   * @param wasMember whether the node has been a member before. If so, and it has since been
+   *     removed, it is refused with {@code MEMBER_REMOVED} instead of being added again
+   * @return the index of the last committed entry that the node has acknowledged. Unlike a later
+   *     entry, it cannot have been truncated since
+   */
+  CompletableFuture<Long> join(Member node, ClusterVersion supported, boolean wasMember);
+
+  /**
+   * Advances the removal of a member by one step. Completes normally once the member has been
+   * removed, and until then fails as {@link #join} does.
+   */
+  CompletableFuture<Void> remove(String id);
+
+  /**
+   * Transfers leadership to the most up-to-date candidate, which takes far less time than an
+   * election. Does nothing unless this member is the leader.
+   *
+   * @param candidates the ids of the other members that are able to lead
+   * @return completes within about a second, whether or not the transfer succeeded, and never
+   *     exceptionally
+   */
+  CompletableFuture<?> transferLeadership(Set<String> candidates);
+}

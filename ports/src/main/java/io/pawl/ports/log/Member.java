@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.log;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import io.pawl.domain.writer.NodeName;
+
+/**
+ * A cluster member and its addresses.
+ *
+ * @param id the node name plus a random suffix that is unique to the data directory, such as {@code
+ *     n1-5f2a9c41}
+ * @param address the peer address, as {@code HOST:PORT}
+ * @param clientAddress the address of the client API, as {@code HOST:PORT}
+ */
+public record Member(String id, String address, String clientAddress) {
+  private static final char SEPARATOR = '-';
+
+  public Member {
+    checkArgument(id.lastIndexOf(SEPARATOR) > 0, "Invalid member id '%s'.", id);
+    checkArgument(
+        !address.isEmpty() && !clientAddress.isEmpty(),
+        "Member %s must have a peer address and a client address.",
+        id);
+  }
+
+  /** Returns the member id for a node with a new data directory. */
+  public static String id(NodeName name, int random) {
+    return name.value() + SEPARATOR + "%08x".formatted(random);
+  }
+
+  public NodeName name() {
+    return new NodeName(node());
+  }
+
+  /** Returns {@link #name} as a string, without the cost of validating it. */
+  public String node() {
+    return nodeOf(id);
+  }
+
+  /** Returns the name of the node that a member id belongs to. */
+  public static String nodeOf(String id) {
+    return id.substring(0, id.lastIndexOf(SEPARATOR));
+  }
+}

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.log;
+
+/** A member's role in its cluster. A suspended member takes no part in Raft. */
+public enum MemberRole {
+  LEADER,
+  FOLLOWER,
+  CANDIDATE,
+  /** Not a member yet. */
+  JOINING,
+  /** Suspended: its log is intact, but is a copy or has lost its vote. */
+  COPIED,
+  /** Suspended: its data is damaged. */
+  DAMAGED,
+  /** Suspended: it was copied or damaged, and then restarted while it was being replaced. */
+  REJOINING,
+  /** Suspended: its log is intact, and it has promised to leave its cluster for a recovery. */
+  FENCED;
+
+  /** Whether the member's log can be relied on to contain every entry that it acknowledged. */
+  public boolean hasCompleteLog() {
+    return this != DAMAGED && this != REJOINING;
+  }
+}

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.log;
+
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Proposal;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The consensus log that all members share. Every operation works on any member, because a follower
+ * relays it to the leader. Futures complete on the log's own threads, so callbacks must not block.
+ */
+public interface ReplicatedLog {
+
+  /**
+   * Makes one attempt to append a proposal. The future completes within a few seconds, and never
+   * exceptionally.
+   *
+   * <p>The result comes from the leader, after a quorum has synced the entry and the leader has
+   * applied it. This member may not have applied it yet, so wait for a {@link #readBarrier} before
+   * reading.
+   *
+   * <p>A refusal with {@code NO_LEADER} or {@code OVERLOADED} guarantees that this attempt was not
+   * appended and never will be. After {@link Result.Unknown}, it may still take effect, even much
+   * later. In all three cases, the caller may retry with the same id.
+   *
+   * <p>An {@link io.pawl.domain.machine.Command.Upgrade} is refused with {@code MEMBERS_CHANGING}
+   * unless it names exactly the members, and no node is being added.
+   */
+  CompletableFuture<Result> propose(Proposal proposal);
+
+  /**
+   * Completes with true once this member has applied everything that any member had applied or
+   * acknowledged before the call, so that a subsequent local read is linearizable.
+   *
+   * <p>Completes with false immediately if no leader is known, and after about two seconds at most
+   * if there is no quorum, or this member is lagging or has been removed. Never completes
+   * exceptionally.
+   */
+  CompletableFuture<Boolean> readBarrier();
+
+  /** Returns this member's local status, without contacting other members. */
+  Status status();
+
+  /** Returns why this member's log makes too little progress to serve, if so. Never blocks. */
+  Optional<String> problem();
+
+  /**
+   * A member's role and replication progress.
+   *
+   * @param term the current term
+   * @param applied the index of the last applied entry
+   * @param committed the index of the last entry known to be committed
+   * @param last the position of the last entry in the local log or snapshot
+   */
+  record Status(MemberRole role, long term, long applied, long committed, LogPosition last) {}
+}

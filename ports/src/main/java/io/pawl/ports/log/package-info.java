@@ -1,0 +1,9 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * The ports around consensus. A {@link io.pawl.ports.log.LogEngine} starts a member's log, which
+ * drives an {@link io.pawl.ports.log.Applier}.
+ */
+@NullMarked
+package io.pawl.ports.log;
+
+import org.jspecify.annotations.NullMarked;

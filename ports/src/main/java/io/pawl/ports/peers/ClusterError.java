@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.peers;
+
+import io.pawl.domain.fault.Kind;
+import io.pawl.domain.fault.Sentinel;
+
+/** The errors of a node's lifecycle and of cluster administration. */
+public enum ClusterError implements Sentinel {
+  BACKUP_UNKNOWN(
+      Kind.NOT_FOUND,
+      "This member holds no such backup.",
+      "Take a new backup, and only one at a time on each member."),
+  HISTORY_DIVERGED(
+      Kind.CORRUPT,
+      "This member's state differs from the others' after applying the same entries.",
+      "Keep its data directory for analysis, and start the node with an empty one."),
+  NOT_INITIALIZED(
+      Kind.NOT_SERVING,
+      "This node does not belong to a cluster yet.",
+      "A node that was given members to join does so by itself. Only if there is no cluster"
+          + " yet, run `pawl init` on one node."),
+  ALREADY_INITIALIZED(
+      Kind.CONFLICT,
+      "The cluster is already initialized.",
+      "To create another cluster, start a node with an empty data directory and no members"
+          + " to join."),
+  ALREADY_RECOVERED(
+      Kind.CONFLICT,
+      "Another node has already recovered this cluster.",
+      "Use the recovered cluster. A second recovery would cause a split brain, so it cannot"
+          + " be forced."),
+  RECOVERY_REFUSED(
+      Kind.CONFLICT,
+      "The cluster has a leader or can elect one, so recovery could cause a split brain.",
+      "Wait for the election, and check that the running members can reach each other's"
+          + " Raft addresses. To recover anyway, stop the other members first."),
+  RECOVERY_UNSAFE(
+      Kind.CONFLICT,
+      "Recovering from this node could lose acknowledged writes.",
+      "Start every node that still has its data, and recover from the one that `pawl"
+          + " recover` names."),
+  MEMBER_UNKNOWN(
+      Kind.NOT_FOUND, "There is no such member.", "List the members with `pawl members list`."),
+  MEMBER_SUSPENDED(
+      Kind.NOT_SERVING,
+      "This member has stopped serving, because it is damaged, is a copy, or has left its cluster.",
+      "Send requests to another member. `pawl members list` shows the state of each."),
+  REMOVAL_UNCONFIRMED(
+      Kind.NOT_SERVING,
+      "A node reports that this member was removed, but too few members confirm it.",
+      "Start the members that are down, and compare `pawl members list` on both nodes. If this one"
+          + " was removed or replaced, stop it. If nobody did that, the other may have split off."),
+  CLOCK_UNTRUSTED(
+      Kind.NOT_SERVING,
+      "The member's clock may be wrong.",
+      "Use another member, and synchronize this one's clock. It recovers once a majority agrees with"
+          + " it. The only member of a cluster accepts a new time after 30 seconds."),
+  RESTORE_IN_PROGRESS(
+      Kind.NOT_SERVING,
+      "A restore is replacing the cluster's state.",
+      "Retry. The restore ends by itself, as long as the cluster has a leader."),
+  RESTORE_INTERRUPTED(
+      Kind.CONFLICT,
+      "The restore was interrupted before it changed anything.",
+      "Run `pawl restore` again, against one member rather than a load balancer."),
+  RESTORE_DESTROYS_KEYS(
+      Kind.CONFLICT,
+      "The restore would destroy transit keys, and make their ciphertexts unreadable.",
+      "To recover single secrets instead, use `pawl backup get`. To accept the loss, add"
+          + " --destroy-keys and keep the file that the restore saves."),
+  UPGRADE_BLOCKED(
+      Kind.CONFLICT,
+      "Not every member is known to support the new cluster version, so it was not raised.",
+      "Upgrade, start or remove those members, then run `pawl upgrade` again."),
+  MEMBER_LOST_DATA(
+      Kind.CORRUPT,
+      "This member's log lacks entries that it has acknowledged.",
+      "The member rejoins its cluster automatically. This usually follows a disk restore or"
+          + " a snapshot rollback."),
+  FILESYSTEM_UNSUPPORTED(
+      Kind.ENVIRONMENT,
+      "The data directory's file system cannot write, sync and rename files durably.",
+      "Put the data directory on a local file system."),
+  SYMLINK_FOUND(
+      Kind.ENVIRONMENT,
+      "A symbolic link has replaced one of Pawl's files in the data directory.",
+      "Pawl creates no links, so find out who did. Put the file back, or start the node with an"
+          + " empty data directory."),
+  KEY_IN_LOG(
+      Kind.CONFLICT,
+      "A member's log may still need the key.",
+      "Start or remove any member that `pawl members list` shows as down, run `pawl compact`, and retry."),
+  MEMBERS_NOT_READY(
+      Kind.CONFLICT,
+      "Not every member has the new KEK. The request had no effect.",
+      "Start all members with the new KEK, then retry."),
+  COMPACTION_INCOMPLETE(
+      Kind.CONFLICT,
+      "Some members have not compacted their logs, so they may still hold old keys.",
+      "Start or repair those members, then run the command again. Keep an old KEK until it"
+          + " succeeds.");
+
+  private final Definition definition;
+
+  ClusterError(Kind kind, String description, String remedy) {
+    this.definition = new Definition(kind, description, remedy);
+  }
+
+  @Override
+  public Definition definition() {
+    return definition;
+  }
+}

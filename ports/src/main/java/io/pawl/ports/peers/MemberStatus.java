@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.peers;
+
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.ReplicatedLog;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The status that a member reports about itself.
+ *
+ * @param leader the leader's node name, if known
+ * @param kekIds the ids of the KEKs that the member holds, starting with the one that wraps new
+ *     keys
+ * @param notReadyReason why the member is not ready to participate fully; empty if it is ready
+ * @param certificate empty if TLS is disabled
+ * @param clock empty if the member runs release 1.0, which a joining node must recognize to refuse
+ *     it
+ * @param rows empty if the member is suspended
+ * @param writesRefused present while any member is known to be short of disk space or memory
+ * @param origin present if the cluster was recovered from another one without losing a write
+ * @param backups empty if none are scheduled
+ */
+public record MemberStatus(
+    Member member,
+    ClusterId cluster,
+    ReplicatedLog.Status log,
+    Optional<String> leader,
+    long revision,
+    String engine,
+    Versions versions,
+    String kekKind,
+    List<String> kekIds,
+    Optional<String> notReadyReason,
+    Optional<Certificate> certificate,
+    Optional<Clock> clock,
+    DiskSpace disk,
+    Optional<RowCount> rows,
+    Optional<String> writesRefused,
+    Optional<Origin> origin,
+    Optional<Backups> backups) {
+
+  /**
+   * What a member runs, and what it could run.
+   *
+   * @param release the release of Pawl, such as {@code 1.0.0}
+   * @param supported the highest cluster version that the release supports
+   * @param cluster the cluster version that the member has applied
+   */
+  public record Versions(String release, ClusterVersion supported, ClusterVersion cluster) {}
+
+  /**
+   * A member's TLS certificate.
+   *
+   * @param warning what the operator should fix, although the member may be ready
+   */
+  public record Certificate(Instant expiry, Optional<String> warning) {}
+
+  /**
+   * A reading of a member's wall clock.
+   *
+   * @param trusted whether the member acts on it. If not, the member is not ready
+   */
+  public record Clock(Instant time, boolean trusted) {}
+
+  /**
+   * A member's scheduled backups. Any client may see this, so the reason for a failure is only
+   * logged.
+   *
+   * @param failures since the node started
+   * @param failing whether the latest attempt failed
+   */
+  public record Backups(
+      long intervalSeconds, Optional<Instant> lastSuccess, long failures, boolean failing) {}
+
+  /**
+   * The log that a cluster was recovered from.
+   *
+   * @param cluster the id of the old cluster
+   * @param last the last entry that was recovered
+   */
+  public record Origin(String cluster, LogPosition last) {}
+
+  /** Whether the member only reports on its stored data, and takes no part in Raft. */
+  public boolean isSuspended() {
+    return switch (log.role()) {
+      case COPIED, DAMAGED, REJOINING, FENCED -> true;
+      case LEADER, FOLLOWER, CANDIDATE, JOINING -> false;
+    };
+  }
+}

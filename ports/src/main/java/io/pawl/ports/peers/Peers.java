@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.peers;
+
+import io.pawl.domain.key.DekId;
+import io.pawl.ports.log.Member;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Contacts other members directly, bypassing the log. Queries work without a leader, and fail
+ * within seconds if the member is unreachable.
+ */
+public interface Peers {
+
+  CompletableFuture<MemberStatus> status(Member member);
+
+  /** Returns the member's state digest at a log index, or empty if it has none for that index. */
+  CompletableFuture<Optional<Long>> digest(Member member, long index);
+
+  /** Makes a member compact its log, which can take minutes. */
+  CompletableFuture<?> compact(Member member);
+
+  /** Asks whether a member's log needs a key, or may come to need it. This can take a minute. */
+  CompletableFuture<Boolean> needsKey(Member member, DekId key);
+
+  /** Where clients reach a member. */
+  String url(Member member);
+}

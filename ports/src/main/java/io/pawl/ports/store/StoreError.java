@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.store;
+
+import io.pawl.domain.fault.Kind;
+import io.pawl.domain.fault.Sentinel;
+
+/** The errors of a store and its disk. */
+public enum StoreError implements Sentinel {
+  STORE_UNSUPPORTED(
+      Kind.ENVIRONMENT,
+      "The storage engine is unavailable, or cannot read files written by another version.",
+      "Select an available engine with --store, which rebuilds the store, or run the version that"
+          + " wrote it."),
+  STORE_LOCKED(
+      Kind.CONFLICT,
+      "Another process is using this data directory.",
+      "Stop the other process, or choose another data directory."),
+  STORE_CLOSED(
+      Kind.STORE_FAILED,
+      "The store is closed.",
+      "Retry on another member, or after the node has restarted."),
+  STORE_UNAVAILABLE(
+      Kind.STORE_FAILED,
+      "The store could not be read or written.",
+      "Check the disk, its free space and the file permissions, then restart the node."),
+  STORE_CORRUPTED(
+      Kind.STORE_FAILED,
+      "The store is corrupt.",
+      "Retry on another member. This one repairs itself from its snapshot and log, or from"
+          + " the other members. If it happens again, check its disk."),
+  DISK_SPACE_LOW(
+      Kind.NO_SPACE,
+      "A member is low on disk space.",
+      "Free up disk space on that member, or delete values with their history and then run"
+          + " `pawl snapshot` on each member."),
+  ROW_LIMIT_REACHED(
+      Kind.NO_SPACE,
+      "A member's heap is too small for more rows.",
+      "Restart that member with a larger heap (-Xmx), delete values with their history, or remove a mount.");
+
+  private final Definition definition;
+
+  StoreError(Kind kind, String description, String remedy) {
+    this.definition = new Definition(kind, description, remedy);
+  }
+
+  @Override
+  public Definition definition() {
+    return definition;
+  }
+}

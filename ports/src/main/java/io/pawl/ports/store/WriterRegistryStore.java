@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.store;
+
+import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.Applier;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntConsumer;
+
+/**
+ * One member's on-disk copy of the replicated state: an ordered map of byte strings, whose values
+ * are called <em>rows</em>. This is the port that a storage engine implements.
+ *
+ * <h2>Why a map of bytes</h2>
+ *
+ * <p>The store is named for the state it must never get wrong. The {@linkplain
+ * io.pawl.domain.writer.WriterRegistry writer registry} records the epochs that each writer has
+ * used, and a lost or stale registry row could let a nonce repeat. Even so, this interface has no
+ * notion of a writer or an epoch, for two reasons:
+ *
+ * <ul>
+ *   <li>The registry's rules belong to the domain. Engines only store the outcome, so members that
+ *       use different engines cannot decide differently.
+ *   <li>One log entry can change the registry, the keys and any slice's tables, and all of those
+ *       changes must be committed atomically with the entry's position. Because all of them are
+ *       rows in the same map, a single {@link #commit} does that, and a new feature needs no change
+ *       to any engine.
+ * </ul>
+ *
+ * <h2>Durability</h2>
+ *
+ * <p>The replicated log serves as the write-ahead log, so an engine needs none of its own. A crash
+ * may lose commits made since the last {@link #sync}; the stored position tells the {@link Applier}
+ * where to resume. What survives must be a <em>prefix</em> of the commits, with no gaps and no
+ * partial commit. An engine that cannot guarantee this must report {@code STORE_CORRUPTED} when it
+ * is opened after a crash, and the member rebuilds the store.
+ *
+ * <h2>Memory</h2>
+ *
+ * <p>The memory that a commit needs may depend on the size of its changes, but not on the rows that
+ * they replace or lie next to. Only the former is limited, and every member must be able to apply
+ * every committed entry.
+ *
+ * <h2>Concurrency and failures</h2>
+ *
+ * <p>One thread commits, while any number of threads read. Failures are reported as a {@link
+ * io.pawl.domain.fault.Fault}: {@code STORE_CORRUPTED} if the files are corrupted, {@code
+ * STORE_UNAVAILABLE} if they cannot be read or written, and {@code STORE_CLOSED} after {@link
+ * #close}.
+ *
+ * <p>{@code docs/how-to/add-a-storage-engine.md} shows a complete engine and the contract tests it
+ * must pass.
+ */
+public interface WriterRegistryStore extends OrderedBytes, AutoCloseable {
+
+  /** A storage engine, discovered through {@link java.util.ServiceLoader}. */
+  interface Engine {
+
+    /**
+     * Returns the name that selects this engine in {@code pawl serve --store}: lowercase letters
+     * and digits.
+     */
+    String name();
+
+    /**
+     * Opens the store in a directory reserved for it, creating an empty store if the directory is
+     * empty.
+     *
+     * <p>A failure is a {@link io.pawl.domain.fault.Fault}, whose sentinel tells the caller whether
+     * it may delete the files:
+     *
+     * <ul>
+     *   <li>{@code STORE_CORRUPTED}: the files are corrupted, or the engine cannot recover from an
+     *       unclean shutdown. The caller may delete them and rebuild the store from a snapshot and
+     *       the log.
+     *   <li>{@code STORE_LOCKED}: the store is already open, in this process or another.
+     *   <li>{@code STORE_UNAVAILABLE}: the files cannot be read or written, but may be intact.
+     *   <li>{@code STORE_UNSUPPORTED}: this version of the engine cannot read the files, or does
+     *       not run on this platform.
+     * </ul>
+     */
+    WriterRegistryStore open(Path directory);
+  }
+
+  /**
+   * Applies a set of changes atomically. They are visible to readers when this method returns, but
+   * need not be durable until the next {@link #sync}.
+   *
+   * @param changes the new row for each key, or {@code Optional.empty()} to delete the key. A row
+   *     of zero bytes is not a deletion
+   */
+  void commit(Map<Bytes, Optional<Bytes>> changes);
+
+  /** Makes all previous commits durable, so that their entries can be purged from the log. */
+  void sync();
+
+  /**
+   * Keeps a cache from hiding corrupt files from the background scrub, which calls this and then
+   * scans and authenticates all rows. An engine either rereads its files and checks its own
+   * checksums, or drops its cache. Without a cache, it need not do anything.
+   *
+   * @param pace receives the number of bytes of each read. It may block, or throw to end the check
+   */
+  default void verifyFiles(IntConsumer pace) {}
+
+  /** Makes all commits durable and releases the files. Has no effect if already closed. */
+  @Override
+  void close();
+}
