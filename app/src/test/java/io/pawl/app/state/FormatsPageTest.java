@@ -25,6 +25,7 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
+import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.RecordedSchema;
@@ -32,6 +33,7 @@ import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.Register;
+import io.pawl.domain.registry.SealedTable;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -117,7 +119,11 @@ class FormatsPageTest {
   @Test
   void the_documented_opcodes_of_each_slice_are_those_that_it_decodes() throws IOException {
     String page = page();
-    Slices slices = Features.CATALOG.slices();
+    assertOpcodes(page, Features.CATALOG.slices());
+    assertOpcodes(page, new Catalog(List.of(SealedTable.named("a"))).slices());
+  }
+
+  private static void assertOpcodes(String page, Slices slices) {
 
     for (Slice slice : slices.implementing(Slice.class)) {
       String name = slice.getClass().getSimpleName();

@@ -3,7 +3,7 @@ package io.pawl.domain.fault;
 
 import static io.pawl.domain.fault.RefusalCode.code;
 
-/** The refusals of the writer registry and the key ring. */
+/** The refusals of the writer registry, the key ring and sealed tables. */
 public enum CoreRefusal implements RefusalCode {
   KEY_REPLACED(
       code(6).withNumbers("key", "active"),
@@ -73,7 +73,11 @@ public enum CoreRefusal implements RefusalCode {
       CoreError.KEY_IN_USE,
       "Key {key} still encrypts {count} ciphertexts."),
   KEY_ALREADY_ROTATED(
-      code(134).withNumbers("key"), CoreError.KEY_REPLACED, "Key {key} is no longer active.");
+      code(134).withNumbers("key"), CoreError.KEY_REPLACED, "Key {key} is no longer active."),
+  WRONG_TABLE(
+      code(135),
+      CoreError.INPUT_MALFORMED,
+      "Put a ciphertext into the table that it was encrypted for, and list that in the catalog.");
 
   private final Format format;
 

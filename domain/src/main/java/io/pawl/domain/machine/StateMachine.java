@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.ClusterVersion;
@@ -100,6 +102,7 @@ public final class StateMachine {
         .filter(table -> table.content() == Table.Content.CREDENTIALS && !keepCredentials)
         .forEach(table -> tx.removeCommitted(table.prefix()));
     slices().forEach(slice -> slice.restore(tx));
+    checkState(tx.refusal().isEmpty(), "A restore cannot be refused.");
     tx.put(State.REVISION, Rows.u64(revision));
     putApplied(new LogPosition(1, 1), 0);
   }
@@ -174,7 +177,9 @@ public final class StateMachine {
 
   private static Decision run(State state, Command command, long revision) {
     WriteBuffer scratch = new WriteBuffer(state);
-    StoredResult result = command.decide(new Transaction(scratch, state.slices(), revision));
+    Transaction tx = new Transaction(scratch, state.slices(), revision);
+    StoredResult returned = command.decide(tx);
+    StoredResult result = tx.refusal().orElse(returned);
     return new Decision(result, result instanceof Done ? scratch.writes() : Map.of());
   }
 
@@ -204,6 +209,7 @@ public final class StateMachine {
 
   private void cleanUp(Transaction tx) {
     slices().forEach(slice -> slice.cleanUp(tx, CLEANUP_INTERVAL));
+    checkState(tx.refusal().isEmpty(), "A cleanup cannot be refused.");
     // A scan misses the results of the current entry, so the bound must exclude them too.
     // Removing more results than an interval adds lets the cleanup catch up with a backlog.
     ResultTable.removeBefore(tx, ResultTable.oldestRetained(committed), 2 * CLEANUP_INTERVAL);

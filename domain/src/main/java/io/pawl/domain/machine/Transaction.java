@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.Result;
+import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -21,6 +25,7 @@ public final class Transaction extends State {
 
   private final WriteBuffer buffer;
   private final long newRevision;
+  private Optional<StoredResult> refusal = Optional.empty();
 
   Transaction(WriteBuffer buffer, Slices slices, long newRevision) {
     super(buffer, slices);
@@ -36,6 +41,19 @@ public final class Transaction extends State {
   /** The result of a command that succeeds, and has nothing else to report. */
   public Result.Done done() {
     return new Result.Done(newRevision, 0);
+  }
+
+  /**
+   * Refuses the command, whatever it goes on to write or return. The first refusal counts. Only a
+   * command can be refused, not a cleanup or a restore.
+   */
+  public void refuse(StoredResult reason) {
+    checkArgument(reason instanceof Refusal, "Expected a refusal.");
+    refusal = Optional.of(refusal.orElse(reason));
+  }
+
+  Optional<StoredResult> refusal() {
+    return refusal;
   }
 
   public void put(Bytes key, Bytes row) {

@@ -2,19 +2,52 @@
 package io.pawl.domain.registry;
 
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** A slice whose rows hold envelopes under storage keys. */
+/**
+ * A slice whose rows hold envelopes under storage keys. It counts them, so that their key is not
+ * retired too early, and re-encrypts them, so that it can be retired at all. Prefer a {@link
+ * SealedTable} to implementing this.
+ */
 public interface EnvelopeOwner {
   /**
    * How many of its envelopes are under a key, which cannot be retired until there are none. A
-   * command's outcome depends on this, so it must read a counter instead of scanning.
+   * command's outcome depends on this, so it must read {@link EnvelopeCounts} instead of scanning.
    */
   long envelopesUnder(State state, DekId key);
 
   /** The envelope in a row, or empty if the row has none or belongs to another slice. */
   Optional<BoundEnvelope> envelopeIn(Bytes key, Bytes row);
+
+  /** Finds the envelopes under old keys, lazily. Scans the store. */
+  Stream<Batch> outdated(State state, Predicate<DekId> isOld, long now);
+
+  /**
+   * Moves a row of a backup to another storage key. Returns any row that does not depend on a
+   * storage key, or belongs to another slice, as it is.
+   *
+   * @param reseal encrypts an envelope of the backup under the target key
+   */
+  Bytes reencrypt(Bytes key, Bytes row, DekId target, Function<BoundEnvelope, Bytes> reseal);
+
+  /** Counts one of its envelopes, which a restore has written to a running cluster. */
+  void envelopeRestored(Transaction tx, DekId key);
+
+  /** Few enough envelopes for one command. */
+  interface Batch {
+    /**
+     * Returns the command that replaces them, or empty if all are gone or damaged.
+     *
+     * @param reseal encrypts one under the active key, or returns empty if it is damaged
+     */
+    Optional<Command> replace(Function<BoundEnvelope, Optional<Bytes>> reseal);
+  }
 }

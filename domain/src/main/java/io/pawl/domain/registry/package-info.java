@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * The core's own slice: the writer registry and the key ring. Start at {@link
- * io.pawl.domain.registry.Register}.
+ * io.pawl.domain.registry.Register}. Applications keep their ciphertexts in a {@link
+ * io.pawl.domain.registry.SealedTable}.
  */
 @NullMarked
 package io.pawl.domain.registry;

@@ -24,7 +24,7 @@ public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes ciphertext) {
   private static final int NO_FLAG = 0;
   private static final int PREFIX_LENGTH = 6;
 
-  static final int HEADER_LENGTH = PREFIX_LENGTH + Salt.LENGTH + Nonce.LENGTH;
+  public static final int HEADER_LENGTH = PREFIX_LENGTH + Salt.LENGTH + Nonce.LENGTH;
 
   /** The number of bytes that an envelope adds to its plaintext. */
   public static final int OVERHEAD = HEADER_LENGTH + XaesGcm.TAG_LENGTH;

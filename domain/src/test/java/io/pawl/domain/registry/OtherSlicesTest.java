@@ -29,6 +29,8 @@ import io.pawl.domain.writer.WriterKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,6 +70,20 @@ class OtherSlicesTest {
     public Optional<BoundEnvelope> envelopeIn(Bytes key, Bytes row) {
       return Optional.empty();
     }
+
+    @Override
+    public Stream<Batch> outdated(State state, Predicate<DekId> isOld, long now) {
+      return Stream.empty();
+    }
+
+    @Override
+    public Bytes reencrypt(
+        Bytes key, Bytes row, DekId target, Function<BoundEnvelope, Bytes> reseal) {
+      return row;
+    }
+
+    @Override
+    public void envelopeRestored(Transaction tx, DekId key) {}
   }
 
   @BeforeEach

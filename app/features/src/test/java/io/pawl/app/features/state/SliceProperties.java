@@ -4,7 +4,6 @@ package io.pawl.app.features.state;
 import static io.pawl.app.features.TestFeatures.CATALOG;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.server.state.Reencryptable;
 import io.pawl.app.server.state.TestState;
 import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
@@ -62,8 +61,8 @@ class SliceProperties {
     return state;
   }
 
-  private static List<Reencryptable.Batch> outdated(TestState state) {
-    return CATALOG.slices().implementing(Reencryptable.class).stream()
+  private static List<EnvelopeOwner.Batch> outdated(TestState state) {
+    return CATALOG.slices().implementing(EnvelopeOwner.class).stream()
         .flatMap(slice -> slice.outdated(state.view(), key -> !key.equals(NEW_KEY), 0))
         .toList();
   }

@@ -56,14 +56,18 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Edit;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.registry.Ciphertext;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.KeyChange.Bootstrap;
 import io.pawl.domain.registry.KeyChange.Rewrap;
 import io.pawl.domain.registry.KeyChange.Rotate;
 import io.pawl.domain.registry.Register;
+import io.pawl.domain.registry.SealedTable;
 import io.pawl.domain.row.Rows;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
@@ -189,6 +193,7 @@ class StoredResultTest {
               put(0),
               rotation(Purpose.STORAGE, NEXT),
               new KeyChange.Retire(STORAGE));
+      case "WRONG_TABLE" -> bootstrapped("0087", putIntoUnlistedTable());
       case "KEY_ALREADY_ROTATED" ->
           bootstrapped(
               "0086 0000000000000008",
@@ -333,6 +338,12 @@ class StoredResultTest {
 
   private static Command completeFlow() {
     return new FlowChange.Complete(flow(0), TOKEN);
+  }
+
+  private static Command putIntoUnlistedTable() {
+    Bytes envelope = UnencryptedEnvelope.of(STORAGE, Bytes.EMPTY);
+    Bytes encoded = new ByteWriter().string("a").blob(Bytes.EMPTY).blob(envelope).toBytes();
+    return new Edit(tx -> SealedTable.named("a").put(tx, Rows.parse(encoded, Ciphertext::read)));
   }
 
   private static Command undo() {

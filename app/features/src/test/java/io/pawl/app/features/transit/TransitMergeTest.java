@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Strings;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.features.transit.state.TransitSlice;
 import io.pawl.app.features.transit.state.TransitTable;
 import io.pawl.app.server.http.InMemoryApi;
 import io.pawl.app.server.http.InMemoryApi.Reply;
@@ -241,7 +242,7 @@ final class TransitMergeTest {
     finish(restore.commit());
 
     DekId storageKey = KeyTable.activeStorageKey(state()).orElseThrow();
-    assertThat(TransitTable.envelopesUnder(state(), storageKey)).isEqualTo(603);
+    assertThat(new TransitSlice().envelopesUnder(state(), storageKey)).isEqualTo(603);
   }
 
   @Test

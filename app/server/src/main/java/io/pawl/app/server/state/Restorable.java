@@ -20,7 +20,7 @@ public interface Restorable {
    * Adds a surviving or restored row to the slice's {@linkplain Table.Content#DERIVED derived}
    * counters. Tables are cleared in key order, so a counter must sort before a row that survives.
    */
-  void countRestored(Transaction tx, Bytes key, Bytes row);
+  default void countRestored(Transaction tx, Bytes key, Bytes row) {}
 
   /** Takes over some tables from the methods above, from cluster version 4. */
   default Optional<Merge> merge() {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.kv.state;
 
-import io.pawl.app.server.state.Reencryptable;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountData;
 import io.pawl.app.server.state.mount.MountType;
@@ -12,6 +11,7 @@ import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.registry.EnvelopeOwner;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.Table;
@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Versioned values, and the recent changes that watches read. */
-public final class KvSlice implements Slice, Mountable, MountData.Owner, Reencryptable, ValueOwner {
+public final class KvSlice implements Slice, Mountable, MountData.Owner, EnvelopeOwner, ValueOwner {
 
   private static final int NAMES_PER_PAGE = 100;
 
@@ -74,7 +74,7 @@ public final class KvSlice implements Slice, Mountable, MountData.Owner, Reencry
 
   @Override
   public long envelopesUnder(State state, DekId key) {
-    return ValueTable.envelopesUnder(state, key);
+    return ValueTable.COUNTS.under(state, key);
   }
 
   @Override
@@ -91,8 +91,8 @@ public final class KvSlice implements Slice, Mountable, MountData.Owner, Reencry
   }
 
   @Override
-  public void countRestored(Transaction tx, Bytes key, Bytes row) {
-    envelopeIn(key, row).ifPresent(envelope -> ValueTable.count(tx, envelope.key()));
+  public void envelopeRestored(Transaction tx, DekId key) {
+    ValueTable.COUNTS.add(tx, key, 1);
   }
 
   @Override

@@ -2,10 +2,9 @@
 package io.pawl.app.features.kv.state;
 
 import com.google.common.collect.Comparators;
-import io.pawl.app.server.state.Reencryptable;
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.registry.EnvelopeCounts;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.Table;
@@ -31,7 +30,7 @@ import java.util.stream.Stream;
 public final class ValueTable {
   static final Bytes HISTORIES = Bytes.utf8("!value|");
 
-  private static final Bytes COUNTS = Bytes.utf8("!count|");
+  static final EnvelopeCounts COUNTS = new EnvelopeCounts(Bytes.utf8("!count|"));
   private static final Bytes ENVELOPES = Bytes.utf8("!envelope|");
   private static final Bytes ZERO = Bytes.ofHex("00");
 
@@ -44,7 +43,7 @@ public final class ValueTable {
     return List.of(
         new Table(HISTORIES, ValueTable::decodeHistory),
         new Table(ENVELOPES, ValueTable::decodeEnvelope),
-        Reencryptable.countsByKey(COUNTS));
+        COUNTS.table());
   }
 
   public static Optional<ValueHistory> history(State state, ValueName name) {
@@ -165,19 +164,14 @@ public final class ValueTable {
 
   static void putEnvelope(Transaction tx, ValueName name, ValueVersion version, Bytes envelope) {
     tx.put(envelopeKey(name, version), envelope);
-    count(tx, version.key());
-  }
-
-  /** Counts one more envelope under a key. */
-  static void count(Transaction tx, DekId key) {
-    tx.add(countKey(key), 1);
+    COUNTS.add(tx, version.key(), 1);
   }
 
   static void removeEnvelopes(Transaction tx, ValueName name, List<ValueVersion> versions) {
     for (ValueVersion version : versions) {
       if (!version.destroyed()) {
         tx.remove(envelopeKey(name, version));
-        tx.add(countKey(version.key()), -1);
+        COUNTS.add(tx, version.key(), -1);
       }
     }
   }
@@ -194,14 +188,6 @@ public final class ValueTable {
 
   private static Listed decodeHistory(Bytes name, Bytes row) {
     return new Listed(decodeName(name), Rows.parse(row, ValueCodec::readHistory));
-  }
-
-  static long envelopesUnder(State state, DekId key) {
-    return state.counter(countKey(key));
-  }
-
-  private static Bytes countKey(DekId key) {
-    return new ByteWriter().bytes(COUNTS).u32(key.value()).toBytes();
   }
 
   private static Bytes envelopeKey(ValueName name, ValueVersion version) {

@@ -2,7 +2,6 @@
 package io.pawl.app.features.transit.state;
 
 import io.pawl.app.server.state.Merge;
-import io.pawl.app.server.state.Reencryptable;
 import io.pawl.app.server.state.mount.MountData;
 import io.pawl.app.server.state.mount.MountType;
 import io.pawl.app.server.state.mount.Mountable;
@@ -14,6 +13,7 @@ import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.registry.EnvelopeOwner;
 import io.pawl.domain.registry.KeyOwner;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /** Transit keys. Each version is stored in an envelope, and has writers of its own. */
 public final class TransitSlice
-    implements Slice, Mountable, MountData.Owner, KeyOwner, ClientKeyOwner, Reencryptable {
+    implements Slice, Mountable, MountData.Owner, KeyOwner, ClientKeyOwner, EnvelopeOwner {
   public static final MountType TYPE = MountType.engine(3, "transit", ClusterVersion.INITIAL);
 
   @Override
@@ -94,7 +94,7 @@ public final class TransitSlice
 
   @Override
   public long envelopesUnder(State state, DekId key) {
-    return TransitTable.envelopesUnder(state, key);
+    return TransitTable.COUNTS.under(state, key);
   }
 
   @Override
@@ -118,8 +118,8 @@ public final class TransitSlice
   }
 
   @Override
-  public void countRestored(Transaction tx, Bytes key, Bytes row) {
-    envelopeIn(key, row).ifPresent(envelope -> TransitTable.count(tx, envelope.key()));
+  public void envelopeRestored(Transaction tx, DekId key) {
+    TransitTable.COUNTS.add(tx, key, 1);
   }
 
   @Override

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.transit.state;
 
-import io.pawl.app.server.state.Reencryptable;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.registry.EnvelopeCounts;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.registry.WriterTable;
 import io.pawl.domain.row.Page;
@@ -40,7 +40,7 @@ public final class TransitTable {
   static final Bytes VERSIONS = Bytes.utf8("!transit-version|");
   private static final Bytes IDS = Bytes.utf8("!transit-id|");
   private static final Bytes SIZES = Bytes.utf8("!transit-bytes|");
-  private static final Bytes COUNTS = Bytes.utf8("!transit-count|");
+  static final EnvelopeCounts COUNTS = new EnvelopeCounts(Bytes.utf8("!transit-count|"));
   private static final Bytes RESTORED = Bytes.utf8("!transit-restored");
 
   private TransitTable() {}
@@ -51,7 +51,7 @@ public final class TransitTable {
         Table.of(VERSIONS, TransitCodec::readVersion),
         Table.index(IDS),
         Table.ofNumbers(SIZES),
-        Reencryptable.countsByKey(COUNTS),
+        COUNTS.table(),
         Table.ofNumbers(RESTORED));
   }
 
@@ -81,11 +81,6 @@ public final class TransitTable {
         after.map(last -> Rows.successor(versionKey(last.name(), last.number()))).orElse(VERSIONS);
     return state.page(
         VERSIONS, from, Page.MAX_ITEMS, (key, row) -> Rows.parse(row, TransitCodec::readVersion));
-  }
-
-  /** The number of versions that are encrypted under a storage key. */
-  public static long envelopesUnder(State state, DekId storageKey) {
-    return state.counter(withId(COUNTS, storageKey));
   }
 
   /** Whether a version has this id. */
@@ -155,7 +150,7 @@ public final class TransitTable {
   }
 
   static void replace(Transaction tx, TransitVersion before, TransitVersion after) {
-    tx.add(withId(COUNTS, before.material().storageKey()), -1);
+    COUNTS.add(tx, before.material().storageKey(), -1);
     write(tx, after);
   }
 
@@ -163,12 +158,7 @@ public final class TransitTable {
     TransitName name = version.name();
     tx.putCounted(
         versionKey(name, version.number()), TransitCodec.encode(version), sizeKey(name.mount()));
-    count(tx, version.material().storageKey());
-  }
-
-  /** Counts one more version under a storage key. */
-  static void count(Transaction tx, DekId storageKey) {
-    tx.add(withId(COUNTS, storageKey), 1);
+    COUNTS.add(tx, version.material().storageKey(), 1);
   }
 
   /** Removes a key with all its versions. */
@@ -191,7 +181,7 @@ public final class TransitTable {
   private static void remove(Transaction tx, TransitVersion version) {
     idRowOf(tx, version).ifPresent(row -> removeId(tx, version.id(), row.suffix(Long.BYTES)));
     tx.removeCounted(versionKey(version.name(), version.number()), sizeKey(version.name().mount()));
-    tx.add(withId(COUNTS, version.material().storageKey()), -1);
+    COUNTS.add(tx, version.material().storageKey(), -1);
   }
 
   private static void removeId(Transaction tx, DekId id, Bytes slots) {

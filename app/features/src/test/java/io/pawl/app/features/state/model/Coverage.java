@@ -138,6 +138,8 @@ final class Coverage {
             AppRoleRefusal.SECRET_IDS_FULL,
             TransitRefusal.TRANSIT_KEYS_FULL,
             AccessRefusal.POLICIES_FULL));
+    // No feature has a sealed table. SealedTableProperties covers this refusal.
+    required.remove(CoreRefusal.WRONG_TABLE);
     // A handover would end the run. SuccessionTest covers it.
     required.remove(opcode(SuccessionSlice.OPCODE));
     // RestoreProperties covers the restore of a running cluster.

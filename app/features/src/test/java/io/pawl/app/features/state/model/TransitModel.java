@@ -14,6 +14,7 @@ import io.pawl.app.features.transit.state.TransitChange;
 import io.pawl.app.features.transit.state.TransitKey;
 import io.pawl.app.features.transit.state.TransitName;
 import io.pawl.app.features.transit.state.TransitRefusal;
+import io.pawl.app.features.transit.state.TransitSlice;
 import io.pawl.app.features.transit.state.TransitTable;
 import io.pawl.app.features.transit.state.TransitVersion;
 import io.pawl.domain.key.DekId;
@@ -224,7 +225,7 @@ final class TransitModel {
 
     for (WrappedKey key : registry.ring()) {
       DekId id = key.id();
-      assertThat(TransitTable.envelopesUnder(CATALOG.state(rows), id))
+      assertThat(new TransitSlice().envelopesUnder(CATALOG.state(rows), id))
           .as("transit versions under key %s", id)
           .isEqualTo(ciphertextsUnder(id));
     }

@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.replica.jobs.Threads;
 import io.pawl.app.replica.keys.StorageCipher;
-import io.pawl.app.server.state.Reencryptable;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
@@ -13,6 +12,7 @@ import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.EnvelopeOwner;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Sealer;
@@ -71,7 +71,7 @@ public final class Reencryption implements Job {
     /** Concatenates, because the iterator of a {@code flatMap} would read a whole table at once. */
     Stream<Step> steps() {
       Stream<Step> steps = Stream.empty();
-      for (Reencryptable slice : state.slices().implementing(Reencryptable.class)) {
+      for (EnvelopeOwner slice : state.slices().implementing(EnvelopeOwner.class)) {
         steps = Stream.concat(steps, slice.outdated(state, this::isOld, now).map(this::step));
       }
       return Stream.concat(steps, Stream.of(propose -> finish()));
@@ -81,7 +81,7 @@ public final class Reencryption implements Job {
       return !KeyTable.activeStorageKey(state).equals(Optional.of(key));
     }
 
-    private Step step(Reencryptable.Batch batch) {
+    private Step step(EnvelopeOwner.Batch batch) {
       return propose ->
           cipher
               .loadAll(Threads.DIRECT)

@@ -6,7 +6,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.replica.keys.UnwrappedKeys;
 import io.pawl.app.replica.snapshot.BackupReader;
-import io.pawl.app.server.state.Reencryptable;
 import io.pawl.app.server.state.policy.PolicyTable;
 import io.pawl.app.server.state.restore.RestoreChange.Stage;
 import io.pawl.app.server.state.restore.RestoreTable;
@@ -15,6 +14,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.EnvelopeOwner;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
@@ -137,7 +137,7 @@ final class Upload implements AutoCloseable {
 
   private Bytes reencrypt(Bytes key, Bytes row, BackupReader backup, Sealer sealer) {
     Bytes result = row;
-    for (Reencryptable slice : slices.implementing(Reencryptable.class)) {
+    for (EnvelopeOwner slice : slices.implementing(EnvelopeOwner.class)) {
       result = slice.reencrypt(key, result, sealer.key(), old -> backup.reseal(old, sealer));
     }
     return result;

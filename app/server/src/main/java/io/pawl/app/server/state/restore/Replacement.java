@@ -6,6 +6,7 @@ import io.pawl.app.server.state.Merge;
 import io.pawl.app.server.state.Restorable;
 import io.pawl.app.server.state.restore.Restore.Phase;
 import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.registry.EnvelopeOwner;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.Table;
@@ -106,6 +107,11 @@ final class Replacement {
 
   private static void count(Transaction tx, Row row) {
     slices(tx).forEach(slice -> slice.countRestored(tx, row.key(), row.value()));
+    for (EnvelopeOwner owner : tx.slices().implementing(EnvelopeOwner.class)) {
+      owner
+          .envelopeIn(row.key(), row.value())
+          .ifPresent(it -> owner.envelopeRestored(tx, it.key()));
+    }
   }
 
   private static List<Restorable> slices(Transaction tx) {

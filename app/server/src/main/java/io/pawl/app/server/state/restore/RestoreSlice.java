@@ -9,11 +9,15 @@ import io.pawl.domain.machine.Gate;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.registry.EnvelopeOwner;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Restores a backup on a running cluster, and holds back the writes that a restore would lose. */
 public final class RestoreSlice implements Slice, Gate, EnvelopeOwner {
@@ -49,4 +53,19 @@ public final class RestoreSlice implements Slice, Gate, EnvelopeOwner {
   public Optional<BoundEnvelope> envelopeIn(Bytes key, Bytes row) {
     return Optional.empty();
   }
+
+  /** Staged rows are either discarded, or re-encrypted by their own slices once loaded. */
+  @Override
+  public Stream<Batch> outdated(State state, Predicate<DekId> isOld, long now) {
+    return Stream.empty();
+  }
+
+  @Override
+  public Bytes reencrypt(
+      Bytes key, Bytes row, DekId target, Function<BoundEnvelope, Bytes> reseal) {
+    return row;
+  }
+
+  @Override
+  public void envelopeRestored(Transaction tx, DekId key) {}
 }
