@@ -13,6 +13,7 @@ import io.pawl.app.node.NodeSettings.Security;
 import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
 import java.io.IOException;
@@ -182,7 +183,7 @@ final class DataDirectoryTest {
   }
 
   static DataDirectory open(Path data) {
-    return DataDirectory.open(settings(data), Release.build().log());
+    return DataDirectory.open(settings(data), Release.build().log(), ClusterVersion.SUPPORTED);
   }
 
   static NodeSettings settings(Path data) {

@@ -13,6 +13,10 @@ import io.pawl.domain.wire.ByteWriter;
  * replicated state, and only increases. A release runs at the versions from {@link #MINIMUM} to
  * {@link #SUPPORTED}, and behaves like an older release until the cluster version has been raised.
  * It still applies the entries of earlier versions, which an upgraded cluster's log may start with.
+ *
+ * @param value the core's version in the low byte, and the {@linkplain #ofApplication
+ *     application's} in the high byte. Each advances on its own, so versions are only partially
+ *     ordered
  */
 public record ClusterVersion(int value) {
   /** The version of Pawl 1.0, and of an empty state. */
@@ -30,11 +34,32 @@ public record ClusterVersion(int value) {
   /** The version of Pawl 3.0. */
   public static final ClusterVersion V4 = new ClusterVersion(4);
 
-  /** The highest version that this release supports. */
+  /** The highest version of the core. A member supports that of its catalog. */
   public static final ClusterVersion SUPPORTED = V4;
 
   public ClusterVersion {
     checkArgument(value >= 1 && value <= 0xffff, "Invalid cluster version %s.", value);
+  }
+
+  /**
+   * A version of an application's own commands and rules, which start at 0. It implies {@link #V4},
+   * the first that can carry it.
+   */
+  public static ClusterVersion ofApplication(int version) {
+    checkArgument(version >= 0 && version <= 0xff, "An application version must be from 0 to 255.");
+    return of(V4.core(), version);
+  }
+
+  private static ClusterVersion of(int core, int application) {
+    return new ClusterVersion(application << Byte.SIZE | core);
+  }
+
+  public int core() {
+    return value & 0xff;
+  }
+
+  public int application() {
+    return value >> Byte.SIZE;
   }
 
   public static ClusterVersion read(ByteReader in) {
@@ -58,16 +83,18 @@ public record ClusterVersion(int value) {
     }
   }
 
+  /** Whether either part is higher than the other's. Two versions can each be after the other. */
   public boolean isAfter(ClusterVersion other) {
-    return value > other.value;
+    return !other.isAtLeast(this);
   }
 
   public boolean isAtLeast(ClusterVersion other) {
-    return value >= other.value;
+    return core() >= other.core() && application() >= other.application();
   }
 
+  /** The lowest version that is at least both. */
   public ClusterVersion max(ClusterVersion other) {
-    return isAfter(other) ? this : other;
+    return of(Math.max(core(), other.core()), Math.max(application(), other.application()));
   }
 
   /**
@@ -76,16 +103,18 @@ public record ClusterVersion(int value) {
    * @param subject what has this version, as the start of a sentence
    * @throws Fault {@code RELEASE_TOO_OLD}
    */
-  public void requireSupported(String subject) {
-    if (isAfter(SUPPORTED)) {
+  public void requireSupported(String subject, ClusterVersion supported) {
+    if (isAfter(supported)) {
       throw CoreError.RELEASE_TOO_OLD.fault(
           "%s requires cluster version %s, but this release supports only %s.",
-          subject, this, SUPPORTED);
+          subject, this, supported);
     }
   }
 
   @Override
   public String toString() {
-    return Integer.toString(value);
+    return application() == 0
+        ? Integer.toString(value)
+        : "%s (application %s)".formatted(core(), application());
   }
 }

@@ -7,6 +7,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.Sentinels;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.row.Table;
@@ -40,12 +41,35 @@ public final class Catalog {
    *     name or row
    */
   public Catalog(List<Slice> contents) {
-    List<Slice> all = Stream.concat(Stream.of(new MachineSlice()), contents.stream()).toList();
-    slices = new Slices(all, refusals.values(), tables);
+    this(
+        Stream.concat(Stream.of(new MachineSlice()), contents.stream()).toList(),
+        ClusterVersion.SUPPORTED);
+  }
+
+  private Catalog(List<Slice> all, ClusterVersion supportedVersion) {
+    slices = new Slices(all, refusals.values(), tables, supportedVersion);
     all.forEach(slice -> slice.declare(new Claims()));
     sentinels =
         Sentinels.CORE.with(
             refusals.values().stream().map(it -> it.format().sentinel()).toArray(Sentinel[]::new));
+  }
+
+  /**
+   * Returns this catalog with support up to an {@linkplain ClusterVersion#ofApplication application
+   * version}.
+   */
+  public Catalog withApplicationVersion(int version) {
+    return new Catalog(
+        slices.implementing(Slice.class),
+        ClusterVersion.SUPPORTED.max(ClusterVersion.ofApplication(version)));
+  }
+
+  /**
+   * The highest version at which a member with this catalog runs, and at which a new cluster
+   * starts.
+   */
+  public ClusterVersion supportedVersion() {
+    return slices.supportedVersion();
   }
 
   private final class Claims implements Schema {

@@ -6,7 +6,7 @@ package io.pawl.domain.machine;
  * reasons for which they are refused. Like its commands, a slice must be deterministic.
  */
 public interface Slice {
-  /** Declares its commands, tables and refusals. The {@link Catalog} calls this once. */
+  /** Declares its commands, tables and refusals. Each {@link Catalog} calls this once. */
   void declare(Schema schema);
 
   /** Removes what has aged out. Runs whenever another {@code interval} revisions have passed. */

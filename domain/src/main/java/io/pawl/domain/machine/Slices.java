@@ -2,6 +2,7 @@
 package io.pawl.domain.machine;
 
 import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.Bytes;
 import java.util.Collection;
@@ -20,13 +21,26 @@ public final class Slices {
   private final List<?> all;
   private final Collection<RefusalCode> refusals;
   private final NavigableMap<Bytes, Table> tables;
+  private final ClusterVersion supportedVersion;
   private final Map<Class<?>, List<?>> byRole = new ConcurrentHashMap<>();
 
   /** Takes views of the refusals and tables, which are complete once all slices have declared. */
-  Slices(List<?> all, Collection<RefusalCode> refusals, NavigableMap<Bytes, Table> tables) {
+  Slices(
+      List<?> all,
+      Collection<RefusalCode> refusals,
+      NavigableMap<Bytes, Table> tables,
+      ClusterVersion supportedVersion) {
     this.all = List.copyOf(all);
     this.refusals = refusals;
     this.tables = tables;
+    this.supportedVersion = supportedVersion;
+  }
+
+  /**
+   * See {@link Catalog#supportedVersion}. It differs between members, so no decision may use it.
+   */
+  public ClusterVersion supportedVersion() {
+    return supportedVersion;
   }
 
   /** The tables of all slices, in key order. */

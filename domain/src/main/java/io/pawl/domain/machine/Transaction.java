@@ -113,10 +113,10 @@ public final class Transaction extends State {
     put(REVISION, Rows.u64(Math.max(newRevision, backupRevision) + REVISIONS_SKIPPED_BY_RESTORE));
   }
 
-  /** Raises the cluster version to the target, unless it is already at least that high. */
+  /** Raises each part of the cluster version that is lower than the target's. */
   public void raiseClusterVersion(ClusterVersion target) {
     if (target.isAfter(clusterVersion())) {
-      put(CLUSTER_VERSION, target.writeTo(new ByteWriter()).toBytes());
+      put(CLUSTER_VERSION, target.max(clusterVersion()).writeTo(new ByteWriter()).toBytes());
     }
   }
 }

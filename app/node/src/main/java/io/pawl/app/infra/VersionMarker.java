@@ -32,7 +32,7 @@ public final class VersionMarker {
   private static final int MAX_BYTES = 32;
 
   /** One number, as Pawl 1.1 writes it, or the same number twice. */
-  private static final Pattern CONTENT = Pattern.compile("([1-9]\\d{0,3})(\\s+\\1)?\\s*");
+  private static final Pattern CONTENT = Pattern.compile("([1-9]\\d{0,4})(\\s+\\1)?\\s*");
 
   private final Path file;
   private volatile ClusterVersion version = ClusterVersion.INITIAL;
@@ -47,12 +47,12 @@ public final class VersionMarker {
    *
    * @throws Fault {@code RELEASE_TOO_OLD} or {@code STORE_UNAVAILABLE}
    */
-  public static VersionMarker open(Path file) {
+  public static VersionMarker open(Path file, ClusterVersion supported) {
     VersionMarker marker = new VersionMarker(file);
     if (Files.exists(file)) {
       marker.read();
     }
-    marker.get().requireSupported("The data directory");
+    marker.get().requireSupported("The data directory", supported);
     return marker;
   }
 
@@ -63,7 +63,7 @@ public final class VersionMarker {
       throw DiskFaults.unavailable(file, e);
     }
     Matcher matcher = CONTENT.matcher(content);
-    if (matcher.matches()) {
+    if (matcher.matches() && Integer.parseInt(matcher.group(1)) <= 0xffff) {
       version = new ClusterVersion(Integer.parseInt(matcher.group(1)));
     } else {
       LOG.warn("{} is damaged, and will be rewritten. Check the disk.", file);
@@ -78,7 +78,7 @@ public final class VersionMarker {
   /** Never records less than the minimum, although a member may replay older entries. */
   public synchronized void raiseTo(ClusterVersion target) {
     ClusterVersion highest = version.max(target).max(ClusterVersion.MINIMUM);
-    String expected = "%-15s\n%s\n".formatted(highest, highest);
+    String expected = "%-15s\n%s\n".formatted(highest.value(), highest.value());
     if (!expected.equals(content)) {
       try {
         DurableFile.replace(file, Bytes.utf8(expected));

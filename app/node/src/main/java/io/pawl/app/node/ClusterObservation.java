@@ -154,7 +154,7 @@ record ClusterObservation(
     ClusterVersion now = self.versions().cluster();
     return now.equals(before)
         ? Stream.empty()
-        : Stream.of(info("The cluster version is now %s.", now.value()));
+        : Stream.of(info("The cluster version is now %s.", now));
   }
 
   static Stream<Change> keys(Optional<KeyRing> previous, KeyRing now) {

@@ -90,11 +90,11 @@ final class DataDirectory implements AutoCloseable {
    * @throws Fault {@code RELEASE_TOO_OLD}, {@code CLUSTER_TOO_OLD}, {@code STORE_LOCKED}, {@code
    *     STATE_MISMATCH}, {@code SYMLINK_FOUND} or {@code FILESYSTEM_UNSUPPORTED}
    */
-  static DataDirectory open(NodeSettings settings, LogEngine logs) {
+  static DataDirectory open(NodeSettings settings, LogEngine logs, ClusterVersion supported) {
     Path root = settings.data();
     try {
       FileSystemChecks.requireNoLinks(root.resolve(INTERNAL));
-      VersionMarker version = VersionMarker.open(root.resolve(VERSION));
+      VersionMarker version = VersionMarker.open(root.resolve(VERSION), supported);
       requireMinimumVersion(root, version.get());
       FileSystemChecks.requireDurableRename(root.toAbsolutePath());
       DurableFile.createDirectories(root.resolve(CREATED));

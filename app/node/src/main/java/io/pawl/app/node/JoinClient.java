@@ -10,7 +10,6 @@ import io.pawl.app.replica.keys.UnwrappedKeys;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.KeyRing;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.log.LogError;
 import io.pawl.ports.log.Member;
@@ -90,7 +89,7 @@ record JoinClient(NodeResources node) {
    */
   boolean verify(MemberStatus peer) {
     String subject = "The cluster at " + peer.member().clientAddress();
-    peer.versions().cluster().requireSupported(subject);
+    peer.versions().cluster().requireSupported(subject, node.catalog().supportedVersion());
     try (UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(peer.cluster()))) {
       Optional<KeyRing> ring = node.peers().keyRing(peer.member().clientAddress()).join();
       // Ask again, now that reading the keys has made the peer catch up. A cluster without keys is
@@ -120,7 +119,7 @@ record JoinClient(NodeResources node) {
             self.clientAddress(),
             self.address(),
             identity.accepted(),
-            ClusterVersion.SUPPORTED.value());
+            node.catalog().supportedVersion().value());
     List<Member> members = new ArrayList<>();
     // Try the leader first. If that is this node, use its current address, which may have changed.
     replica.log().leader().ifPresent(it -> members.add(it.id().equals(self.id()) ? self : it));

@@ -53,7 +53,8 @@ record MemberStore(NodeResources node, MemberIdentity member) {
       return node.directory()
           .logOf(member)
           .verifyStart(
-              file -> SnapshotFile.verify(file, node.kek()::unwrap),
+              file ->
+                  SnapshotFile.verify(file, node.kek()::unwrap).requireSupportedBy(node.catalog()),
               RaftCipher.of(node.catalog(), keys, node.catalog().state(OrderedBytes.EMPTY)));
     }
   }

@@ -97,7 +97,9 @@ public final class Node implements AutoCloseable {
     }
     PrometheusMetrics metrics = new PrometheusMetrics();
     CachingKek kek = closeables.add(new CachingKek(metrics.meter(settings.kek().open())));
-    DataDirectory directory = closeables.add(DataDirectory.open(settings, build.log()));
+    DataDirectory directory =
+        closeables.add(
+            DataDirectory.open(settings, build.log(), build.catalog().supportedVersion()));
     SystemScheduler scheduler = closeables.add(new SystemScheduler(wallClock));
     Environment environment =
         new Environment(

@@ -127,7 +127,7 @@ record NodeResources(
         leader,
         revision,
         engine.name(),
-        new MemberStatus.Versions(build.release(), ClusterVersion.SUPPORTED, clusterVersion),
+        new MemberStatus.Versions(build.release(), catalog().supportedVersion(), clusterVersion),
         kek.kind(),
         kek.all().stream().map(Kek::id).toList(),
         shutdownNotice.get().or(() -> notReadyReason).or(() -> clockProblem),

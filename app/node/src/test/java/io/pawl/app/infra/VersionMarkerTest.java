@@ -19,24 +19,23 @@ final class VersionMarkerTest {
   void a_release_refuses_a_directory_that_a_later_one_has_marked() {
     Path file = directory.resolve("version");
 
-    VersionMarker.open(file).raiseTo(new ClusterVersion(ClusterVersion.SUPPORTED.value() + 1));
+    open(file).raiseTo(new ClusterVersion(ClusterVersion.SUPPORTED.value() + 1));
 
-    assertThatThrownBy(() -> VersionMarker.open(file)).hasMessageContaining("RELEASE_TOO_OLD");
+    assertThatThrownBy(() -> open(file)).hasMessageContaining("RELEASE_TOO_OLD");
   }
 
   @Test
   void replaying_an_old_log_does_not_mark_the_directory_as_too_old() {
     Path file = directory.resolve("version");
-    VersionMarker.open(file).raiseTo(ClusterVersion.V2);
+    open(file).raiseTo(ClusterVersion.V2);
 
-    assertThat(VersionMarker.open(file).get()).isEqualTo(ClusterVersion.MINIMUM);
+    assertThat(open(file).get()).isEqualTo(ClusterVersion.MINIMUM);
   }
 
   /** A service manager restarts a node after a disk error, but not after invalid input. */
   @Test
   void a_failed_read_is_a_disk_error() {
-    assertThatThrownBy(() -> VersionMarker.open(directory))
-        .hasMessageContaining("STORE_UNAVAILABLE");
+    assertThatThrownBy(() -> open(directory)).hasMessageContaining("STORE_UNAVAILABLE");
   }
 
   @Test
@@ -46,21 +45,42 @@ final class VersionMarkerTest {
       sparse.setLength(1L << 31);
     }
 
-    assertThat(VersionMarker.open(file).get()).isEqualTo(ClusterVersion.INITIAL);
+    assertThat(open(file).get()).isEqualTo(ClusterVersion.INITIAL);
   }
 
   @Test
   void a_flipped_bit_never_passes_for_a_newer_version_and_is_repaired() throws IOException {
     Path file = directory.resolve("version");
-    VersionMarker.open(file).raiseTo(ClusterVersion.V3);
+    open(file).raiseTo(ClusterVersion.V3);
     byte[] intact = Files.readAllBytes(file);
 
     for (int bit = 0; bit < intact.length * Byte.SIZE; bit++) {
       byte[] damaged = intact.clone();
       damaged[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
-      VersionMarker.open(Files.write(file, damaged)).raiseTo(ClusterVersion.V3);
+      open(Files.write(file, damaged)).raiseTo(ClusterVersion.V3);
 
       assertThat(file).hasBinaryContent(intact);
     }
+  }
+
+  @Test
+  void an_application_version_is_kept_and_stops_an_older_application() {
+    Path file = directory.resolve("version");
+    ClusterVersion highest = ClusterVersion.ofApplication(255);
+    VersionMarker.open(file, highest).raiseTo(highest);
+
+    assertThat(VersionMarker.open(file, highest).get()).isEqualTo(highest);
+    assertThatThrownBy(() -> open(file)).hasMessageContaining("RELEASE_TOO_OLD");
+  }
+
+  @Test
+  void a_number_that_is_no_version_counts_as_damage() throws IOException {
+    Path file = Files.writeString(directory.resolve("version"), "65536");
+
+    assertThat(open(file).get()).isEqualTo(ClusterVersion.INITIAL);
+  }
+
+  private static VersionMarker open(Path file) {
+    return VersionMarker.open(file, ClusterVersion.SUPPORTED);
   }
 }

@@ -146,7 +146,7 @@ public final class StoreApplier implements Applier {
 
   /** Records a cluster version. If it is unsupported, throws before the store is changed. */
   private void adopt(ClusterVersion version) {
-    version.requireSupported("The cluster");
+    version.requireSupported("The cluster", catalog.supportedVersion());
     if (version.isAfter(clusterVersion)) {
       beforeUpgrade.accept(version);
       clusterVersion = version;
@@ -203,7 +203,7 @@ public final class StoreApplier implements Applier {
   }
 
   private SnapshotFile verified(Path file) {
-    SnapshotFile snapshot = SnapshotFile.verify(file, snapshotKeys);
+    SnapshotFile snapshot = SnapshotFile.verify(file, snapshotKeys).requireSupportedBy(catalog);
     if (!snapshot.cluster().equals(cluster)) {
       throw LogError.SNAPSHOT_FOREIGN.fault(
           "%s belongs to cluster %s, not %s.", file, snapshot.cluster(), cluster);
@@ -229,7 +229,7 @@ public final class StoreApplier implements Applier {
       boolean keepCredentials,
       List<Command> amendments,
       Supplier<KeyChange.Bootstrap> keys) {
-    SnapshotFile snapshot = SnapshotFile.verify(backup, snapshotKeys);
+    SnapshotFile snapshot = SnapshotFile.verify(backup, snapshotKeys).requireSupportedBy(catalog);
     install(snapshot);
     KeyChange.Bootstrap newKeys = keys.get();
     StateMachine machine = new StateMachine(stored);

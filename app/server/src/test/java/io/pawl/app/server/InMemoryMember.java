@@ -28,7 +28,6 @@ import io.pawl.app.server.spi.Feature;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Proposal;
@@ -144,7 +143,8 @@ public final class InMemoryMember {
         log.leader().map(Member::node),
         applier.revision(),
         "memory",
-        new MemberStatus.Versions("test", ClusterVersion.SUPPORTED, applier.clusterVersion()),
+        new MemberStatus.Versions(
+            "test", applier.catalog().supportedVersion(), applier.clusterVersion()),
         "memory",
         List.of(),
         Optional.empty(),

@@ -3,6 +3,7 @@ package io.pawl.app.cli.offline;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import io.pawl.app.Features;
 import io.pawl.app.replica.keys.UnwrappedKeys;
 import io.pawl.app.replica.snapshot.SnapshotFile;
 import io.pawl.domain.fault.Fault;
@@ -33,7 +34,8 @@ public record BackupCheck(
    */
   public static BackupCheck of(Path file, Kek kek, ObjLongConsumer<String> progress) {
     SnapshotFile backup =
-        SnapshotFile.verify(file, kek::unwrap, bytes -> progress.accept("Authenticating", bytes));
+        SnapshotFile.verify(file, kek::unwrap, bytes -> progress.accept("Authenticating", bytes))
+            .requireSupportedBy(Features.CATALOG);
     try (UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(backup.cluster()))) {
       RowVisitor visitor = new RowVisitor(keys);
       backup.forEachRow(visitor::row, bytes -> progress.accept("Decrypting values", bytes));

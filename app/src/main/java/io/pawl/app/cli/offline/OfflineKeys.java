@@ -100,6 +100,7 @@ final class OfflineKeys implements AutoCloseable {
     List<KeyRing> rings = new ArrayList<>();
     try {
       SnapshotFile.verify(snapshot, opened::unwrap)
+          .requireSupportedBy(Features.CATALOG)
           .forEachRow(
               (key, row) -> {
                 if (key.equals(KeyRingCodec.KEY)) {

@@ -73,6 +73,7 @@ final class StoredFile {
     } else if (prefix.startsWith(SnapshotFile.MAGIC)
         || String.valueOf(file.getFileName()).matches(SNAPSHOT_NAME)) {
       SnapshotFile.verify(file, keys.kekFor(file)::unwrap)
+          .requireSupportedBy(Features.CATALOG)
           .forEachRow((key, row) -> parts.accept(row(key, row)));
     } else {
       return false;

@@ -103,7 +103,10 @@ final class GoldenFilesTest {
     }
     assertThat(new VoteFile(TestDirectories.largestFile(node.data, "raft-meta")).isIntact())
         .isTrue();
-    assertThat(VersionMarker.open(node.data.resolve("pawl.internal/version")).get().value())
+    assertThat(
+            VersionMarker.open(node.data.resolve("pawl.internal/version"), ClusterVersion.SUPPORTED)
+                .get()
+                .value())
         .isEqualTo(golden.clusterVersion());
   }
 

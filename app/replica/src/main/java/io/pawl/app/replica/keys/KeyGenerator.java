@@ -10,7 +10,6 @@ import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyChange.Bootstrap;
 import io.pawl.domain.registry.KeyChange.Rewrap;
@@ -39,7 +38,7 @@ public record KeyGenerator(
         generate(Purpose.STORAGE, state),
         generate(Purpose.RAFT, state),
         List.of(),
-        ClusterVersion.SUPPORTED);
+        state.slices().supportedVersion());
   }
 
   public Rotate rotate(Purpose purpose, State state) {

@@ -10,6 +10,7 @@ import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
@@ -68,8 +69,8 @@ public final class SnapshotFile {
   /**
    * Authenticates a snapshot from its first byte to its last.
    *
-   * @throws Fault {@code SNAPSHOT_MALFORMED}, {@code SNAPSHOT_VERSION_UNKNOWN}, {@code
-   *     RELEASE_TOO_OLD}, or {@code KEK_MISMATCH} if the key in its header cannot be unwrapped
+   * @throws Fault {@code SNAPSHOT_MALFORMED}, {@code SNAPSHOT_VERSION_UNKNOWN}, or {@code
+   *     KEK_MISMATCH} if the key in its header cannot be unwrapped
    */
   public static SnapshotFile verify(Path file, KeyUnwrapper keys) {
     return verify(file, keys, bytes -> {});
@@ -88,8 +89,17 @@ public final class SnapshotFile {
           }
         },
         progress);
-    snapshot.clusterVersion.requireSupported(file.toString());
     return snapshot;
+  }
+
+  /**
+   * Returns this snapshot, if a catalog can interpret its rows.
+   *
+   * @throws Fault {@code RELEASE_TOO_OLD}
+   */
+  public SnapshotFile requireSupportedBy(Catalog catalog) {
+    clusterVersion.requireSupported(file.toString(), catalog.supportedVersion());
+    return this;
   }
 
   /** The cluster that a file claims to be from. This needs no key, so it is not authenticated. */
