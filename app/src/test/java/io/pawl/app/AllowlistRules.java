@@ -2,6 +2,8 @@
 package io.pawl.app;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.INTERFACES;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.have;
@@ -20,6 +22,12 @@ final class AllowlistRules {
   private static final DescribedPredicate<JavaClass> APPLIES_COMMANDS =
       resideInAnyPackage("io.pawl.domain..", "io.pawl.app..state..", "io.pawl.app.*.error")
           .or(belongToAnyOf(ClusterError.class));
+
+  private static final DescribedPredicate<JavaClass> PORTS =
+      resideInAnyPackage("io.pawl.ports..").and(not(resideInAnyPackage("io.pawl.ports.support..")));
+
+  private static final DescribedPredicate<JavaClass> LIFECYCLE =
+      resideInAnyPackage("io.pawl.app.node.lifecycle..");
 
   /** The conversions of a format string that use the locale, the line separator or a hash code. */
   private static final Pattern PLATFORM_CONVERSION = Pattern.compile("%[-#+,(<$.\\d]*[defghntA-Z]");
@@ -45,11 +53,18 @@ final class AllowlistRules {
   @ArchTest
   static final ArchRule ports_use_only_the_allowlist =
       classes()
-          .that()
-          .resideInAPackage("io.pawl.ports..")
-          .and()
-          .resideOutsideOfPackage("io.pawl.ports.support..")
+          .that(PORTS)
           .should(new Allowlist(resideInAnyPackage("io.pawl.domain..", "io.pawl.ports..")));
+
+  /**
+   * The simulation sees every input and effect of the lifecycle, because it has no way around its
+   * {@code Platform}. It may use the values that ports exchange, but not the ports.
+   */
+  @ArchTest
+  static final ArchRule the_lifecycle_uses_only_the_allowlist =
+      classes()
+          .that(LIFECYCLE)
+          .should(new Allowlist(LIFECYCLE.or(APPLIES_COMMANDS).or(PORTS.and(not(INTERFACES)))));
 
   private AllowlistRules() {}
 }

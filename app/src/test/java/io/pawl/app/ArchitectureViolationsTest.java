@@ -99,6 +99,9 @@ public final class ArchitectureViolationsTest {
             methodsOf(DeterminismViolations.class)),
         arguments(AllowlistRules.ports_use_only_the_allowlist, methodsOf(PortViolations.class)),
         arguments(
+            AllowlistRules.the_lifecycle_uses_only_the_allowlist,
+            methodsOf(LifecycleViolations.class)),
+        arguments(
             ArchitectureTest.only_the_pipeline_authorizes_and_audits,
             List.of("Permission.isGrantedTo", "Acl.permits")),
         arguments(

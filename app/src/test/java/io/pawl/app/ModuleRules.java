@@ -118,25 +118,6 @@ final class ModuleRules {
           .dependOnClassesThat()
           .resideInAPackage("io.pawl.adapters..");
 
-  /**
-   * The simulation sees every effect of the lifecycle, because it has no other way to cause one.
-   */
-  @ArchTest
-  static final ArchRule the_lifecycle_performs_no_io =
-      noClasses()
-          .that()
-          .resideInAPackage("io.pawl.app.node.lifecycle")
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage(
-              "java.io..",
-              "java.nio..",
-              "java.net..",
-              "java.util.concurrent..",
-              "org.slf4j",
-              "io.pawl.app.node",
-              "io.pawl.app.infra");
-
   /** Nothing that a member runs depends on the client. */
   @ArchTest
   static final ArchRule only_the_cli_and_the_demo_use_the_client =

@@ -4,9 +4,9 @@ package io.pawl.app.node;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.app.infra.DiskFaults;
+import io.pawl.app.node.lifecycle.Damage;
 import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.app.node.lifecycle.Platform;
-import io.pawl.app.repair.Damage;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.replica.keys.RaftCipher;
 import io.pawl.app.replica.keys.UnwrappedKeys;

@@ -2,10 +2,10 @@
 package io.pawl.app.node;
 
 import com.google.common.base.Throwables;
+import io.pawl.app.node.lifecycle.Damage;
 import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.app.node.lifecycle.Platform;
 import io.pawl.app.protocol.MemberApi;
-import io.pawl.app.repair.Damage;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.State;

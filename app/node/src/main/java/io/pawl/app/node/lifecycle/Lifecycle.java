@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node.lifecycle;
 
+import com.google.common.collect.ImmutableSet;
 import io.pawl.app.node.lifecycle.Effect.Allocate;
 import io.pawl.app.node.lifecycle.Effect.CleanUp;
 import io.pawl.app.node.lifecycle.Effect.Create;
@@ -25,7 +26,6 @@ import io.pawl.app.node.lifecycle.NodeState.Running;
 import io.pawl.app.node.lifecycle.NodeState.Starting;
 import io.pawl.app.node.lifecycle.NodeState.Suspended;
 import io.pawl.app.protocol.error.RequestError;
-import io.pawl.app.repair.Damage;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -38,7 +38,6 @@ import io.pawl.ports.peers.Promise;
 import io.pawl.ports.store.StoreError;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import org.slf4j.event.Level;
 
 /**
@@ -50,8 +49,8 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
   private static final int MAX_NAME_CONFLICTS = 25;
 
   /** The refusals of a member that no retry can overcome. */
-  private static final Set<Sentinel> FINAL_REFUSALS =
-      Set.of(
+  private static final ImmutableSet<Sentinel> FINAL_REFUSALS =
+      ImmutableSet.of(
           LogError.MEMBER_REMOVED,
           CoreError.RELEASE_TOO_OLD,
           CoreError.CLUSTER_TOO_OLD,
