@@ -84,6 +84,7 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
         new Lifecycle(settings, transition.next(), repairsAfter(event, transition)), transition);
   }
 
+  /** Handles the events that are not specific to one state. */
   private Transition transitionFor(Event event) {
     if (state instanceof Halted) {
       return Transition.to(state);
@@ -95,38 +96,69 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
       return Recovery.begin(state, request);
     } else if (event instanceof Event.Leave request) {
       return Recovery.leave(state, request);
-    } else if (state instanceof Empty && event instanceof Event.Opened opened) {
-      return open(opened.self(), opened.isCopy());
-    } else if (state instanceof Empty && event instanceof Event.NotFound none) {
-      return Transition.to(new Empty(none.reason()));
-    } else if (state instanceof Suspended suspended && event instanceof Event.NotFound none) {
-      return Transition.to(new Suspended(suspended.member(), none.reason()));
-    } else if (event instanceof Event.Found found && mayJoin(found.peer())) {
-      MemberStatus peer = found.peer();
-      return Transition.to(
-          new Joining(peer.origin(), state.suspended()), new Allocate(peer.cluster()));
-    } else if (state instanceof Joining joining && event instanceof Event.Prepared prepared) {
-      return join(joining, prepared.member());
-    } else if (state instanceof Initializing && event instanceof Event.Prepared prepared) {
-      return Transition.adopt(prepared.member(), Optional.empty());
-    } else if (state instanceof Inspecting inspecting && event instanceof Event.Inspected files) {
-      return suspend(inspecting, files);
+    } else if (event instanceof Event.Started && state instanceof Active active) {
+      return Transition.to(new Running(active.self(), active.suspended(), Optional.empty(), 0));
+    }
+    return step(event);
+  }
+
+  /** Selects the state's step function. Most states wait for only one kind of event. */
+  private Transition step(Event event) {
+    if (state instanceof Empty) {
+      return stepEmpty(event);
+    } else if (state instanceof Suspended suspended) {
+      return stepSuspended(suspended, event);
+    } else if (state instanceof Running running) {
+      return stepRunning(running, event);
     } else if (state instanceof AwaitingKek waiting && event instanceof Event.Retry) {
       return Transition.to(waiting, new Effect.Start(waiting.self()));
-    } else if (state instanceof Active active && event instanceof Event.Started) {
-      return Transition.to(new Running(active.self(), active.suspended(), Optional.empty(), 0));
-    } else if (state instanceof Running running && event instanceof Event.Confirmed) {
-      return onConfirmed(running);
-    } else if (state instanceof Running running && event instanceof Event.Refused refused) {
-      return onRefused(running, refused);
-    } else if (state instanceof Repairing repairing && event instanceof Event.Inspected files) {
-      return repair(repairing, files);
-    } else if (state instanceof Replaying replaying && event instanceof Event.Replayed replayed) {
-      return Recovery.onReplayed(replaying, replayed);
-    } else if (state instanceof Fencing fencing && event instanceof Event.Promised response) {
-      return Recovery.onPromised(fencing, response);
+    } else if (state instanceof Initializing) {
+      return Transition.adopt(expect(Event.Prepared.class, event).member(), Optional.empty());
+    } else if (state instanceof Joining joining) {
+      return stepJoining(joining, expect(Event.Prepared.class, event));
+    } else if (state instanceof Inspecting inspecting) {
+      return stepInspecting(inspecting, expect(Event.Inspected.class, event));
+    } else if (state instanceof Repairing repairing) {
+      return stepRepairing(repairing, expect(Event.Inspected.class, event));
+    } else if (state instanceof Replaying replaying) {
+      return Recovery.stepReplaying(replaying, expect(Event.Replayed.class, event));
+    } else if (state instanceof Fencing fencing) {
+      return Recovery.stepFencing(fencing, expect(Event.Promised.class, event));
     }
-    throw new IllegalStateException(
+    throw unexpected(event);
+  }
+
+  private Transition stepEmpty(Event event) {
+    if (event instanceof Event.Opened opened) {
+      return open(opened.self(), opened.isCopy());
+    }
+    return event instanceof Event.Found found && mayJoin(found.peer())
+        ? join(found.peer())
+        : Transition.to(new Empty(expect(Event.NotFound.class, event).reason()));
+  }
+
+  private Transition stepSuspended(Suspended suspended, Event event) {
+    return event instanceof Event.Found found && mayJoin(found.peer())
+        ? join(found.peer())
+        : Transition.to(
+            new Suspended(suspended.member(), expect(Event.NotFound.class, event).reason()));
+  }
+
+  private Transition stepRunning(Running running, Event event) {
+    return event instanceof Event.Confirmed
+        ? onConfirmed(running)
+        : onRefused(running, expect(Event.Refused.class, event));
+  }
+
+  private <E extends Event> E expect(Class<E> kind, Event event) {
+    if (!kind.isInstance(event)) {
+      throw unexpected(event);
+    }
+    return kind.cast(event);
+  }
+
+  private IllegalStateException unexpected(Event event) {
+    return new IllegalStateException(
         "%s cannot occur while %s."
             .formatted(event.getClass().getSimpleName(), state.getClass().getSimpleName()));
   }
@@ -148,7 +180,7 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
         : Transition.start(self, Optional.empty());
   }
 
-  private Transition suspend(Inspecting inspecting, Event.Inspected files) {
+  private Transition stepInspecting(Inspecting inspecting, Event.Inspected files) {
     MemberIdentity self = inspecting.self();
     Suspension member = Suspension.of(self, files.log(), settings.hasJoinAddresses());
     return self.predecessor().isPresent() && !inspecting.isCopy()
@@ -199,10 +231,16 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
     return state instanceof Empty && peer.leader().isPresent();
   }
 
-  private static Transition join(Joining joining, MemberIdentity allocated) {
+  private Transition join(MemberStatus peer) {
+    return Transition.to(
+        new Joining(peer.origin(), state.suspended()), new Allocate(peer.cluster()));
+  }
+
+  private static Transition stepJoining(Joining joining, Event.Prepared prepared) {
     Optional<MemberIdentity> predecessor = joining.suspended().map(Suspension::identity);
     return Transition.adopt(
-        allocated.withOrigin(joining.origin()).succeeding(predecessor), joining.suspended());
+        prepared.member().withOrigin(joining.origin()).succeeding(predecessor),
+        joining.suspended());
   }
 
   private static String progressOf(MemberIdentity self) {
@@ -275,7 +313,7 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
    * replaces a corrupt snapshot or corrupt entries with a snapshot of the store. If that is not
    * possible, suspends it (ADR 0056).
    */
-  private Transition repair(Repairing repairing, Event.Inspected files) {
+  private Transition stepRepairing(Repairing repairing, Event.Inspected files) {
     MemberIdentity self = repairing.self();
     Sentinel damage = repairing.damage().sentinel();
     // The detail is for the server log only, because it may name a value.

@@ -88,7 +88,7 @@ final class Recovery {
   }
 
   /** Fences this node's own member, now that the caller is authorized and the data is usable. */
-  static Transition onReplayed(Replaying state, Event.Replayed replayed) {
+  static Transition stepReplaying(Replaying state, Event.Replayed replayed) {
     Survey survey = state.request().survey();
     // Record any damage that the replay has found, so that no peer refers the operator back here.
     MemberIdentity member =
@@ -112,7 +112,7 @@ final class Recovery {
     return back.refusing(fault);
   }
 
-  static Transition onPromised(Fencing state, Event.Promised response) {
+  static Transition stepFencing(Fencing state, Event.Promised response) {
     List<Promise> promises =
         Stream.concat(state.promises().stream(), response.promise().stream()).toList();
     return proceed(state.with(state.unasked(), promises));
