@@ -37,7 +37,10 @@ public interface Command {
     return out.toBytes();
   }
 
-  /** The cluster version that introduced this command. Older releases cannot decode it. */
+  /**
+   * The cluster version that introduced this command, or the newest field that it uses. Older
+   * releases cannot decode it. A field need not count once every supported cluster can decode it.
+   */
   default ClusterVersion since() {
     return ClusterVersion.INITIAL;
   }

@@ -5,7 +5,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.Optional;
@@ -24,7 +23,6 @@ public record Annotations(SortedMap<String, String> byName) {
   public static final Annotations NONE = new Annotations(ImmutableSortedMap.of());
 
   private static final int MAX_VALUE_LENGTH = 512;
-  private static final int MAX_VALUE_LENGTH_IN_V2 = 64;
 
   public Annotations {
     byName = ImmutableSortedMap.copyOf(byName);
@@ -53,14 +51,6 @@ public record Annotations(SortedMap<String, String> byName) {
 
   public boolean isEmpty() {
     return byName.isEmpty();
-  }
-
-  /** The first cluster version that can store them. */
-  public ClusterVersion since() {
-    if (byName.values().stream().anyMatch(value -> value.length() > MAX_VALUE_LENGTH_IN_V2)) {
-      return ClusterVersion.V3;
-    }
-    return isEmpty() ? ClusterVersion.INITIAL : ClusterVersion.V2;
   }
 
   public ByteWriter writeTo(ByteWriter out) {

@@ -12,7 +12,6 @@ import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.app.server.state.token.TokenCodec;
 import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
@@ -71,11 +70,6 @@ public sealed interface SecretIdChange extends Command {
       CommandHeader.write(out, OPCODE).u8(1).u64(mountId).string(role.value());
       SecretIdCodec.write(out.bytes(secretId.digest()), secretId);
     }
-
-    @Override
-    public ClusterVersion since() {
-      return secretId.creators().isEmpty() ? ClusterVersion.INITIAL : ClusterVersion.V3;
-    }
   }
 
   /**
@@ -121,11 +115,6 @@ public sealed interface SecretIdChange extends Command {
     public void writeTo(ByteWriter out) {
       CommandHeader.write(out, OPCODE).u8(2).bytes(digest);
       TokenCodec.write(out.bytes(token.digest()), token);
-    }
-
-    @Override
-    public ClusterVersion since() {
-      return token.spec().since();
     }
   }
 

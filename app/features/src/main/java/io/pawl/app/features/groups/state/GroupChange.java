@@ -40,11 +40,6 @@ public sealed interface GroupChange extends Command {
     }
 
     @Override
-    public ClusterVersion since() {
-      return groups.stream().anyMatch(Group::grantsRoot) ? ClusterVersion.V3 : ClusterVersion.V2;
-    }
-
-    @Override
     public StoredResult decide(Transaction tx) {
       for (Group group : groups) {
         GroupTable.remove(tx, group.id());

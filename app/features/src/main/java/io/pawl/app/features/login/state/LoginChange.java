@@ -59,7 +59,7 @@ public sealed interface LoginChange extends Command {
 
     @Override
     public ClusterVersion since() {
-      return role.binding().since().max(role.annotations().since());
+      return role.binding().since();
     }
   }
 

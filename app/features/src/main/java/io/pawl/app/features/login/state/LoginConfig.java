@@ -12,9 +12,9 @@ import java.util.Optional;
 public interface LoginConfig {
   MountType method();
 
-  /** The first cluster version that can store it. */
+  /** The cluster version below which a command that stores it is refused. */
   default ClusterVersion since() {
-    return annotations().isEmpty() ? method().since() : ClusterVersion.V3;
+    return method().since();
   }
 
   default Annotations annotations() {

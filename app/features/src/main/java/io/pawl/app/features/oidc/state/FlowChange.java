@@ -63,11 +63,6 @@ public sealed interface FlowChange extends Command {
     }
 
     @Override
-    public ClusterVersion since() {
-      return token.spec().since().max(ClusterVersion.V2);
-    }
-
-    @Override
     public int applyWeight() {
       return TokenChange.WEIGHT;
     }

@@ -5,7 +5,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Utf8;
 import io.pawl.app.server.state.Annotations;
-import io.pawl.domain.log.ClusterVersion;
 import java.util.regex.Pattern;
 
 /**
@@ -91,10 +90,5 @@ public record Mount(String path, long id, MountType type, Settings settings) {
   /** Whether a sign-in page may offer it to callers that have no credential yet. */
   public boolean isAdvertised() {
     return settings.annotations().get(VISIBILITY).filter("unauth"::equals).isPresent();
-  }
-
-  /** The first cluster version that can store it. */
-  ClusterVersion since() {
-    return type.since().max(settings.annotations().since());
   }
 }

@@ -58,7 +58,7 @@ public sealed interface MountChange extends Command {
 
     @Override
     public ClusterVersion since() {
-      return mount.since();
+      return mount.type().since();
     }
   }
 
@@ -91,7 +91,7 @@ public sealed interface MountChange extends Command {
 
     @Override
     public ClusterVersion since() {
-      return mount.since();
+      return mount.type().since();
     }
   }
 

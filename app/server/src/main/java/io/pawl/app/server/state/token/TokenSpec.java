@@ -92,11 +92,8 @@ public record TokenSpec(
     return new TokenSpec(identity, lifetime, maxUses, displayName, metadata, login, principals);
   }
 
-  /** The first cluster version that can store it. */
+  /** The cluster version below which a command that stores it is refused. */
   public ClusterVersion since() {
-    if (!creators.isEmpty() || identity.person().isPresent()) {
-      return ClusterVersion.V3;
-    }
     return identity.memberships().isPresent() ? ClusterVersion.V2 : ClusterVersion.INITIAL;
   }
 
