@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * Sends bytes through the server's handlers, in virtual time, and parses the responses. It parses
  * the requests too, to know how many responses are due.
  */
-final class HttpExchange {
+public final class HttpExchange {
   /** Longer than any deadline of the server. */
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
@@ -51,7 +51,7 @@ final class HttpExchange {
   /** Whether the server has said that no other response will follow. */
   private boolean isOver;
 
-  record Reply(int status, String body, boolean isToHeadRequest) {}
+  public record Reply(int status, String body, boolean isToHeadRequest) {}
 
   private HttpExchange() {}
 
@@ -60,12 +60,12 @@ final class HttpExchange {
    *
    * @throws AssertionError if a response is malformed, or a complete request gets none
    */
-  static List<Reply> run(
+  public static List<Reply> run(
       Router router, VirtualTime time, Optional<Certificate> certificate, byte[] sent) {
     return run(router, time, new ConnectionLimiter(HEAP_BYTES, Long.MAX_VALUE), certificate, sent);
   }
 
-  static List<Reply> run(
+  public static List<Reply> run(
       Router router,
       VirtualTime time,
       ConnectionLimiter connections,

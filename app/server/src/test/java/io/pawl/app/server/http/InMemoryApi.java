@@ -273,7 +273,7 @@ public final class InMemoryApi {
     return new Client(InMemoryMember.certificate(name), new DefaultHttpHeaders());
   }
 
-  Client withMemberCertificate(String name) {
+  public Client withMemberCertificate(String name) {
     Caller.Certificate certificate =
         new Caller.Certificate(name, /* isMember= */ true, Long.MAX_VALUE);
     return new Client(
@@ -377,7 +377,7 @@ public final class InMemoryApi {
     return nodes.get(MEMBERS.indexOf(nodes.get(0).log().leader().orElseThrow())).router();
   }
 
-  Routes nativeRoutes() {
+  public Routes nativeRoutes() {
     return nodes.get(0).member().server.nativeRoutes();
   }
 

@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /** The TLS implementations of the client port. */
-enum TlsProvider {
+public enum TlsProvider {
   BORINGSSL,
   JDK;
 
   /** Returns a CA whose file makes a server that trusts it choose this provider. */
-  TestCa newCa(Path directory) throws IOException {
+  public TestCa newCa(Path directory) throws IOException {
     TestCa ca = new TestCa(directory, "ca");
     if (this == JDK) {
       Path unsupported = new TestCa(directory, "p521-ca", 521).file();

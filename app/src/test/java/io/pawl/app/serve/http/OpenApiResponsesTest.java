@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.http;
+package io.pawl.app.serve.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,9 +8,11 @@ import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.Features;
+import io.pawl.app.serve.http.OpenApi.Endpoint;
 import io.pawl.app.server.InMemoryMember;
+import io.pawl.app.server.http.InMemoryApi;
 import io.pawl.app.server.http.InMemoryApi.Client;
-import io.pawl.app.server.http.OpenApi.Endpoint;
+import io.pawl.app.server.http.Response;
 import io.pawl.domain.log.ClusterVersion;
 import java.io.IOException;
 import java.util.HashSet;

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.http.vault;
+package io.pawl.app.fuzz;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.Features;
-import io.pawl.app.fuzz.Errors;
-import io.pawl.app.fuzz.FuzzTarget;
+import io.pawl.app.server.http.vault.PolicyParser;
 import io.pawl.app.server.state.policy.Policy;
 import io.pawl.app.server.state.policy.PolicyChange;
 import io.pawl.app.server.state.policy.PolicyName;
@@ -17,7 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The sources of policies. Every member must be able to decode one that has been accepted. */
-public final class PolicyTarget implements FuzzTarget {
+final class PolicyTarget implements FuzzTarget {
   @Override
   public List<Bytes> seeds() {
     return Stream.of(

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.http;
+package io.pawl.app.fuzz;
 
 import static io.pawl.app.features.kv.ValueFixtures.path;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,13 +15,14 @@ import io.pawl.app.features.transit.service.TransitCipher;
 import io.pawl.app.features.transit.service.TransitKeyPath;
 import io.pawl.app.features.transit.service.TransitKeyService;
 import io.pawl.app.features.transit.state.TransitSlice;
-import io.pawl.app.fuzz.Errors;
-import io.pawl.app.fuzz.FixedEntropy;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.server.AccessFixtures;
 import io.pawl.app.server.InMemoryMember;
+import io.pawl.app.server.http.OriginCheck;
+import io.pawl.app.server.http.RouteProbes;
+import io.pawl.app.server.http.Router;
+import io.pawl.app.server.http.Routes;
 import io.pawl.app.server.pipeline.Caller;
-import io.pawl.app.server.pipeline.MountLookups;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.pipeline.Request;
 import io.pawl.app.server.spi.Feature;
@@ -126,15 +127,7 @@ final class FuzzedMember {
   }
 
   private Routes recordingErrors(Routes api) {
-    Routes recording =
-        new Routes(
-            api::claims,
-            (call, fault) -> {
-              errors.add(fault);
-              return api.error(call, fault);
-            });
-    recording.otherwise(call -> api.operation(call, MountLookups.in(applier.readableState())));
-    return recording;
+    return RouteProbes.reportingErrors(api, applier::readableState, errors::add);
   }
 
   VirtualTime time() {

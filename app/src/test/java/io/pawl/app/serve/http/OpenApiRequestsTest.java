@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.http;
+package io.pawl.app.serve.http;
 
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,16 +11,15 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.pawl.app.Features;
+import io.pawl.app.serve.http.OpenApi.Endpoint;
 import io.pawl.app.server.InMemoryMember;
-import io.pawl.app.server.http.OpenApi.Endpoint;
+import io.pawl.app.server.http.InMemoryApi;
+import io.pawl.app.server.http.RouteProbes;
+import io.pawl.app.server.http.Routes;
 import io.pawl.app.server.http.v1.NativeApi;
-import io.pawl.app.server.pipeline.Account;
-import io.pawl.app.server.pipeline.MemoryBudget;
-import io.pawl.app.server.pipeline.MountLookups;
 import io.pawl.app.server.service.cluster.InitService;
 import io.pawl.app.server.service.cluster.StandbyService;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.peers.ClusterError;
 import io.swagger.v3.parser.OpenAPIV3Parser;
 import io.swagger.v3.parser.core.models.ParseOptions;
@@ -141,22 +140,13 @@ final class OpenApiRequestsTest {
     }
   }
 
-  /** Lets a route parse a request, without running the operation that it selects. */
   private void route(
       Routes routes,
       RouteExpectation sample,
       QueryStringDecoder target,
       HttpHeaders headers,
       String body) {
-    Call call =
-        new Call(
-            sample.method(),
-            target,
-            headers,
-            Bytes.utf8(body),
-            new MemoryBudget(Long.MAX_VALUE).open(Account.anonymous("")),
-            new Call.Match(Optional.empty(), ""));
-    var unused = routes.operation(call, MountLookups.in(api.states().get(0)));
+    RouteProbes.parse(routes, api.states().get(0), sample.method(), target, headers, body);
   }
 
   private static Stream<String> names(Endpoint endpoint, String location) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.http;
+package io.pawl.app.fuzz;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
 import com.google.common.io.Resources;
-import io.pawl.app.fuzz.FuzzTarget;
+import io.pawl.app.server.http.HttpExchange;
 import io.pawl.app.server.pipeline.Caller.Certificate;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import java.util.Optional;
  * <p>The first byte of the input selects the client certificate, and the rest is sent. As a help to
  * the fuzzer, {@code Content-Length: ?} stands for the length of everything after the headers.
  */
-public final class HttpTarget implements FuzzTarget {
+final class HttpTarget implements FuzzTarget {
   private static final String ANY_LENGTH = "Content-Length: ?";
   private static final String END_OF_HEADERS = "\r\n\r\n";
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.http;
+package io.pawl.app.serve.http;
 
-import static io.pawl.app.server.http.ClientHello.TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA;
-import static io.pawl.app.server.http.ClientHello.TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256;
-import static io.pawl.app.server.http.ClientHello.TLS_RSA_WITH_AES_128_GCM_SHA256;
+import static io.pawl.app.serve.http.ClientHello.TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA;
+import static io.pawl.app.serve.http.ClientHello.TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256;
+import static io.pawl.app.serve.http.ClientHello.TLS_RSA_WITH_AES_128_GCM_SHA256;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,6 +17,7 @@ import io.pawl.app.node.NodeSettings.Security;
 import io.pawl.app.protocol.tls.Credentials;
 import io.pawl.app.protocol.tls.TestCa;
 import io.pawl.app.protocol.tls.TlsFiles;
+import io.pawl.app.server.http.TlsProvider;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
