@@ -82,7 +82,7 @@ final class MountSamples {
     Role role =
         new Role(ROLE, TokenSettings.DEFAULT, new AppRoleBinding("id", 60, 2), Annotations.NONE);
     SecretId secretId =
-        new SecretId(Token.digestOf("id"), 5, 60, 2, ImmutableSortedMap.of("a", "b"));
+        new SecretId(Token.digestOf("id"), 5, 60, 2, ImmutableSortedMap.of("a", "b"), List.of());
     TokenSpec spec = role.tokenSpec(mount, role.identity(mount), "approle", secretId.metadata());
 
     log.add(put(mount, role.binding()));

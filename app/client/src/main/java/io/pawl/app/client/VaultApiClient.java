@@ -164,11 +164,6 @@ public final class VaultApiClient {
     return body.auth().or(body::data).map(Data::of).orElse(Data.EMPTY);
   }
 
-  static Data authOf(HttpResponse<byte[]> response) {
-    requireSuccess(response);
-    return bodyOf(response).auth().map(Data::of).orElse(Data.EMPTY);
-  }
-
   private static Body bodyOf(HttpResponse<byte[]> response) {
     return response.body().length == 0
         ? Body.EMPTY

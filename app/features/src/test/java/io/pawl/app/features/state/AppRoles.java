@@ -32,7 +32,7 @@ final class AppRoles {
   static Arbitrary<Command> changes(Arbitrary<TokenSpec> specs) {
     TokenSettings tokens =
         new TokenSettings(ImmutableSortedSet.of(new PolicyName("a")), true, 1, 2, 3, 4, 5);
-    SecretId secretId = new SecretId(DIGEST, 1, 2, 3, ImmutableSortedMap.of("a", "ü"));
+    SecretId secretId = new SecretId(DIGEST, 1, 2, 3, ImmutableSortedMap.of("a", "ü"), List.of());
     Arbitrary<Token> logins =
         specs
             .filter(spec -> spec.login().isPresent())

@@ -62,7 +62,7 @@ class LimitsTest {
 
   static Stream<Limit> digests() {
     return Stream.of(
-        new Limit("secret ID", 32, 32, n -> new SecretId(bytes(n), 0, 0, 0, NO_LABELS)),
+        new Limit("secret ID", 32, 32, n -> new SecretId(bytes(n), 0, 0, 0, NO_LABELS, List.of())),
         new Limit("storage key", 32, 32, n -> new SecretId.StorageKey(0, bytes(n))),
         new Limit(
             "destruction",
@@ -84,15 +84,25 @@ class LimitsTest {
             "TTL of a role's secret IDs", 0, Lifetime.LONGEST, n -> new AppRoleBinding("a", n, 0)),
         new Limit("uses of a role's secret IDs", 0, NO_LIMIT, n -> new AppRoleBinding("a", 0, n)),
         new Limit(
-            "secret ID creation", 0, LATEST_TIME, n -> new SecretId(DIGEST, n, 0, 0, NO_LABELS)),
+            "secret ID creation",
+            0,
+            LATEST_TIME,
+            n -> new SecretId(DIGEST, n, 0, 0, NO_LABELS, List.of())),
         new Limit(
-            "secret ID TTL", 0, Lifetime.LONGEST, n -> new SecretId(DIGEST, 0, n, 0, NO_LABELS)),
-        new Limit("secret ID uses", 0, NO_LIMIT, n -> new SecretId(DIGEST, 0, 0, n, NO_LABELS)),
+            "secret ID TTL",
+            0,
+            Lifetime.LONGEST,
+            n -> new SecretId(DIGEST, 0, n, 0, NO_LABELS, List.of())),
+        new Limit(
+            "secret ID uses",
+            0,
+            NO_LIMIT,
+            n -> new SecretId(DIGEST, 0, 0, n, NO_LABELS, List.of())),
         new Limit(
             "secret ID metadata",
             0,
             1017,
-            n -> new SecretId(DIGEST, 0, 0, 0, ImmutableSortedMap.of("k", text(n)))),
+            n -> new SecretId(DIGEST, 0, 0, 0, ImmutableSortedMap.of("k", text(n)), List.of())),
         new Limit(
             "swept secret IDs",
             0,

@@ -56,7 +56,8 @@ public final class LoginFixtures {
 
   /** A secret ID of {@link #WEB} with one use, created at time 0. */
   public static Command createSecretId(String secret, long ttl) {
-    SecretId secretId = new SecretId(Token.digestOf(secret), 0, ttl, 1, ImmutableSortedMap.of());
+    SecretId secretId =
+        new SecretId(Token.digestOf(secret), 0, ttl, 1, ImmutableSortedMap.of(), List.of());
     return new SecretIdChange.Create(MOUNT.id(), WEB, secretId);
   }
 

@@ -46,11 +46,6 @@ public record SecretId(
         MAX_METADATA_BYTES);
   }
 
-  public SecretId(
-      Bytes digest, long createdAt, long ttl, long usesLeft, SortedMap<String, String> metadata) {
-    this(digest, createdAt, ttl, usesLeft, metadata, List.of());
-  }
-
   public String accessor() {
     return Token.accessorOf(digest);
   }

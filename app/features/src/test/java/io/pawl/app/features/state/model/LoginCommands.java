@@ -139,7 +139,8 @@ final class LoginCommands {
 
   /** Usually creates the role first, if it is missing. */
   private static Action create(Bytes digest, long ttl, long uses) {
-    SecretId secretId = new SecretId(digest, 10, ttl, uses, ImmutableSortedMap.of("k", "v"));
+    SecretId secretId =
+        new SecretId(digest, 10, ttl, uses, ImmutableSortedMap.of("k", "v"), List.of());
     return (mount, name, model) ->
         model.logins.hasRole(mount.id(), name) || uses == 2
             ? new SecretIdChange.Create(mount.id(), name, secretId)

@@ -143,7 +143,12 @@ final class LoginsModel {
       secretIds.put(
           key,
           new SecretId(
-              old.digest(), old.createdAt(), old.ttl(), old.usesLeft() - 1, old.metadata()));
+              old.digest(),
+              old.createdAt(),
+              old.ttl(),
+              old.usesLeft() - 1,
+              old.metadata(),
+              List.of()));
     }
   }
 
