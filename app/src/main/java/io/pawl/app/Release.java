@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app;
 
+import io.pawl.adapters.ratis.RatisEngine;
 import io.pawl.app.node.Build;
 import java.util.Optional;
 

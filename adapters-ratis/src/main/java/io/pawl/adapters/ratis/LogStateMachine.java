@@ -22,6 +22,7 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.LogCipher;
+import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.LogError;
 import io.pawl.ports.store.StoreError;
 import java.io.IOException;
@@ -108,19 +109,19 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
    * @param halt halts this member. It must ignore calls during a normal shutdown
    */
   LogStateMachine(
-      RatisSettings settings,
+      LogEngine.Settings settings,
       Applier applier,
       LogCipher cipher,
       ReadConfirmation followers,
       Consumer<Fault> halt) {
     this.applier = applier;
     this.cipher = cipher;
-    this.sealedLog = new SealedLog(settings.group().getGroupId(), cipher, this::isClosing);
+    this.storedLog = StoredLog.of(settings.files());
+    this.sealedLog = new SealedLog(RaftGroupId.valueOf(storedLog.group()), cipher, this::isClosing);
     this.chain = new LogChain(applier, this::division);
     this.halt = halt;
 
-    this.storedLog = new StoredLog(settings.groupDirectory());
-    this.snapshotDirectory = new SnapshotDirectory(settings.groupDirectory());
+    this.snapshotDirectory = new SnapshotDirectory(storedLog.directory());
     this.snapshotter = new Snapshotter(settings, applier, snapshotDirectory, followers);
     this.syncMark = new SyncMarkWriter(storedLog.syncMark(), e -> notifyLogFailed(e, null));
     refreshAppliedIndex();

@@ -104,9 +104,7 @@ final class MembershipChanges {
   synchronized long join(Member node, ClusterVersion supported, boolean wasMember) {
     List<RaftPeer> current = stableMembers();
     RaftPeer joining =
-        RaftPeer.newBuilder(RatisSettings.peer(node))
-            .setPriority(current.get(0).getPriority())
-            .build();
+        RaftPeer.newBuilder(RaftPeers.peer(node)).setPriority(current.get(0).getPriority()).build();
     for (RaftPeer existing : current) {
       if (existing.getId().equals(joining.getId())) {
         if (!hasSameAddresses(existing, joining)) {
@@ -126,7 +124,7 @@ final class MembershipChanges {
           requiredVersion(), node.node(), supported);
     }
     for (RaftPeer existing : current) {
-      NodeName name = RatisSettings.member(existing).name();
+      NodeName name = RaftPeers.member(existing).name();
       if (name.equals(node.name())) {
         if (confirmation.millisAsLeader() < UNREACHABLE_AFTER_MILLIS) {
           // A new leader cannot tell yet which members are unreachable.

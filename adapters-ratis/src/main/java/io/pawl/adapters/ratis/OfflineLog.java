@@ -20,11 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/**
- * The files that Ratis keeps for a member, while that is not running.
- *
- * @param directory the directory given in the member's {@link RatisSettings}
- */
+/** The files that Ratis keeps for a member, while that is not running. */
 public record OfflineLog(Path directory, ClusterId cluster) implements LogFiles {
   private static final String GROUP_NAME = "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
 
@@ -69,14 +65,14 @@ public record OfflineLog(Path directory, ClusterId cluster) implements LogFiles 
 
   @Override
   public boolean isErased() {
-    return files().isLogEmpty() && !Files.exists(new StoredLog(group()).voteFile().file());
+    return files().isLogEmpty() && !Files.exists(StoredLog.of(this).voteFile().file());
   }
 
   @Override
   public LogSummary summarize() {
     try {
       return LogSummarizer.read(
-          new StoredLog(group()), latestSnapshot(group()).map(SnapshotDirectory::positionOf));
+          StoredLog.of(this), latestSnapshot(group()).map(SnapshotDirectory::positionOf));
     } catch (IOException e) {
       throw failure("read the log", e);
     }
@@ -95,7 +91,7 @@ public record OfflineLog(Path directory, ClusterId cluster) implements LogFiles 
         SnapshotDirectory.read(snapshot.get(), verifySnapshot);
         return true;
       }
-      StoredLog log = new StoredLog(group());
+      StoredLog log = StoredLog.of(this);
       AtomicBoolean isVerified = new AtomicBoolean();
       var unused =
           LogInspection.of(
@@ -118,11 +114,11 @@ public record OfflineLog(Path directory, ClusterId cluster) implements LogFiles 
   }
 
   private Path group() {
-    return RatisSettings.groupDirectory(directory, cluster);
+    return StoredLog.of(this).directory();
   }
 
   private RaftDirectory files() {
-    return RaftDirectory.of(directory, cluster);
+    return RaftDirectory.of(this);
   }
 
   private Fault failure(String action, IOException cause) {

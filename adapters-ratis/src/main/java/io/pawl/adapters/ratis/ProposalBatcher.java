@@ -87,7 +87,7 @@ final class ProposalBatcher {
   CompletableFuture<Result> add(Proposal proposal) {
     ByteString bytes =
         UnsafeByteOperations.unsafeWrap(Proposal.encode(List.of(proposal)).toArray());
-    if (bytes.size() > RatisSettings.MAX_ENTRY_BYTES - MAX_ENTRY_OVERHEAD) {
+    if (bytes.size() > RatisProperties.MAX_ENTRY_BYTES - MAX_ENTRY_OVERHEAD) {
       return refused(
           LogError.LOG_ENTRY_TOO_LARGE, "The proposal is %s bytes long.".formatted(bytes.size()));
     }

@@ -9,13 +9,13 @@ import io.pawl.adapters.ratis.stored.StoredEntry;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.adapters.ratis.stored.VoteFile;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.LogCipher;
 import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.LogFiles;
 import io.pawl.ports.store.StoreError;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
@@ -49,8 +49,8 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
    *
    * @throws Fault {@code LOG_FAILED} if the directory cannot be read
    */
-  static RaftDirectory of(Path storageDirectory, ClusterId cluster) {
-    Path directory = RatisSettings.groupDirectory(storageDirectory, cluster);
+  static RaftDirectory of(LogFiles files) {
+    Path directory = StoredLog.of(files).directory();
     try {
       return new RaftDirectory(
           directory,

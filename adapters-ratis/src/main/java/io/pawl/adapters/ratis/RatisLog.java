@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
-import com.google.common.primitives.Ints;
-import io.pawl.adapters.ratis.internals.RatisRelease;
 import io.pawl.adapters.ratis.patched.PatchedRpc;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
 import io.pawl.adapters.ratis.patched.reflect.LogHook;
-import io.pawl.adapters.ratis.patched.reflect.MonotonicTimer;
 import io.pawl.adapters.ratis.patched.reflect.ReplyExecutor;
 import io.pawl.adapters.ratis.patched.reflect.Signal;
 import io.pawl.adapters.ratis.patched.reflect.SnapshotReload;
@@ -24,14 +21,13 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.LogCipher;
+import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.LogError;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -41,38 +37,17 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.util.ExitUtils;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link RunningLog} backed by Apache Ratis. Its network port serves only members. */
-public final class RatisLog implements RunningLog {
-  /**
-   * The value of {@code -Djdk.serialFilter} for a member's process. Ratis sends exceptions with
-   * Java serialization and deserializes them unchecked. This filter allows only exceptions and the
-   * classes they contain.
-   */
-  public static final String SERIAL_FILTER =
-      "maxdepth=64;maxrefs=20000;maxbytes=1048576;maxarray=4096;"
-          + "java.lang.*;java.io.*;java.net.*;java.nio.**;"
-          + "java.util.ArrayList;java.util.Collections$EmptyList;java.util.Collections$Unmodifiable*;"
-          + "java.util.NoSuchElementException;java.util.ConcurrentModificationException;"
-          + "java.util.concurrent.CancellationException;"
-          + "java.util.concurrent.CompletionException;java.util.concurrent.ExecutionException;"
-          + "java.util.concurrent.RejectedExecutionException;java.util.concurrent.TimeoutException;"
-          + "!org.apache.ratis.thirdparty.**;org.apache.ratis.**;!*";
-
-  private static final String EVENT_LOOPS = "org.apache.ratis.thirdparty.io.netty.eventLoopThreads";
-
-  static {
-    limitEventLoops();
-    disableExitByRatis();
-  }
-
-  private final Path groupDirectory;
+final class RatisLog implements RunningLog {
+  private final StoredLog stored;
   private final LogCipher cipher;
   private final AuthenticatedHistory history;
   private final RaftServer server;
@@ -88,38 +63,36 @@ public final class RatisLog implements RunningLog {
   /** Completes with the first fatal error, or is cancelled by a normal shutdown. */
   private final CompletableFuture<Fault> halted = new CompletableFuture<>();
 
-  private RatisLog(RatisSettings settings, Applier applier, LogCipher cipher, InstantSource clock)
+  private RatisLog(LogEngine.Settings settings, Applier applier, LogCipher cipher)
       throws IOException {
     this.cipher = cipher;
-    groupDirectory = settings.groupDirectory();
+    stored = StoredLog.of(settings.files());
     ReadConfirmation confirmation = new ReadConfirmation();
     stateMachine = new LogStateMachine(settings, applier, cipher, confirmation, halted::complete);
     history =
-        RaftDirectory.of(settings.directory(), settings.cluster())
-            .prepare(stateMachine.snapshotter(), applier, cipher);
+        RaftDirectory.of(settings.files()).prepare(stateMachine.snapshotter(), applier, cipher);
     history.configurations().forEach(stateMachine.chain()::addConfiguration);
-    // Ratis falls back on this group whenever it has no configuration entry.
-    RaftGroup group =
-        history.isEmpty() && isInitial(applier)
-            ? settings.group()
-            : RaftGroup.valueOf(settings.group().getGroupId());
+    RaftGroupId group = RaftGroupId.valueOf(stored.group());
+    // Ratis falls back on these peers whenever it has no configuration entry.
+    boolean bootstraps = settings.bootstrap() && history.isEmpty() && isInitial(applier);
+    List<RaftPeer> peers = bootstraps ? List.of(RaftPeers.peer(settings.self())) : List.of();
     server =
         RaftServer.newBuilder()
-            .setServerId(settings.selfId())
-            .setGroup(group)
-            .setProperties(settings.properties())
+            .setServerId(RaftPeerId.valueOf(settings.self().id()))
+            .setGroup(RaftGroup.valueOf(group, peers))
+            .setProperties(RatisProperties.of(settings))
             .setParameters(
                 new PatchedRpc.Dependencies(
                         confirmation,
                         () -> ownProblem().or(settings.notReadyReason()).or(this::possibleFork),
                         settings.tls(),
-                        clock,
+                        settings.clock(),
                         new RelayService(settings, applier.catalog(), this::localLeader)::addTo)
                     .parameters())
-            .setStateMachineRegistry(id -> stateMachineFor(id, settings.group().getGroupId()))
+            .setStateMachineRegistry(this::stateMachineFor)
             .setOption(RaftStorage.StartupOption.RECOVER)
             .build();
-    division = server.getDivision(settings.group().getGroupId());
+    division = server.getDivision(group);
     RaftConfiguration fallback = division.getRaftConf();
     Signal.installInUpdater(division);
     ReplyExecutor.install(division);
@@ -139,7 +112,7 @@ public final class RatisLog implements RunningLog {
     barrier =
         new ReadBarrier(() -> route().readIndex(), stateMachine.appliedIndex(), Timeouts.RELAY);
     health = new HealthMonitor(stateMachine, division, logHook, local, remote::readIndex);
-    compactor = new LogCompactor(this, division, stateMachine.snapshotter(), groupDirectory);
+    compactor = new LogCompactor(this, division, stateMachine.snapshotter(), stored.directory());
   }
 
   /** Returns whether the state is empty, or has just been restored from a backup. */
@@ -162,54 +135,18 @@ public final class RatisLog implements RunningLog {
   }
 
   /** Called by Ratis for each Raft group that it finds in the storage directory. */
-  private LogStateMachine stateMachineFor(RaftGroupId found, RaftGroupId expected) {
-    if (!found.equals(expected)) {
+  private LogStateMachine stateMachineFor(RaftGroupId found) {
+    if (!found.getUuid().equals(stored.group())) {
       throw LogError.STATE_MISMATCH.fault("The data directory contains another cluster's log.");
     }
     return stateMachine;
   }
 
-  /**
-   * Checks that the class path has the release of Ratis that Pawl patches. {@link #start} does so
-   * too, but call this first if the application changes its own files before that.
-   *
-   * @throws Fault {@code LOG_UNSUPPORTED} otherwise
-   */
-  public static void checkRatis() {
-    RatisRelease.check();
-    MonotonicTimer.install();
-  }
-
-  /**
-   * Authenticates the whole log and starts this member, which applies committed entries from then
-   * on.
-   *
-   * @param halt must close the log or terminate the process. Called at most once, on a dedicated
-   *     thread, if an entry cannot be applied, the log fails, the snapshot is corrupt, or Ratis
-   *     closes the log
-   * @throws Fault {@code ADDRESS_UNAVAILABLE}, {@code LOG_FAILED}, {@code LOG_DAMAGED} or {@code
-   *     LOG_ENTRY_ALTERED}, or the applier's fault if it cannot install the latest snapshot
-   */
-  public static RatisLog start(
-      RatisSettings settings, Applier applier, LogCipher cipher, Consumer<Fault> halt) {
-    return start(settings, applier, cipher, halt, InstantSource.system());
-  }
-
-  /**
-   * Like {@link #start(RatisSettings, Applier, LogCipher, Consumer)}, with a custom clock.
-   *
-   * @param clock decides when the certificate of an established connection has expired
-   */
-  public static RatisLog start(
-      RatisSettings settings,
-      Applier applier,
-      LogCipher cipher,
-      Consumer<Fault> halt,
-      InstantSource clock) {
-    checkRatis();
+  static RatisLog start(
+      LogEngine.Settings settings, Applier applier, LogCipher cipher, Consumer<Fault> halt) {
     @Nullable RatisLog log = null;
     try {
-      log = new RatisLog(settings, applier, cipher, clock);
+      log = new RatisLog(settings, applier, cipher);
       log.server.start();
       log.health.start();
       // Halt on a dedicated thread, because shutdown waits for Ratis' own threads to finish.
@@ -221,26 +158,6 @@ public final class RatisLog implements RunningLog {
       }
       throw LogStateMachine.toFault(e);
     }
-  }
-
-  /**
-   * Sizes the event loop group that all gRPC servers and channels share: one loop per two cores,
-   * and at most four, since a member has few connections. Ratis' own settings would create a
-   * separate group for each direction, and those take two seconds to shut down.
-   */
-  private static void limitEventLoops() {
-    int loops = Ints.constrainToRange(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
-    System.getProperties().putIfAbsent(EVENT_LOOPS, Integer.toString(loops));
-  }
-
-  /**
-   * Stops Ratis from calling {@code System.exit}, which it does when it cannot bind its port and
-   * when any thread dies, even one that it did not start. Such failures become ordinary exceptions.
-   */
-  private static void disableExitByRatis() {
-    Thread.@Nullable UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
-    ExitUtils.disableSystemExit();
-    Thread.setDefaultUncaughtExceptionHandler(before);
   }
 
   @Override
@@ -266,13 +183,13 @@ public final class RatisLog implements RunningLog {
     return Optional.ofNullable(info.getLeaderId())
         .filter(leader -> info.isAlive() && (!info.isLeader() || info.isLeaderReady()))
         .map(division.getRaftConf()::getPeer)
-        .map(RatisSettings::member);
+        .map(RaftPeers::member);
   }
 
   @Override
   public List<Member> members() {
     return division.getRaftConf().getCurrentPeers().stream()
-        .map(RatisSettings::member)
+        .map(RaftPeers::member)
         .sorted(Comparator.comparing(Member::id))
         .toList();
   }
@@ -342,16 +259,16 @@ public final class RatisLog implements RunningLog {
   public void scrub(IntConsumer pace) {
     SnapshotDirectory snapshots = stateMachine.getStateMachineStorage();
     try {
-      new LogScrub(new StoredLog(groupDirectory), snapshots::latestIndex, cipher, pace).run();
+      new LogScrub(stored, snapshots::latestIndex, cipher, pace).run();
       snapshots.verifyLatest(pace);
     } catch (IOException e) {
-      throw LogError.LOG_FAILED.fault(e, "Cannot read %s.", groupDirectory);
+      throw LogError.LOG_FAILED.fault(e, "Cannot read %s.", stored.directory());
     }
   }
 
   @Override
   public boolean needsKey(DekId key) {
-    return RequiredKeys.of(new StoredLog(groupDirectory)).contains(key);
+    return RequiredKeys.of(stored).contains(key);
   }
 
   /** Returns this member's Ratis division. Visible for testing. */

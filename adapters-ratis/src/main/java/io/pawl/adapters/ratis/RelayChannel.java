@@ -35,7 +35,7 @@ final class RelayChannel implements AutoCloseable {
     NettyChannelBuilder builder =
         NettyChannelBuilder.forTarget(leader.address())
             .proxyDetector(address -> null)
-            .maxInboundMessageSize(RatisSettings.MAX_MESSAGE_BYTES)
+            .maxInboundMessageSize(RatisProperties.MAX_MESSAGE_BYTES)
             // A fixed window, because gRPC tunes an adaptive one with extra pings.
             .flowControlWindow(NettyChannelBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
             .disableRetry()

@@ -15,6 +15,7 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
+import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.LogError;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param leader not called until the server has started
  */
-record RelayService(RatisSettings settings, Catalog catalog, Supplier<LocalLeader> leader) {
+record RelayService(LogEngine.Settings settings, Catalog catalog, Supplier<LocalLeader> leader) {
   private static final Logger LOG = LoggerFactory.getLogger(RelayService.class);
 
   /**
@@ -123,11 +124,11 @@ record RelayService(RatisSettings settings, Catalog catalog, Supplier<LocalLeade
    */
   private RelayRequest accept(Bytes message) {
     RelayRequest request = parse(message, RelayRequest::read);
-    if (!request.cluster().equals(settings.cluster())
+    if (!request.cluster().equals(settings.files().cluster())
         || !request.receiver().equals(settings.self().id())) {
       throw LogError.NO_LEADER.fault(
           "Reached %s of cluster %s instead of %s of cluster %s.",
-          settings.self().id(), settings.cluster(), request.receiver(), request.cluster());
+          settings.self().id(), settings.files().cluster(), request.receiver(), request.cluster());
     }
     return request;
   }

@@ -14,6 +14,7 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.LogError;
 import io.pawl.ports.log.Member;
 import java.net.ConnectException;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * a single attempt, and completes on gRPC's event loop or a timer thread.
  */
 final class RemoteLeader implements Leader, AutoCloseable {
-  private final RatisSettings settings;
+  private final LogEngine.Settings settings;
   private final RelayProtocol protocol;
   private final @Nullable SslContext tls;
   private final Supplier<Optional<Member>> leader;
@@ -52,7 +53,7 @@ final class RemoteLeader implements Leader, AutoCloseable {
    * @param term supplies this member's current term
    */
   RemoteLeader(
-      RatisSettings settings,
+      LogEngine.Settings settings,
       Catalog catalog,
       Supplier<Optional<Member>> leader,
       LongSupplier term) {
@@ -126,7 +127,8 @@ final class RemoteLeader implements Leader, AutoCloseable {
       RelayChannel target, MethodDescriptor<Bytes, Bytes> method, Bytes arguments) {
     String receiver = target.leader().id();
     Bytes request =
-        new RelayRequest(settings.cluster(), receiver, settings.self().id(), arguments).encode();
+        new RelayRequest(settings.files().cluster(), receiver, settings.self().id(), arguments)
+            .encode();
     return target
         .send(method, request)
         .exceptionallyCompose(

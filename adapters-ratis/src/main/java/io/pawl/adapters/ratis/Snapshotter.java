@@ -11,6 +11,7 @@ import io.pawl.adapters.ratis.patched.ReadConfirmation;
 import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.log.Applier;
+import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.LogError;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -71,15 +72,15 @@ final class Snapshotter implements AutoCloseable {
       CompletableFuture.failedFuture(new IllegalStateException("No snapshot has been started."));
 
   Snapshotter(
-      RatisSettings settings,
+      LogEngine.Settings settings,
       Applier applier,
       SnapshotDirectory directory,
       ReadConfirmation followers) {
     this.applier = applier;
     this.followers = followers;
     this.directory = directory;
-    this.storedLog = new StoredLog(settings.groupDirectory());
-    this.tempFile = settings.directory().resolve(".pawl-snapshot.new");
+    this.storedLog = StoredLog.of(settings.files());
+    this.tempFile = settings.files().directory().resolve(".pawl-snapshot.new");
     this.maxEntries = settings.snapshotEvery();
     deleteTempFile();
   }

@@ -30,7 +30,7 @@ final class DurableMetadataTest {
   @TempDir Path directory;
 
   private static StoredLog storedLog(TestCluster cluster) {
-    return new StoredLog(cluster.settings("n1", null).groupDirectory());
+    return cluster.stored("n1");
   }
 
   /** A directory in place of its temporary file makes every write of a file fail. */

@@ -26,7 +26,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 record LinkedHistory(List<LogEntryProto> entries, long term, Link next) {
   static final LinkedHistory EMPTY = new LinkedHistory(List.of(), 0, Link.NONE);
 
-  private static final RaftGroupId GROUP = RatisSettings.groupId(TestCluster.CLUSTER);
+  private static final RaftGroupId GROUP = TestCluster.GROUP;
   private static final FakeCipher CIPHER = new FakeCipher();
 
   /** Starts a term, with these members. */

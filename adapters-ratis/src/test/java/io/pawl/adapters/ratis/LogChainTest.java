@@ -226,7 +226,7 @@ final class LogChainTest {
   @Test
   void a_fork_cannot_hide_in_a_segment_below_the_authenticated_entries() throws Exception {
     startWith(GENUINE, 6);
-    Path segments = cluster.settings("n2", null).groupDirectory().resolve("current");
+    Path segments = cluster.stored("n2").directory().resolve("current");
     cluster.stop("n2");
 
     Files.move(segments.resolve("log_0-2"), segments.resolve("log_%020d-2".formatted(0)));
@@ -347,7 +347,7 @@ final class LogChainTest {
   }
 
   private void restartWithSnapshot(String name, String content) throws IOException {
-    Path snapshots = new SnapshotDirectory(cluster.settings("n2", null).groupDirectory()).path();
+    Path snapshots = new SnapshotDirectory(cluster.stored("n2").directory()).path();
     cluster.stop("n2");
     Files.writeString(snapshots.resolve(name), content);
     cluster.start("n2");

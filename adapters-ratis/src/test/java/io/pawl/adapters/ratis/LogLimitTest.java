@@ -4,6 +4,8 @@ package io.pawl.adapters.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
+import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -23,8 +25,8 @@ final class LogLimitTest {
   @CsvSource({"1, 32", "100, 100", "1000, 256"})
   void a_snapshot_is_due_when_the_log_outgrows_the_last_one(long snapshotMib, int limitMib)
       throws IOException {
-    RatisSettings settings = new TestCluster(directory, 1).settings("n1", null);
-    SnapshotDirectory snapshots = new SnapshotDirectory(settings.groupDirectory());
+    LogEngine.Settings settings = new TestCluster(directory, 1).settings("n1", null);
+    SnapshotDirectory snapshots = new SnapshotDirectory(StoredLog.of(settings.files()).directory());
     try (Snapshotter snapshotter =
         new Snapshotter(settings, new MemoryApplier(), snapshots, new ReadConfirmation())) {
       snapshotter.report(sparseSnapshot(snapshotMib << 20));

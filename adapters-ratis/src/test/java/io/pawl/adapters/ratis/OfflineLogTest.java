@@ -18,7 +18,7 @@ final class OfflineLogTest {
   void the_summary_has_both_halves_of_a_joint_configuration() throws IOException {
     OfflineLog log = new OfflineLog(directory, TestCluster.CLUSTER);
     log.create();
-    new StoredLog(RatisSettings.groupDirectory(directory, TestCluster.CLUSTER))
+    StoredLog.of(new OfflineLog(directory, TestCluster.CLUSTER))
         .writeConfiguration(RaftRequests.jointConfiguration().getEntries(0));
 
     LogSummary summary = log.summarize();

@@ -82,7 +82,7 @@ final class ProposalBatcherTest {
 
           @Override
           public void writeTo(ByteWriter out) {
-            out.bytes(Bytes.wrap(new byte[RatisSettings.MAX_ENTRY_BYTES - Envelope.OVERHEAD]));
+            out.bytes(Bytes.wrap(new byte[RatisProperties.MAX_ENTRY_BYTES - Envelope.OVERHEAD]));
           }
         };
 

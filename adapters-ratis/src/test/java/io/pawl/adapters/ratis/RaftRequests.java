@@ -192,15 +192,14 @@ final class RaftRequests {
   }
 
   static RaftPeerProto peer(String id) {
-    return RatisSettings.peer(new Member(id, TestCluster.HOST + ":1", "http")).getRaftPeerProto();
+    return RaftPeers.peer(new Member(id, TestCluster.HOST + ":1", "http")).getRaftPeerProto();
   }
 
   private static RaftRpcRequestProto.Builder header() {
     return RaftRpcRequestProto.newBuilder()
         .setRequestorId(ByteString.copyFromUtf8("n1-00000001"))
         .setReplyId(ByteString.copyFromUtf8("n2-00000002"))
-        .setRaftGroupId(
-            ProtoUtils.toRaftGroupIdProtoBuilder(RatisSettings.groupId(TestCluster.CLUSTER)));
+        .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(TestCluster.GROUP));
   }
 
   private static LogEntryProto entry(long term, long index) {

@@ -110,8 +110,7 @@ final class RatisLogTest {
         cluster.awaitFollowers();
         long applied = cluster.log(name).status().applied();
         Deadline.await(() -> compacts(cluster.log(name)));
-        assertThat(RaftDirectory.of(cluster.directory(name), TestCluster.CLUSTER).firstIndex())
-            .isGreaterThan(applied);
+        assertThat(RaftDirectory.of(cluster.files(name)).firstIndex()).isGreaterThan(applied);
       }
 
       cluster.stop("n2");
@@ -144,9 +143,7 @@ final class RatisLogTest {
       cluster.append(2);
       cluster.stop("n1");
       Path snapshot =
-          new SnapshotDirectory(cluster.settings("n1", null).groupDirectory())
-              .newest()
-              .orElseThrow();
+          new SnapshotDirectory(cluster.stored("n1").directory()).newest().orElseThrow();
       String name = "snapshot.%s_%s".formatted(actual.term() + terms, actual.index() + entries);
       Files.move(snapshot, snapshot.resolveSibling(name));
 
@@ -169,8 +166,7 @@ final class RatisLogTest {
       cluster.awaitSameState();
       for (String name : List.of("n1", "n2")) {
         cluster.log(name).takeSnapshot().join();
-        await(
-            () -> RaftDirectory.of(cluster.directory(name), TestCluster.CLUSTER).firstIndex() > 1);
+        await(() -> RaftDirectory.of(cluster.files(name)).firstIndex() > 1);
       }
 
       cluster.start("n3");
@@ -215,8 +211,7 @@ final class RatisLogTest {
         cluster.log("n1").propose(TestCluster.proposal(number)).join();
       }
 
-      await(
-          () -> RaftDirectory.of(cluster.directory("n1"), TestCluster.CLUSTER).snapshotIndex() > 0);
+      await(() -> RaftDirectory.of(cluster.files("n1")).snapshotIndex() > 0);
     }
   }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@link RatisLogTest} covers a running member that waits for a key. */
 final class SealedLogTest {
-  private static final RaftGroupId GROUP = RatisSettings.groupId(TestCluster.CLUSTER);
+  private static final RaftGroupId GROUP = TestCluster.GROUP;
   private static final ByteString SECRET = ByteString.copyFromUtf8("unmistakable");
 
   private final FakeCipher cipher = new FakeCipher();

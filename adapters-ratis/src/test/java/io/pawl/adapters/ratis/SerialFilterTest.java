@@ -85,7 +85,7 @@ final class SerialFilterTest {
     }
     try (ObjectInputStream in =
         new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray()))) {
-      in.setObjectInputFilter(ObjectInputFilter.Config.createFilter(RatisLog.SERIAL_FILTER));
+      in.setObjectInputFilter(ObjectInputFilter.Config.createFilter(RatisEngine.SERIAL_FILTER));
       return in.readObject();
     }
   }

@@ -6,7 +6,6 @@ import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 
-import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
@@ -125,10 +124,7 @@ final class SlowDiskTest {
       String stalled = cluster.awaitFollowers().get(0);
       RatisLog log = cluster.log(stalled);
       RatisLog previous = cluster.log(cluster.awaitLeader());
-      Path pipe =
-          new StoredLog(cluster.settings(stalled, null).groupDirectory())
-              .configurationFile()
-              .resolveSibling("raft-meta.conf.tmp");
+      Path pipe = cluster.stored(stalled).configurationFile().resolveSibling("raft-meta.conf.tmp");
       // Opening a pipe blocks until it has a reader.
       Deadline.join(new ProcessBuilder("mkfifo", pipe.toString()).start().onExit());
       long term = log.status().term();

@@ -26,9 +26,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 final class SlowLinkTest {
   /** The largest request takes eight seconds at this rate. */
-  private static final int BYTES_PER_SECOND = RatisSettings.MAX_ENTRY_BYTES / 8;
+  private static final int BYTES_PER_SECOND = RatisProperties.MAX_ENTRY_BYTES / 8;
 
-  private static final int BACKLOG_BYTES = RatisSettings.MAX_ENTRY_BYTES * 9 / 8;
+  private static final int BACKLOG_BYTES = RatisProperties.MAX_ENTRY_BYTES * 9 / 8;
 
   @TempDir Path directory;
 

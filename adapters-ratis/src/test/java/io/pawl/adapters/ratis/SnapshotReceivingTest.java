@@ -43,7 +43,7 @@ final class SnapshotReceivingTest {
     cluster = new TestCluster(directory, 2);
     cluster.start("n2");
     leader = new LeaderConnection(cluster.member("n2").address());
-    group = cluster.settings("n2", null).groupDirectory();
+    group = cluster.stored("n2").directory();
   }
 
   @AfterEach

@@ -80,8 +80,7 @@ final class SnapshotReloadTest {
     cluster.awaitSameState();
     for (String other : others) {
       cluster.log(other).takeSnapshot().join();
-      Deadline.await(
-          () -> RaftDirectory.of(cluster.directory(other), TestCluster.CLUSTER).firstIndex() > 1);
+      Deadline.await(() -> RaftDirectory.of(cluster.files(other)).firstIndex() > 1);
     }
   }
 }

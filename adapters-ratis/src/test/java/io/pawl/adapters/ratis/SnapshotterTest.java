@@ -79,8 +79,8 @@ final class SnapshotterTest {
       cluster.append(1);
       Path segment =
           cluster
-              .settings("n1", null)
-              .groupDirectory()
+              .stored("n1")
+              .directory()
               .resolve(StoredLog.SEGMENT_DIRECTORY)
               .resolve("log_inprogress_0");
       byte[] entries = Files.readAllBytes(segment);
@@ -154,7 +154,7 @@ final class SnapshotterTest {
   }
 
   private static long firstIndex(TestCluster cluster) {
-    return RaftDirectory.of(cluster.directory("n1"), TestCluster.CLUSTER).firstIndex();
+    return RaftDirectory.of(cluster.files("n1")).firstIndex();
   }
 
   private static void assertOnlySnapshotIsAt(TestCluster cluster, LogPosition position) {
@@ -162,7 +162,7 @@ final class SnapshotterTest {
   }
 
   private static Stream<String> snapshotFiles(TestCluster cluster) {
-    Path group = cluster.settings("n1", null).groupDirectory();
+    Path group = cluster.stored("n1").directory();
     return Stream.of(new SnapshotDirectory(group).path().toFile().list());
   }
 

@@ -7,7 +7,6 @@ import static io.pawl.adapters.ratis.RaftRequests.overwriting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.adapters.ratis.patched.SyncMarkWriter;
-import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.adapters.ratis.stored.SyncMark;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +24,7 @@ final class SyncMarkTest {
       throws IOException, InterruptedException {
     try (TestCluster cluster = new TestCluster(directory, 3)) {
       cluster.start("n2");
-      SyncMark mark = new StoredLog(cluster.settings("n2", null).groupDirectory()).syncMark();
+      SyncMark mark = cluster.stored("n2").syncMark();
       try (LeaderConnection leader = new LeaderConnection(cluster.member("n2").address())) {
         leader.send(entries(OLD_TERM, 0, 9));
         assertThat(leader.acknowledgement().getMatchIndex()).isEqualTo(9);

@@ -7,6 +7,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.net.HostAndPort;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.adapters.ratis.stored.StoredLog;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
@@ -15,7 +16,9 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.LogFiles;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.testkit.Deadline;
@@ -32,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,6 +46,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.jspecify.annotations.Nullable;
 
 /** An in-process cluster. Each member has its own directory and {@link MemoryApplier}. */
@@ -49,6 +54,7 @@ final class TestCluster implements AutoCloseable {
   static final String HOST = "127.0.0.1";
   static final int SNAPSHOT_EVERY = 100;
   static final ClusterId CLUSTER = new ClusterId(1, 2);
+  static final RaftGroupId GROUP = RaftGroupId.valueOf(new UUID(CLUSTER.high(), CLUSTER.low()));
 
   /** Starts below the ephemeral port range. */
   private static final AtomicInteger NEXT_PORT =
@@ -106,9 +112,7 @@ final class TestCluster implements AutoCloseable {
 
   /** Returns a Raft group of all nodes, for tests that run without a leader. */
   RaftGroup group() {
-    return RaftGroup.valueOf(
-        RatisSettings.groupId(CLUSTER),
-        members.values().stream().map(RatisSettings::peer).toList());
+    return RaftGroup.valueOf(GROUP, members.values().stream().map(RaftPeers::peer).toList());
   }
 
   Member member(String name) {
@@ -164,17 +168,25 @@ final class TestCluster implements AutoCloseable {
     }
   }
 
-  RatisSettings settings(String name, @Nullable SSLContext tls) {
-    return new RatisSettings(
+  LogFiles files(String name) {
+    return new OfflineLog(directory(name), CLUSTER);
+  }
+
+  StoredLog stored(String name) {
+    return StoredLog.of(files(name));
+  }
+
+  LogEngine.Settings settings(String name, @Nullable SSLContext tls) {
+    return new LogEngine.Settings(
         member(name),
         proxied.getOrDefault(name, HostAndPort.fromString(member(name).address())),
         name.equals("n1") && !isBootstrapped,
-        directory(name),
-        CLUSTER,
+        files(name),
         SNAPSHOT_EVERY,
         Optional::empty,
         tls,
-        proposal -> admissions.getOrDefault(name, any -> Optional.empty()).apply(proposal));
+        proposal -> admissions.getOrDefault(name, any -> Optional.empty()).apply(proposal),
+        () -> Instant.now().plus(clockOffset));
   }
 
   /** Puts a proxy at a stopped member's address. The member listens behind it from then on. */
@@ -219,12 +231,7 @@ final class TestCluster implements AutoCloseable {
     appliers.put(name, applier);
     logs.put(
         name,
-        RatisLog.start(
-            settings(name, tls),
-            applier,
-            cipher(name),
-            halts::add,
-            () -> Instant.now().plus(clockOffset)));
+        (RatisLog) new RatisEngine().start(settings(name, tls), applier, cipher(name), halts::add));
     HangReport.watch(directory(name), log(name)::status);
   }
 

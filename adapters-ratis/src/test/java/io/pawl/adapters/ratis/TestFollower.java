@@ -2,12 +2,15 @@
 package io.pawl.adapters.ratis;
 
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
+import io.pawl.ports.log.LogEngine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -40,8 +43,8 @@ final class TestFollower implements AutoCloseable {
       boolean isMember)
       throws IOException {
     TestCluster cluster = new TestCluster(directory, 3);
-    RatisSettings settings = cluster.settings("n2", null);
-    RaftProperties properties = settings.properties();
+    LogEngine.Settings settings = cluster.settings("n2", null);
+    RaftProperties properties = RatisProperties.of(settings);
     Parameters parameters = TestLeader.parameters(new ReadConfirmation());
     disableElections(properties);
     overrides.accept(properties, parameters);
@@ -49,11 +52,11 @@ final class TestFollower implements AutoCloseable {
     this.address = settings.self().address();
     this.server =
         RaftServer.newBuilder()
-            .setServerId(settings.selfId())
+            .setServerId(RaftPeerId.valueOf(settings.self().id()))
             .setProperties(properties)
             .setParameters(parameters)
             .setStateMachine(disk)
-            .setGroup(isMember ? cluster.group() : settings.group())
+            .setGroup(isMember ? cluster.group() : RaftGroup.valueOf(TestCluster.GROUP))
             .setOption(RaftStorage.StartupOption.RECOVER)
             .build();
     this.division = server.getDivision(cluster.group().getGroupId());

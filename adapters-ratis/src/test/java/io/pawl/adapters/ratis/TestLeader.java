@@ -5,6 +5,7 @@ import com.google.common.base.Stopwatch;
 import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.patched.PatchedRpc;
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
+import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
@@ -65,22 +66,22 @@ final class TestLeader implements AutoCloseable {
       BiConsumer<RaftProperties, Parameters> overrides)
       throws IOException {
     Member leader = new Member("n0-1", TestCluster.HOST + ":" + TestCluster.freePort(), "http");
-    RatisSettings settings =
-        new RatisSettings(
+    LogEngine.Settings settings =
+        new LogEngine.Settings(
             leader,
             HostAndPort.fromString(leader.address()),
             true,
-            directory,
-            TestCluster.CLUSTER,
+            new OfflineLog(directory, TestCluster.CLUSTER),
             1,
             Optional::empty,
             null,
-            proposal -> Optional.empty());
-    List<RaftPeer> members = new ArrayList<>(settings.group().getPeers());
+            proposal -> Optional.empty(),
+            InstantSource.system());
+    List<RaftPeer> members = new ArrayList<>(List.of(RaftPeers.peer(leader)));
     for (int i = 0; i < followerCount; i++) {
       members.add(register(new FakeFollower(TestCluster.HOST)));
     }
-    RaftProperties properties = settings.properties();
+    RaftProperties properties = RatisProperties.of(settings);
     TimeDuration minTimeout =
         TimeDuration.valueOf(electionTimeout.toMillis(), TimeUnit.MILLISECONDS);
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, minTimeout);
@@ -91,23 +92,23 @@ final class TestLeader implements AutoCloseable {
     newServer =
         () ->
             RaftServer.newBuilder()
-                .setServerId(settings.selfId())
+                .setServerId(RaftPeerId.valueOf(settings.self().id()))
                 .setProperties(properties)
                 .setParameters(parameters)
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setStateMachine(
                     new LogStateMachine(
                         settings, applier, new FakeCipher(), confirmation, ignored -> {}))
-                .setGroup(RaftGroup.valueOf(settings.group().getGroupId(), members))
+                .setGroup(RaftGroup.valueOf(TestCluster.GROUP, members))
                 .build();
     server = newServer.get();
-    division = server.getDivision(settings.group().getGroupId());
+    division = server.getDivision(TestCluster.GROUP);
   }
 
   private RaftPeer register(FakeFollower follower) {
     String id = followerId(followers.size()).toString();
     followers.add(follower);
-    return RatisSettings.peer(new Member(id, TestCluster.HOST + ":" + follower.port(), "http"));
+    return RaftPeers.peer(new Member(id, TestCluster.HOST + ":" + follower.port(), "http"));
   }
 
   MemoryApplier applier() {

@@ -76,8 +76,7 @@ final class TornLogTest {
   }
 
   private StoredLog log() {
-    return new StoredLog(
-        RaftDirectory.of(cluster.directory("n1"), TestCluster.CLUSTER).directory());
+    return new StoredLog(RaftDirectory.of(cluster.files("n1")).directory());
   }
 
   /** Returns the end offset of an entry, counting back from the last. */

@@ -6,7 +6,7 @@ import com.google.common.base.CharMatcher;
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableTable;
 import com.google.common.collect.Maps;
-import io.pawl.adapters.ratis.RatisLog;
+import io.pawl.adapters.ratis.RatisEngine;
 import io.pawl.app.Release;
 import io.pawl.app.cli.admin.ApiCommand;
 import io.pawl.app.cli.admin.AuthCommands;
@@ -162,7 +162,7 @@ public final class Pawl extends PawlCommand {
   private static void configureJvm(String command) {
     if (NODE_COMMANDS.contains(command)) {
       System.setProperty(
-          "jdk.serialFilter", System.getProperty("jdk.serialFilter", RatisLog.SERIAL_FILTER));
+          "jdk.serialFilter", System.getProperty("jdk.serialFilter", RatisEngine.SERIAL_FILTER));
       // A restarted member may have a new IP address. The defaults are 30 and 10 seconds.
       Security.setProperty("networkaddress.cache.ttl", "1");
       Security.setProperty("networkaddress.cache.negative.ttl", "1");

@@ -3,8 +3,7 @@ package example.notebook;
 
 import com.google.common.net.HostAndPort;
 import com.google.common.util.concurrent.MoreExecutors;
-import io.pawl.adapters.ratis.RatisLog;
-import io.pawl.adapters.ratis.RatisSettings;
+import io.pawl.adapters.ratis.RatisEngine;
 import io.pawl.app.replica.Replica;
 import io.pawl.app.replica.store.EncryptedEngine;
 import io.pawl.domain.fault.Fault;
@@ -12,6 +11,7 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.kek.Kek;
+import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.store.WriterRegistryStore;
@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -88,18 +89,19 @@ final class LocalCluster implements AutoCloseable {
   }
 
   private RunningLog startLog(Member member, Path logDirectory, Replica.LogContext context) {
-    RatisSettings settings =
-        new RatisSettings(
+    LogEngine engine = new RatisEngine();
+    LogEngine.Settings settings =
+        new LogEngine.Settings(
             member,
             HostAndPort.fromString(member.address()),
             context.bootstraps(),
-            logDirectory,
-            id,
+            engine.files(logDirectory, id),
             SNAPSHOT_EVERY,
             context.notReadyReason(),
             /* tls= */ null,
-            /* admission= */ proposal -> Optional.empty());
-    return RatisLog.start(settings, context.applier(), context.cipher(), LocalCluster::halt);
+            /* admission= */ proposal -> Optional.empty(),
+            InstantSource.system());
+    return engine.start(settings, context.applier(), context.cipher(), LocalCluster::halt);
   }
 
   /** A member that cannot apply an entry must stop, or its state would diverge. */

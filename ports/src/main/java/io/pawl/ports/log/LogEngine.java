@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.log;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.common.net.HostAndPort;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
@@ -23,9 +25,11 @@ public interface LogEngine {
    * The configuration of one member's log.
    *
    * @param bootstrap whether the member starts the cluster, as opposed to joining it
+   * @param snapshotEvery the number of entries between snapshots. Large entries trigger one sooner
    * @param notReadyReason why the member must not be elected at the moment
    * @param tls trusts only members; null disables TLS
-   * @param admission may refuse a proposal on the leader, before it is appended
+   * @param admission may refuse a proposal on the leader, before it is appended, with a sentinel of
+   *     the catalog or of a port. Must neither block nor throw
    * @param clock decides when the certificate of an established connection has expired
    */
   record Settings(
@@ -37,7 +41,11 @@ public interface LogEngine {
       Supplier<Optional<String>> notReadyReason,
       @Nullable SSLContext tls,
       Function<Proposal, Optional<Result>> admission,
-      InstantSource clock) {}
+      InstantSource clock) {
+    public Settings {
+      checkArgument(snapshotEvery > 0, "The number of entries between snapshots must be positive.");
+    }
+  }
 
   /**
    * Checks that this engine can run, before the node creates any file.
@@ -52,9 +60,11 @@ public interface LogEngine {
   Optional<? extends LogFiles> findIn(Path directory) throws IOException;
 
   /**
-   * Starts a member's log.
+   * Authenticates a member's log and starts it.
    *
-   * @param halt called at most once, if the log cannot continue
+   * @param halt must close the log or end the process. Called at most once, on a dedicated thread,
+   *     if the log cannot continue
+   * @throws Fault a {@link LogError}, or the applier's fault if it cannot install the snapshot
    */
   RunningLog start(Settings settings, Applier applier, LogCipher cipher, Consumer<Fault> halt);
 }

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.pawl.adapters.ratis.stored.SegmentReader.End;
 import io.pawl.adapters.ratis.stored.SegmentReader.State;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.LogFiles;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.SectorReader;
 import java.io.IOException;
@@ -34,6 +35,12 @@ public record StoredLog(Path directory) {
 
   /** The magic number at the start of every segment. */
   public static final Bytes SEGMENT_HEADER = Bytes.copyOf(SegmentReader.HEADER.getBytes(US_ASCII));
+
+  /** Locates a member's log. The id of the Raft group is that of the cluster. */
+  public static StoredLog of(LogFiles files) {
+    UUID group = new UUID(files.cluster().high(), files.cluster().low());
+    return new StoredLog(files.directory().resolve(group.toString()));
+  }
 
   /**
    * Reads a single segment file, which may be in any directory.

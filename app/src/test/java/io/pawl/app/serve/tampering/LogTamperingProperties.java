@@ -6,8 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.OfflineLog;
-import io.pawl.adapters.ratis.RatisLog;
-import io.pawl.adapters.ratis.RatisSettings;
+import io.pawl.adapters.ratis.RatisEngine;
 import io.pawl.app.Features;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.LogFiles;
@@ -28,12 +27,14 @@ import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.kek.KekError;
+import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.LogError;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -226,20 +227,21 @@ final class LogTamperingProperties {
      */
     Optional<Sentinel> refusalOf(Path directory) {
       Member self = new Member("n9-00000009", "no-port", "http");
-      RatisSettings settings =
-          new RatisSettings(
+      LogEngine.Settings settings =
+          new LogEngine.Settings(
               self,
               HostAndPort.fromString(self.address()),
               false,
-              directory,
-              cluster,
+              new OfflineLog(directory, cluster),
               1000,
               Optional::empty,
               null,
-              any -> Optional.empty());
+              any -> Optional.empty(),
+              InstantSource.system());
       Fault fault =
           catchThrowableOfType(
-              Fault.class, () -> RatisLog.start(settings, applier, cipher, halt -> {}).close());
+              Fault.class,
+              () -> new RatisEngine().start(settings, applier, cipher, halt -> {}).close());
       return fault.getCause() instanceof IllegalStateException
           ? Optional.empty()
           : Optional.of(fault.sentinel());

@@ -1,62 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
-import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.patched.PatchedRpc;
 import io.pawl.adapters.ratis.stored.LogInspection;
 import io.pawl.adapters.ratis.timing.Timeouts;
-import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.log.Result;
-import io.pawl.domain.machine.Proposal;
-import io.pawl.ports.log.Member;
-import java.nio.file.Path;
+import io.pawl.ports.log.LogEngine;
 import java.util.List;
-import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import javax.net.ssl.SSLContext;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.protocol.RaftGroup;
-import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
-import org.jspecify.annotations.Nullable;
 
-/**
- * The configuration of one member's {@link RatisLog}.
- *
- * @param bind the local address to listen on. Other members connect to the address in {@code self}
- * @param bootstrap whether this member bootstraps the cluster, as opposed to joining it
- * @param directory holds this member's log, vote and snapshots. It must never be copied to another
- *     member
- * @param snapshotEvery the number of entries between snapshots. Large entries trigger one sooner
- * @param notReadyReason supplies the reason why this member must not be elected at the moment, such
- *     as being unable to unwrap its keys, or empty if it is eligible
- * @param tls must trust only member certificates; null disables TLS
- * @param admission called on the leader for every proposal, local or relayed, before it is queued,
- *     except for the prerequisites of sealing. If it returns a result, the proposal completes with
- *     that result and is not appended. A refusal must have a sentinel of the catalog or of a port,
- *     which a follower can resolve. Must neither block nor throw
- */
-public record RatisSettings(
-    Member self,
-    HostAndPort bind,
-    boolean bootstrap,
-    Path directory,
-    ClusterId cluster,
-    long snapshotEvery,
-    Supplier<Optional<String>> notReadyReason,
-    @Nullable SSLContext tls,
-    Function<Proposal, Optional<Result>> admission) {
+/** Configures Ratis, with the reason for each departure from its defaults. */
+final class RatisProperties {
   /**
    * The size of the largest entry that Ratis replicates. Appending a larger one makes the leader
    * step down.
@@ -73,52 +32,13 @@ public record RatisSettings(
 
   private static final TimeDuration NEVER = TimeDuration.valueOf(365, TimeUnit.DAYS);
 
-  public RatisSettings {
-    checkArgument(snapshotEvery > 0, "The number of entries between snapshots must be positive.");
-  }
+  private RatisProperties() {}
 
-  /**
-   * Returns the initial Raft group. Once the log contains a configuration, that takes precedence.
-   */
-  RaftGroup group() {
-    return RaftGroup.valueOf(groupId(cluster), bootstrap ? List.of(peer(self)) : List.of());
-  }
-
-  static RaftGroupId groupId(ClusterId cluster) {
-    return RaftGroupId.valueOf(new UUID(cluster.high(), cluster.low()));
-  }
-
-  /** Returns the directory in which Ratis keeps the log and the snapshots. */
-  Path groupDirectory() {
-    return groupDirectory(directory, cluster);
-  }
-
-  static Path groupDirectory(Path directory, ClusterId cluster) {
-    return directory.resolve(groupId(cluster).getUuid().toString());
-  }
-
-  RaftPeerId selfId() {
-    return RaftPeerId.valueOf(self.id());
-  }
-
-  /** Ratis replicates a peer's client address without using it. */
-  static RaftPeer peer(Member member) {
-    return RaftPeer.newBuilder()
-        .setId(member.id())
-        .setAddress(member.address())
-        .setClientAddress(member.clientAddress())
-        .build();
-  }
-
-  static Member member(RaftPeer peer) {
-    return new Member(peer.getId().toString(), peer.getAddress(), peer.getClientAddress());
-  }
-
-  RaftProperties properties() {
+  static RaftProperties of(LogEngine.Settings settings) {
     RaftProperties properties = new RaftProperties();
-    RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
-    GrpcConfigKeys.Server.setHost(properties, bind.getHost());
-    GrpcConfigKeys.Server.setPort(properties, bind.getPort());
+    RaftServerConfigKeys.setStorageDir(properties, List.of(settings.files().directory().toFile()));
+    GrpcConfigKeys.Server.setHost(properties, settings.bind().getHost());
+    GrpcConfigKeys.Server.setPort(properties, settings.bind().getPort());
     RaftConfigKeys.Rpc.setType(properties, new PatchedRpc());
     // An append carries up to 4 MiB of entries, and Ratis requires another 1 MiB of headroom.
     GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(MAX_MESSAGE_BYTES));
@@ -126,7 +46,7 @@ public record RatisSettings(
         properties, SizeInBytes.valueOf(MAX_ENTRY_BYTES));
     configureTimeouts(properties);
     configureLog(properties);
-    configureSnapshots(properties);
+    configureSnapshots(properties, settings.snapshotEvery());
     return properties;
   }
 
@@ -182,7 +102,7 @@ public record RatisSettings(
     RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
   }
 
-  private void configureSnapshots(RaftProperties properties) {
+  private static void configureSnapshots(RaftProperties properties, long snapshotEvery) {
     RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, true);
     RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(
         properties, SizeInBytes.valueOf("1MB"));
