@@ -18,13 +18,12 @@ import java.util.function.Consumer;
 import org.apache.ratis.util.ExitUtils;
 import org.jspecify.annotations.Nullable;
 
-/** Replicates a node's log with Apache Ratis. */
+/**
+ * Replicates a node's log with Apache Ratis. It sets the JVM's deserialization filter to one that
+ * restricts only Ratis. An existing filter cannot be replaced, so {@link #check} tests it instead.
+ */
 public final class RatisEngine implements LogEngine {
-  /**
-   * The value of {@code -Djdk.serialFilter} for a member's process. Ratis sends exceptions with
-   * Java serialization and deserializes them unchecked. This filter allows only exceptions and the
-   * classes they contain.
-   */
+  /** What Ratis may deserialize, in the syntax of {@code jdk.serialFilter}: only exceptions. */
   public static final String SERIAL_FILTER =
       "maxdepth=64;maxrefs=20000;maxbytes=1048576;maxarray=4096;"
           + "java.lang.*;java.io.*;java.net.*;java.nio.**;"
@@ -46,6 +45,7 @@ public final class RatisEngine implements LogEngine {
   public void check() {
     RatisRelease.check();
     MonotonicTimer.install();
+    SerialFilter.install(SERIAL_FILTER);
   }
 
   @Override

@@ -161,8 +161,8 @@ public final class Pawl extends PawlCommand {
   /** Configures JVM-wide settings that are read only once, so it must run first. */
   private static void configureJvm(String command) {
     if (NODE_COMMANDS.contains(command)) {
-      System.setProperty(
-          "jdk.serialFilter", System.getProperty("jdk.serialFilter", RatisEngine.SERIAL_FILTER));
+      // This process deserializes nothing of its own, so Ratis' filter can cover every library.
+      System.getProperties().putIfAbsent("jdk.serialFilter", RatisEngine.SERIAL_FILTER);
       // A restarted member may have a new IP address. The defaults are 30 and 10 seconds.
       Security.setProperty("networkaddress.cache.ttl", "1");
       Security.setProperty("networkaddress.cache.negative.ttl", "1");

@@ -22,8 +22,8 @@ public enum LogError implements Sentinel {
       "Wait until `pawl members list` shows that the member has caught up, then retry. If that fails, restart the member."),
   LOG_UNSUPPORTED(
       Kind.ENVIRONMENT,
-      "The class path has an unsupported release of the Raft library.",
-      "Reinstall Pawl, or pin the library to the version that Pawl depends on."),
+      "The Raft library's release, or the JVM's deserialization filter, is unsupported.",
+      "Pin the library to the version that Pawl depends on, or remove the filter."),
   VOTE_LOST(
       Kind.CORRUPT,
       "This member has lost its Raft term and vote, so it could vote twice in an election.",
