@@ -47,6 +47,7 @@ import io.pawl.domain.seal.Receipts;
 import io.pawl.domain.seal.SharedCounter;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.ReplicatedLog;
+import io.pawl.ports.log.Snapshots;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.GuardedStore;
 import io.pawl.ports.support.StreamingCipher;
@@ -215,6 +216,7 @@ class ArchitectureTest {
                   OrderedBytes.class,
                   WriterRegistryStore.class,
                   Applier.class,
+                  Snapshots.class,
                   Command.class,
                   Proposal.class,
                   ReplicatedLog.class));

@@ -253,10 +253,10 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
     SingleFileSnapshotInfo latest = snapshotDirectory.getLatestSnapshot();
     if (latest != null) {
       snapshotter.report(latest);
-      if (latest.getIndex() > applier.applied().index()) {
+      if (latest.getIndex() > applier.lastApplied().position().index()) {
         snapshotter.read(latest.getFile().getPath());
       }
-      if (latest.getTerm() > applier.applied().term()) {
+      if (latest.getTerm() > applier.lastApplied().position().term()) {
         // While the log is empty, Ratis uses the term in the file name for elections.
         throw LogError.SNAPSHOT_MALFORMED.fault(
             "%s has been renamed to a later term.", latest.getFile().getPath());
@@ -266,7 +266,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   }
 
   private void refreshAppliedIndex() {
-    LogPosition applied = applier.applied();
+    LogPosition applied = applier.lastApplied().position();
     if (applied.index() > 0) {
       setLastAppliedTermIndex(TermIndex.valueOf(applied.term(), applied.index()));
       appliedIndex.advanceTo(applied.index());
@@ -367,7 +367,8 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
     try {
       snapshotter.onEntryApplied(entry.size());
       link.checkApplicable(position, applier.lastApplied());
-      List<Result> results = applier.apply(position, link.lineage(), decode(entry));
+      List<Result> results =
+          applier.apply(new Applier.Entry(position, link.lineage(), decode(entry)));
       notifyTermIndexUpdated(position.term(), position.index());
       return results;
     } finally {

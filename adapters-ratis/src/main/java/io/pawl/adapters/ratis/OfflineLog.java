@@ -12,6 +12,7 @@ import io.pawl.ports.log.LogCipher;
 import io.pawl.ports.log.LogError;
 import io.pawl.ports.log.LogFiles;
 import io.pawl.ports.log.LogSummary;
+import io.pawl.ports.log.Snapshots;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ public record OfflineLog(Path directory, ClusterId cluster) implements LogFiles 
   }
 
   @Override
-  public void createAfter(Applier restored) {
+  public void createAfter(Snapshots restored) {
     create();
     Path file = directory.resolve("first-snapshot");
     try {

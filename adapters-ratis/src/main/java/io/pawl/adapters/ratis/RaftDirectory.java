@@ -11,6 +11,7 @@ import io.pawl.adapters.ratis.stored.VoteFile;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.LogCipher;
@@ -23,6 +24,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -100,11 +102,8 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
     if (content.isPresent()) {
       LogPosition position = new LogPosition(entry.term(), entry.index());
       entry.link().checkApplicable(position, applier.lastApplied());
-      var unused =
-          applier.apply(
-              position,
-              entry.link().lineage(),
-              applier.catalog().decodeEntry(content.get()).orElseThrow());
+      List<Proposal> proposals = applier.catalog().decodeEntry(content.get()).orElseThrow();
+      var unused = applier.apply(new Applier.Entry(position, entry.link().lineage(), proposals));
     }
   }
 
@@ -113,7 +112,7 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
    * index 0.
    */
   private static long held(Applier applier) {
-    long applied = applier.applied().index();
+    long applied = applier.lastApplied().position().index();
     return applied == 0 ? NONE : applied;
   }
 
@@ -122,7 +121,7 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
    * keys that the log needs.
    */
   private void readSnapshotIfAhead(Applier applier) throws IOException {
-    if (snapshotIndex > applier.applied().index()) {
+    if (snapshotIndex > applier.lastApplied().position().index()) {
       SnapshotDirectory.install(new SnapshotDirectory(directory).newest().orElseThrow(), applier);
     }
   }
@@ -208,7 +207,7 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
   /** Authenticates a snapshot that the store does not need, while the log is being read. */
   private Optional<CompletableFuture<AppliedEntry>> startVerifyingSnapshotUnlessAhead(
       Applier applier) throws IOException {
-    if (snapshotIndex == NONE || snapshotIndex > applier.applied().index()) {
+    if (snapshotIndex == NONE || snapshotIndex > applier.lastApplied().position().index()) {
       return Optional.empty();
     }
     Path snapshot = new SnapshotDirectory(directory).newest().orElseThrow();

@@ -104,7 +104,7 @@ final class RatisLog implements RunningLog {
                 history.checkLoaded(
                     log,
                     division.getRaftConf().equals(fallback) ? null : division.getRaftConf(),
-                    applier.applied().term()));
+                    applier.lastApplied().position().term()));
     local = new LocalLeader(division, confirmation, cipher, settings.admission(), applier);
     remote =
         new RemoteLeader(
@@ -117,7 +117,7 @@ final class RatisLog implements RunningLog {
 
   /** Returns whether the state is empty, or has just been restored from a backup. */
   private static boolean isInitial(Applier applier) {
-    return applier.applied().index() <= 1;
+    return applier.lastApplied().position().index() <= 1;
   }
 
   /** Returns why the log and the configuration may be from different histories (ADR 0087). */

@@ -298,7 +298,7 @@ final class SnapshotDirectory implements StateMachineStorage {
 
   private static void load(Path file, Applier applier) {
     read(file, applier::readSnapshot);
-    requireNamedAfter(file, applier.applied());
+    requireNamedAfter(file, applier.lastApplied().position());
   }
 
   /** Throws {@code SNAPSHOT_MALFORMED} unless a snapshot has the name of its last entry. */

@@ -137,7 +137,7 @@ final class Snapshotter implements AutoCloseable {
   long poll(long appliedIndex) {
     SingleFileSnapshotInfo latest = directory.getLatestSnapshot();
     if (latest == null || latest.getIndex() <= reportedIndex()) {
-      if (isDueAt(appliedIndex) && applier.applied().index() > 0) {
+      if (isDueAt(appliedIndex) && applier.lastApplied().position().index() > 0) {
         var unused = startIfIdle();
       }
     } else if (latest.getIndex() <= appliedIndex && mayPurge(latest)) {
@@ -179,7 +179,7 @@ final class Snapshotter implements AutoCloseable {
    * another follows it. Shortly after a failure, returns that failure instead.
    */
   synchronized CompletableFuture<LogPosition> take() {
-    long index = applier.applied().index();
+    long index = applier.lastApplied().position().index();
     if (index == 0) {
       return CompletableFuture.failedFuture(LogError.SNAPSHOT_EMPTY.fault(""));
     }
@@ -205,7 +205,7 @@ final class Snapshotter implements AutoCloseable {
    */
   CompletableFuture<Boolean> needsEntryToPurge() {
     long index = reportedIndex();
-    return applier.applied().index() > index
+    return applier.lastApplied().position().index() > index
         ? CompletableFuture.completedFuture(false)
         : CompletableFuture.supplyAsync(() -> !isPurgedUpTo(index), executor);
   }

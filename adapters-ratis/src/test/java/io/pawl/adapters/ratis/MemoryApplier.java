@@ -63,6 +63,10 @@ final class MemoryApplier implements Applier {
     return lastOf(entries);
   }
 
+  LogPosition applied() {
+    return lastApplied().position();
+  }
+
   /** The digest is the sum of the numbers in the last entry. */
   private static AppliedEntry lastOf(List<Applied> entries) {
     if (entries.isEmpty()) {
@@ -95,9 +99,9 @@ final class MemoryApplier implements Applier {
   }
 
   @Override
-  public List<Result> apply(LogPosition position, long lineage, List<Proposal> proposals) {
+  public List<Result> apply(Entry entry) {
     Deadline.join(gate);
-    return applyNow(position, lineage, proposals);
+    return applyNow(entry.position(), entry.lineage(), entry.proposals());
   }
 
   private synchronized List<Result> applyNow(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.adapters.ratis.patched.ReadConfirmation;
 import io.pawl.domain.log.LogPosition;
+import io.pawl.ports.log.Applier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +85,8 @@ final class ReadBarrierTest {
     CompletableFuture<Boolean> read = new CompletableFuture<>();
     follower.appliedIndex().completeAt(7, read);
     MemoryApplier ahead = new MemoryApplier();
-    var unused = ahead.apply(new LogPosition(1, 7), List.of(TestCluster.proposal(1)));
+    var unused =
+        ahead.apply(new Applier.Entry(new LogPosition(1, 7), List.of(TestCluster.proposal(1))));
     Files.createDirectories(directory.resolve("n1"));
     var unusedPosition = machine(directory, ahead).snapshotter().write();
     assertThat(read).isNotDone();

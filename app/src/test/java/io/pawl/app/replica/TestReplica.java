@@ -21,6 +21,7 @@ import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.Applier;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -81,7 +82,7 @@ final class TestReplica implements SystemUnderTest {
   @Override
   public List<Result> apply(List<Proposal> entry) {
     LogPosition position = new LogPosition(1, ++lastIndex);
-    List<Result> results = applier.apply(position, entry);
+    List<Result> results = applier.apply(new Applier.Entry(position, entry));
     log.add(new Entry(position, entry, results));
     return results;
   }
@@ -153,7 +154,7 @@ final class TestReplica implements SystemUnderTest {
     fault.run();
     long survived = applier.applied().index();
     for (Entry entry : log) {
-      assertThat(applier.apply(entry.position(), entry.proposals()))
+      assertThat(applier.apply(new Applier.Entry(entry.position(), entry.proposals())))
           .as("results of redelivering %s", entry.position())
           .isEqualTo(entry.position().index() <= survived ? List.of() : entry.results());
     }

@@ -8,7 +8,6 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.store.WriterRegistryStore;
-import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -27,19 +26,25 @@ import java.util.List;
  *
  * <p>The log calls {@link #apply} and {@link #readSnapshot} from one thread at a time. {@link
  * #writeSnapshot} may run concurrently with {@code apply}, but not with {@code readSnapshot}.
- * {@link #applied} and {@link #clusterVersion} may be called from any thread.
+ * {@link #lastApplied} and {@link #clusterVersion} may be called from any thread.
  */
-public interface Applier {
+public interface Applier extends Snapshots {
+  /**
+   * A committed entry. Indexes may have gaps, because the log keeps its own entries to itself.
+   *
+   * @param lineage opaque to the applier, which stores it for {@link Applier#lastApplied} to return
+   */
+  record Entry(LogPosition position, long lineage, List<Proposal> proposals) {
+    public Entry(LogPosition position, List<Proposal> proposals) {
+      this(position, 0, proposals);
+    }
+  }
+
   /** Returns the catalog of the state machine, with which the log decodes entries. */
   Catalog catalog();
 
   /** Returns the last applied entry, or {@link AppliedEntry#NONE}. */
   AppliedEntry lastApplied();
-
-  /** Returns the position of the last applied entry, or term 0 and index 0 if there is none. */
-  default LogPosition applied() {
-    return lastApplied().position();
-  }
 
   /** Returns the cluster version as of the last applied entry. Does not block. */
   ClusterVersion clusterVersion();
@@ -49,45 +54,10 @@ public interface Applier {
    * Their changes and the entry's position are committed atomically.
    *
    * <p>This method is idempotent, because the log may replay entries after a restart: an entry at
-   * or before {@link #applied} changes nothing.
+   * or before {@link #lastApplied} changes nothing.
    *
-   * @param position the position of the entry. Indexes need not be consecutive, because Raft's own
-   *     entries are not passed to the applier
-   * @param lineage stored with the position, for {@link #lastApplied} to return
    * @return one result per proposal, in the same order, or an empty list if the entry had already
    *     been applied
    */
-  List<Result> apply(LogPosition position, long lineage, List<Proposal> proposals);
-
-  /** Applies an entry that has no lineage. */
-  default List<Result> apply(LogPosition position, List<Proposal> proposals) {
-    return apply(position, 0, proposals);
-  }
-
-  /**
-   * Writes a consistent, encrypted snapshot of the entire state to a new file, without blocking
-   * {@link #apply}. Both the file and the store are durable when this method returns.
-   *
-   * @return the position of the last entry in the snapshot. The log may be purged up to it
-   */
-  LogPosition writeSnapshot(Path file);
-
-  /**
-   * Verifies a snapshot and replaces the entire state with its contents. If a crash leaves the
-   * snapshot partly installed, {@link #applied} reports an empty state, and the snapshot must be
-   * read again.
-   *
-   * @throws io.pawl.domain.fault.Fault {@code SNAPSHOT_MALFORMED} if the file is not authentic,
-   *     {@code SNAPSHOT_VERSION_UNKNOWN} if its format is unsupported, {@code KEK_MISMATCH} if its
-   *     key cannot be unwrapped, {@code RELEASE_TOO_OLD}, or {@code SNAPSHOT_FOREIGN} if it belongs
-   *     to another cluster. The state is unchanged in these cases
-   */
-  void readSnapshot(Path file);
-
-  /**
-   * Verifies a snapshot as {@link #readSnapshot} does, but leaves the state unchanged.
-   *
-   * @return the last entry in the snapshot
-   */
-  AppliedEntry verifySnapshot(Path file);
+  List<Result> apply(Entry entry);
 }

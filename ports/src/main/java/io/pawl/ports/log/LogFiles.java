@@ -22,7 +22,7 @@ public interface LogFiles {
    * Creates the log of a restored cluster's first member, which starts after a snapshot of its
    * store. That snapshot is the only source from which the store could be rebuilt.
    */
-  void createAfter(Applier restored);
+  void createAfter(Snapshots restored);
 
   /**
    * Returns whether the member has neither entries nor a vote. A member of a cluster must not start
@@ -40,7 +40,7 @@ public interface LogFiles {
    * Decrypts what a rebuild of the store would start from: the latest snapshot, or else the first
    * entry. This shows whether the member has the right KEK, without changing anything.
    *
-   * @param verifySnapshot has the contract of {@link Applier#verifySnapshot}
+   * @param verifySnapshot has the contract of {@link Snapshots#verifySnapshot}
    * @param cipher needs no keys beforehand
    * @return false if there is nothing to decrypt
    * @throws Fault {@code KEK_MISMATCH}, or a fault that names the damage

@@ -143,7 +143,7 @@ public final class LogChain {
   /** Throws if the overwritten entry has been applied, which Ratis forgets in a restart. */
   private boolean overwrites(TermIndex position) throws IOException {
     boolean conflicts = conflicts(position);
-    if (conflicts && position.getIndex() <= applier.applied().index()) {
+    if (conflicts && position.getIndex() <= applier.lastApplied().position().index()) {
       throw refuse(position.getIndex());
     }
     return conflicts;

@@ -14,7 +14,6 @@ import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.registry.KeyChange;
@@ -105,6 +104,10 @@ public final class StoreApplier implements Applier {
     return readableState;
   }
 
+  public LogPosition applied() {
+    return stored.applied();
+  }
+
   /** The last applied revision. */
   public long revision() {
     return revision;
@@ -154,12 +157,12 @@ public final class StoreApplier implements Applier {
   }
 
   @Override
-  public List<Result> apply(LogPosition position, long lineage, List<Proposal> proposals) {
-    if (!position.isAfter(stored.applied())) {
+  public List<Result> apply(Entry entry) {
+    if (!entry.position().isAfter(stored.applied())) {
       return List.of();
     }
     StateMachine machine = new StateMachine(stored);
-    List<Result> results = machine.apply(position, lineage, proposals);
+    List<Result> results = machine.apply(entry.position(), entry.lineage(), entry.proposals());
     if (machine.pendingWrites().containsKey(State.CLUSTER_VERSION)) {
       adopt(machine.state().clusterVersion());
     }

@@ -76,7 +76,7 @@ public class ScriptedLog implements RunningLog {
 
   public List<Result> commit(List<Proposal> entry) {
     log.add(entry);
-    return leader.apply(new LogPosition(1, log.size()), entry);
+    return leader.apply(new Applier.Entry(new LogPosition(1, log.size()), entry));
   }
 
   /** Commits the next proposal, runs an action, and reports that the outcome is unknown. */
@@ -90,8 +90,8 @@ public class ScriptedLog implements RunningLog {
   }
 
   public void catchUp() {
-    for (int index = (int) applier.applied().index(); index < log.size(); index++) {
-      applier.apply(new LogPosition(1, index + 1), log.get(index));
+    for (int index = (int) applier.lastApplied().position().index(); index < log.size(); index++) {
+      applier.apply(new Applier.Entry(new LogPosition(1, index + 1), log.get(index)));
     }
   }
 
@@ -151,7 +151,7 @@ public class ScriptedLog implements RunningLog {
 
   @Override
   public Status status() {
-    LogPosition applied = applier.applied();
+    LogPosition applied = applier.lastApplied().position();
     return new Status(MemberRole.FOLLOWER, 1, applied.index(), applied.index(), applied);
   }
 

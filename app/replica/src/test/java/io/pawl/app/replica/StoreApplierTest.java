@@ -29,6 +29,7 @@ import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.Registration;
+import io.pawl.ports.log.Applier;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.io.IOException;
@@ -87,7 +88,8 @@ final class StoreApplierTest {
   private static void apply(StoreApplier applier, long index) {
     Command command = new KeyChange.Retire(new DekId(99));
     applier.apply(
-        new LogPosition(1, index), List.of(new Proposal(new RequestId(0, 0, index), command)));
+        new Applier.Entry(
+            new LogPosition(1, index), List.of(new Proposal(new RequestId(0, 0, index), command))));
   }
 
   @BeforeEach
@@ -114,7 +116,9 @@ final class StoreApplierTest {
   void an_upgrade_beyond_this_release_is_not_applied() {
     Map<Bytes, Bytes> before = rows(store);
 
-    assertTooOld(() -> applier.apply(new LogPosition(1, 2), List.of(unsupportedUpgrade())));
+    assertTooOld(
+        () ->
+            applier.apply(new Applier.Entry(new LogPosition(1, 2), List.of(unsupportedUpgrade()))));
 
     assertThat(rows(store)).isEqualTo(before);
     assertThat(applier.clusterVersion()).isEqualTo(ClusterVersion.INITIAL);

@@ -22,6 +22,7 @@ import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
+import io.pawl.ports.log.Applier;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
 import io.pawl.ports.support.SystemEntropy;
@@ -117,7 +118,11 @@ public final class TestStates {
   public static void apply(StoreApplier applier, Command command) {
     long index = applier.applied().index() + 1;
     Proposal proposal = new Proposal(new RequestId(0, 0, index), command);
-    var unused = applier.apply(new LogPosition(1, index), List.of(proposal)).get(0).orThrow();
+    var unused =
+        applier
+            .apply(new Applier.Entry(new LogPosition(1, index), List.of(proposal)))
+            .get(0)
+            .orThrow();
   }
 
   public static WrappedKey newKey(Kek kek, long id, Purpose purpose) {

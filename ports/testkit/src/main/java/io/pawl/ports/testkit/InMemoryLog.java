@@ -57,7 +57,7 @@ public final class InMemoryLog implements RunningLog {
     this.cluster = cluster;
     this.self = self;
     this.applier = applier;
-    this.applied = applier.applied().index();
+    this.applied = applier.lastApplied().position().index();
   }
 
   /** While paused, this process applies no entries. It still votes, and may lead. */
@@ -173,7 +173,9 @@ public final class InMemoryLog implements RunningLog {
     }
     Entry entry = cluster.entry(++applied);
     List<Result> results =
-        applier.apply(entry.position(), entry.batch().stream().map(Appended::proposal).toList());
+        applier.apply(
+            new Applier.Entry(
+                entry.position(), entry.batch().stream().map(Appended::proposal).toList()));
     for (int i = 0; i < results.size(); i++) {
       Appended appended = entry.batch().get(i);
       if (appended.leader().equals(this)) {
@@ -237,7 +239,7 @@ public final class InMemoryLog implements RunningLog {
 
   @Override
   public CompletableFuture<LogPosition> takeSnapshot() {
-    return completedFuture(applier.applied());
+    return completedFuture(applier.lastApplied().position());
   }
 
   @Override

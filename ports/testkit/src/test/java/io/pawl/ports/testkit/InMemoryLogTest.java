@@ -115,14 +115,14 @@ final class InMemoryLogTest extends ReplicatedLogContract {
     }
 
     @Override
-    public List<Result> apply(LogPosition at, long lineage, List<Proposal> proposals) {
-      applied = at;
-      for (Proposal proposal : proposals) {
+    public List<Result> apply(Entry entry) {
+      applied = entry.position();
+      for (Proposal proposal : entry.proposals()) {
         if (proposal.command() instanceof Command.Upgrade upgrade) {
           version = version.max(upgrade.target());
         }
       }
-      List<Long> batch = proposals.stream().map(proposal -> proposal.id().low()).toList();
+      List<Long> batch = entry.proposals().stream().map(proposal -> proposal.id().low()).toList();
       numbers.addAll(batch);
       return batch.stream().<Result>map(number -> new Result.Done(number, 0)).toList();
     }

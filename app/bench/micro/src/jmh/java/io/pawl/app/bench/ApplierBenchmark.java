@@ -28,6 +28,7 @@ import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.kek.Kek;
+import io.pawl.ports.log.Applier;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.system.Entropy;
@@ -148,7 +149,7 @@ public class ApplierBenchmark {
   /** Throws if a proposal is refused, which would be faster than a write. */
   @CanIgnoreReturnValue
   private List<Result> apply(List<Proposal> entry) {
-    List<Result> results = applier.apply(new LogPosition(1, ++index), entry);
+    List<Result> results = applier.apply(new Applier.Entry(new LogPosition(1, ++index), entry));
     results.forEach(Result::orThrow);
     return results;
   }

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.log;
+
+import io.pawl.domain.log.AppliedEntry;
+import io.pawl.domain.log.LogPosition;
+import java.nio.file.Path;
+
+/** Copies a member's state to and from a file, which stands in for the entries that built it. */
+public interface Snapshots {
+  /**
+   * Writes a consistent, encrypted snapshot of the entire state to a new file, without blocking new
+   * entries. Both the file and the store are durable when this method returns.
+   *
+   * @return the position of the last entry in the snapshot. The log may be purged up to it
+   */
+  LogPosition writeSnapshot(Path file);
+
+  /**
+   * Verifies a snapshot and replaces the entire state with its contents. If a crash leaves the
+   * snapshot partly installed, the state counts as empty, and the snapshot must be read again.
+   *
+   * @throws io.pawl.domain.fault.Fault {@code SNAPSHOT_MALFORMED} if the file is not authentic,
+   *     {@code SNAPSHOT_VERSION_UNKNOWN} if its format is unsupported, {@code KEK_MISMATCH} if its
+   *     key cannot be unwrapped, {@code RELEASE_TOO_OLD}, or {@code SNAPSHOT_FOREIGN} if it belongs
+   *     to another cluster. The state is unchanged in these cases
+   */
+  void readSnapshot(Path file);
+
+  /**
+   * Verifies a snapshot as {@link #readSnapshot} does, but leaves the state unchanged.
+   *
+   * @return the last entry in the snapshot
+   */
+  AppliedEntry verifySnapshot(Path file);
+}
