@@ -246,7 +246,11 @@ class ArchitectureTest {
   static final ArchRule only_the_patches_use_ratis_internals =
       noClasses()
           .that()
-          .resideOutsideOfPackage("io.pawl.adapters.ratis.patched..")
+          .haveNameNotMatching(
+              "io.pawl.adapters.ratis.(PatchedRpc|transport.Reconnector"
+                  + "|election.(CandidateRpc|RaftState)|snapshot.(SnapshotSender|SnapshotStream)"
+                  + "|replication.(AppendStream|Leadership|ObservedLeaderState|ReadConfirmation"
+                  + "|ResendingAppender))([$].*)?")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
@@ -261,7 +265,7 @@ class ArchitectureTest {
           .that()
           .resideInAPackage("io.pawl.adapters..")
           .and()
-          .resideOutsideOfPackage("io.pawl.adapters.ratis.internals")
+          .resideOutsideOfPackage("io.pawl.adapters.ratis.reflection")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(

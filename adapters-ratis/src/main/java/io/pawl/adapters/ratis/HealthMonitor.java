@@ -2,7 +2,8 @@
 package io.pawl.adapters.ratis;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
-import io.pawl.adapters.ratis.patched.reflect.LogHook;
+import io.pawl.adapters.ratis.disk.LogHook;
+import io.pawl.adapters.ratis.relay.LocalLeader;
 import io.pawl.adapters.ratis.timing.SlownessDetector;
 import io.pawl.adapters.ratis.timing.SlownessDetector.Activity;
 import io.pawl.adapters.ratis.timing.SlownessDetector.Sample;

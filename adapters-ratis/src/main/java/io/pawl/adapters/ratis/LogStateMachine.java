@@ -4,16 +4,19 @@ package io.pawl.adapters.ratis;
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.base.Throwables;
-import io.pawl.adapters.ratis.patched.ReadConfirmation;
-import io.pawl.adapters.ratis.patched.SyncMarkWriter;
-import io.pawl.adapters.ratis.patched.reflect.FailedUpdater;
-import io.pawl.adapters.ratis.patched.reflect.LogHook;
-import io.pawl.adapters.ratis.patched.reflect.SnapshotReload;
+import io.pawl.adapters.ratis.disk.ConfigurationMac;
+import io.pawl.adapters.ratis.disk.LogHook;
+import io.pawl.adapters.ratis.disk.StoredLog;
+import io.pawl.adapters.ratis.disk.SyncMarkWriter;
+import io.pawl.adapters.ratis.relay.LocalLeader.Prerequisites;
+import io.pawl.adapters.ratis.relay.LocalLeader.Results;
+import io.pawl.adapters.ratis.replication.ReadConfirmation;
 import io.pawl.adapters.ratis.sealed.Link;
 import io.pawl.adapters.ratis.sealed.LogChain;
 import io.pawl.adapters.ratis.sealed.SealedLog;
-import io.pawl.adapters.ratis.stored.ConfigurationMac;
-import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.adapters.ratis.snapshot.SnapshotDirectory;
+import io.pawl.adapters.ratis.snapshot.SnapshotReload;
+import io.pawl.adapters.ratis.snapshot.Snapshotter;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.LogPosition;
@@ -84,22 +87,6 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
    */
   private final ReentrantLock applyLock = new ReentrantLock();
 
-  /** The results of an entry. Ratis never sends them over the network, so they need no encoding. */
-  record Results(List<Result> results) implements Message {
-    @Override
-    public ByteString getContent() {
-      return ByteString.EMPTY;
-    }
-  }
-
-  /** An entry that is authenticated but not encrypted. See {@link LogCipher#isPrerequisite}. */
-  record Prerequisites(ByteString content) implements Message {
-    @Override
-    public ByteString getContent() {
-      return content;
-    }
-  }
-
   /**
    * How to protect a transaction's entry. Takes its data and context, and returns what to store.
    */
@@ -122,7 +109,8 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
     this.halt = halt;
 
     this.snapshotDirectory = new SnapshotDirectory(storedLog.directory());
-    this.snapshotter = new Snapshotter(settings, applier, snapshotDirectory, followers);
+    this.snapshotter =
+        new Snapshotter(settings, applier, snapshotDirectory, followers::lowestMatchIndex);
     this.syncMark = new SyncMarkWriter(storedLog.syncMark(), e -> notifyLogFailed(e, null));
     refreshAppliedIndex();
   }

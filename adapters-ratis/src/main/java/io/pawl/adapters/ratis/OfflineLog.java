@@ -2,9 +2,10 @@
 package io.pawl.adapters.ratis;
 
 import com.google.common.io.MoreFiles;
-import io.pawl.adapters.ratis.stored.LogInspection;
-import io.pawl.adapters.ratis.stored.LogSummarizer;
-import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.adapters.ratis.disk.LogInspection;
+import io.pawl.adapters.ratis.disk.LogSummarizer;
+import io.pawl.adapters.ratis.disk.StoredLog;
+import io.pawl.adapters.ratis.snapshot.SnapshotDirectory;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.ports.log.Applier;
@@ -26,7 +27,7 @@ public record OfflineLog(Path directory, ClusterId cluster) implements LogFiles 
   private static final String GROUP_NAME = "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
 
   /** Finds the log in a directory, of whichever cluster. */
-  public static Optional<OfflineLog> findIn(Path directory) throws IOException {
+  static Optional<OfflineLog> findIn(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       return Optional.empty();
     }

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
-import io.pawl.adapters.ratis.patched.SnapshotInbox;
-import io.pawl.adapters.ratis.stored.AuthenticatedHistory;
-import io.pawl.adapters.ratis.stored.LogAuthenticator;
-import io.pawl.adapters.ratis.stored.LogInspection;
-import io.pawl.adapters.ratis.stored.StoredEntry;
-import io.pawl.adapters.ratis.stored.StoredLog;
-import io.pawl.adapters.ratis.stored.VoteFile;
+import io.pawl.adapters.ratis.disk.AuthenticatedHistory;
+import io.pawl.adapters.ratis.disk.LogAuthenticator;
+import io.pawl.adapters.ratis.disk.LogInspection;
+import io.pawl.adapters.ratis.disk.StoredEntry;
+import io.pawl.adapters.ratis.disk.StoredLog;
+import io.pawl.adapters.ratis.disk.VoteFile;
+import io.pawl.adapters.ratis.snapshot.SnapshotDirectory;
+import io.pawl.adapters.ratis.snapshot.SnapshotInbox;
+import io.pawl.adapters.ratis.snapshot.Snapshotter;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.LogPosition;

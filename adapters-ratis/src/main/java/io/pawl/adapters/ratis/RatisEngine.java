@@ -2,8 +2,7 @@
 package io.pawl.adapters.ratis;
 
 import com.google.common.primitives.Ints;
-import io.pawl.adapters.ratis.internals.RatisRelease;
-import io.pawl.adapters.ratis.patched.reflect.MonotonicTimer;
+import io.pawl.adapters.ratis.reflection.RatisRelease;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.ports.log.Applier;

@@ -1,17 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
-import io.pawl.adapters.ratis.patched.PatchedRpc;
-import io.pawl.adapters.ratis.patched.ReadConfirmation;
-import io.pawl.adapters.ratis.patched.reflect.LogHook;
-import io.pawl.adapters.ratis.patched.reflect.ReplyExecutor;
-import io.pawl.adapters.ratis.patched.reflect.Signal;
-import io.pawl.adapters.ratis.patched.reflect.SnapshotReload;
-import io.pawl.adapters.ratis.patched.reflect.SoloTerms;
-import io.pawl.adapters.ratis.stored.AuthenticatedHistory;
-import io.pawl.adapters.ratis.stored.LogScrub;
-import io.pawl.adapters.ratis.stored.RequiredKeys;
-import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.adapters.ratis.disk.AuthenticatedHistory;
+import io.pawl.adapters.ratis.disk.LogHook;
+import io.pawl.adapters.ratis.disk.LogScrub;
+import io.pawl.adapters.ratis.disk.RequiredKeys;
+import io.pawl.adapters.ratis.disk.StoredLog;
+import io.pawl.adapters.ratis.election.SoloTerms;
+import io.pawl.adapters.ratis.relay.Leader;
+import io.pawl.adapters.ratis.relay.LocalLeader;
+import io.pawl.adapters.ratis.relay.RaftPeers;
+import io.pawl.adapters.ratis.relay.RelayService;
+import io.pawl.adapters.ratis.relay.RemoteLeader;
+import io.pawl.adapters.ratis.replication.ReadConfirmation;
+import io.pawl.adapters.ratis.replication.ReplyExecutor;
+import io.pawl.adapters.ratis.replication.Signal;
+import io.pawl.adapters.ratis.snapshot.LogCompactor;
+import io.pawl.adapters.ratis.snapshot.SnapshotDirectory;
+import io.pawl.adapters.ratis.snapshot.SnapshotReload;
 import io.pawl.adapters.ratis.timing.Timeouts;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;

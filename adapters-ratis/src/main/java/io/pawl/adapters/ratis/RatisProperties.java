@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
-import io.pawl.adapters.ratis.patched.PatchedRpc;
-import io.pawl.adapters.ratis.stored.LogInspection;
+import static io.pawl.adapters.ratis.transport.MessageLimits.MAX_ENTRY_BYTES;
+import static io.pawl.adapters.ratis.transport.MessageLimits.MAX_MESSAGE_BYTES;
+
+import io.pawl.adapters.ratis.disk.LogInspection;
 import io.pawl.adapters.ratis.timing.Timeouts;
 import io.pawl.ports.log.LogEngine;
 import java.util.List;
@@ -16,15 +18,6 @@ import org.apache.ratis.util.TimeDuration;
 
 /** Configures Ratis, with the reason for each departure from its defaults. */
 final class RatisProperties {
-  /**
-   * The size of the largest entry that Ratis replicates. Appending a larger one makes the leader
-   * step down.
-   */
-  static final int MAX_ENTRY_BYTES = 4 << 20;
-
-  /** The maximum size of a gRPC message between members. */
-  static final int MAX_MESSAGE_BYTES = 8 << 20;
-
   private static final long SNAPSHOT_CHECK_EVERY = 100;
 
   /** The minimum election timeout. The actual one is randomized, up to twice this value. */

@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/**
- * The replicated log, implemented with Apache Ratis. Start with {@link
- * io.pawl.adapters.ratis.RatisLog}, and then read {@link io.pawl.adapters.ratis.LogStateMachine}.
- */
+/** The replicated log on Apache Ratis, which {@link RatisEngine} starts. */
 @NullMarked
 package io.pawl.adapters.ratis;
 

@@ -3,7 +3,7 @@ package io.pawl.adapters.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.adapters.ratis.patched.MemberTls;
+import io.pawl.adapters.ratis.transport.MemberTls;
 import io.pawl.ports.testkit.Deadline;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;

@@ -2,9 +2,9 @@
 package io.pawl.adapters.ratis;
 
 import com.google.common.collect.ImmutableList;
+import io.pawl.adapters.ratis.disk.ConfigurationMac;
 import io.pawl.adapters.ratis.sealed.Link;
 import io.pawl.adapters.ratis.sealed.SealedLog;
-import io.pawl.adapters.ratis.stored.ConfigurationMac;
 import io.pawl.domain.machine.Proposal;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;

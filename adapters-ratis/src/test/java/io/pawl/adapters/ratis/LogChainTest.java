@@ -6,10 +6,11 @@ import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.adapters.ratis.patched.reflect.LogHook;
+import io.pawl.adapters.ratis.disk.LogHook;
+import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.adapters.ratis.sealed.Link;
 import io.pawl.adapters.ratis.sealed.LogChain;
-import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.adapters.ratis.snapshot.SnapshotDirectory;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Command;

@@ -3,8 +3,9 @@ package io.pawl.adapters.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.adapters.ratis.patched.ReadConfirmation;
-import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.adapters.ratis.disk.StoredLog;
+import io.pawl.adapters.ratis.snapshot.SnapshotDirectory;
+import io.pawl.adapters.ratis.snapshot.Snapshotter;
 import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
@@ -28,7 +29,7 @@ final class LogLimitTest {
     LogEngine.Settings settings = new TestCluster(directory, 1).settings("n1", null);
     SnapshotDirectory snapshots = new SnapshotDirectory(StoredLog.of(settings.files()).directory());
     try (Snapshotter snapshotter =
-        new Snapshotter(settings, new MemoryApplier(), snapshots, new ReadConfirmation())) {
+        new Snapshotter(settings, new MemoryApplier(), snapshots, recently -> Long.MAX_VALUE)) {
       snapshotter.report(sparseSnapshot(snapshotMib << 20));
 
       snapshotter.onEntryApplied((limitMib << 20) - 1);

@@ -4,12 +4,12 @@ package io.pawl.adapters.ratis;
 import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.adapters.ratis.patched.ReadConfirmation;
-import io.pawl.domain.log.ClusterVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ final class LostReplyTest {
   }
 
   @Test
-  void later_writes_succeed() {
+  void later_writes_succeed() throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, 1);
         Breakpoint breakpoint = new Breakpoint("n1", BEFORE_REPLY)) {
       RatisLog log = cluster.log("n1");
@@ -53,12 +53,14 @@ final class LostReplyTest {
     }
   }
 
-  private static void reelectAt(Breakpoint breakpoint, RaftServer.Division leader) {
+  private static void reelectAt(Breakpoint breakpoint, RaftServer.Division leader)
+      throws IOException {
     breakpoint.awaitReached();
     long term = leader.getInfo().getCurrentTerm();
-    new MembershipChanges(
-            leader.getRaftServer(), leader, new ReadConfirmation(), () -> ClusterVersion.INITIAL)
-        .stepDown();
+    var stepDown =
+        new TransferLeadershipRequest(
+            ClientId.randomId(), leader.getId(), TestCluster.GROUP, 0, /* newLeader= */ null, 1000);
+    var unused = leader.getRaftServer().transferLeadershipAsync(stepDown);
     await(() -> leader.getInfo().getCurrentTerm() > term);
     breakpoint.release();
     await(leader.getInfo()::isLeaderReady);

@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** A fake applier that records the number and log position of every proposal it applies. */
-final class MemoryApplier implements Applier {
-  static final Catalog CATALOG = new Catalog(List.of(new RegistrySlice()));
+public final class MemoryApplier implements Applier {
+  public static final Catalog CATALOG = new Catalog(List.of(new RegistrySlice()));
 
   private static final LogPosition NOTHING = new LogPosition(0, 0);
 
@@ -126,7 +126,7 @@ final class MemoryApplier implements Applier {
     return snapshotsRead;
   }
 
-  synchronized List<Long> proposals() {
+  public synchronized List<Long> proposals() {
     return entries.stream().flatMap(entry -> entry.proposals().stream()).toList();
   }
 

@@ -3,7 +3,7 @@ package io.pawl.adapters.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.ports.log.LogSummary;
 import io.pawl.ports.log.Member;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import io.pawl.adapters.ratis.relay.RaftPeers;
 import io.pawl.ports.log.Member;
 import java.util.List;
 import java.util.Optional;

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import com.google.common.net.HostAndPort;
+import io.pawl.adapters.ratis.snapshot.SnapshotDirectory;
+import io.pawl.adapters.ratis.transport.MessageLimits;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
@@ -291,7 +293,7 @@ final class RatisLogTest {
     try (TestCluster cluster = TestCluster.started(directory, 1)) {
       RatisLog log = cluster.log(cluster.awaitLeader());
       cluster.applier("n1").block();
-      for (int number = 0; number <= ProposalBatcher.MAX_QUEUED_PROPOSALS; number++) {
+      for (int number = 0; number <= MessageLimits.MAX_QUEUED_PROPOSALS; number++) {
         var unused = log.propose(TestCluster.proposal(number));
       }
 

@@ -4,7 +4,7 @@ package io.pawl.adapters.ratis;
 import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.adapters.ratis.patched.ReadConfirmation;
+import io.pawl.adapters.ratis.replication.ReadConfirmation;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.log.Applier;
 import java.io.IOException;

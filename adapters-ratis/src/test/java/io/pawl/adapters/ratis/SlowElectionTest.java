@@ -4,8 +4,8 @@ package io.pawl.adapters.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.net.HostAndPort;
-import io.pawl.adapters.ratis.internals.RatisMethod;
-import io.pawl.adapters.ratis.patched.reflect.RaftState;
+import io.pawl.adapters.ratis.election.RaftState;
+import io.pawl.adapters.ratis.reflection.RatisMethod;
 import io.pawl.domain.log.Result;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.testkit.Deadline;

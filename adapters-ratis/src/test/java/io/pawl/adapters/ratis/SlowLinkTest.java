@@ -4,6 +4,7 @@ package io.pawl.adapters.ratis;
 import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.adapters.ratis.transport.MessageLimits;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.testkit.Deadline;
@@ -26,9 +27,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 final class SlowLinkTest {
   /** The largest request takes eight seconds at this rate. */
-  private static final int BYTES_PER_SECOND = RatisProperties.MAX_ENTRY_BYTES / 8;
+  private static final int BYTES_PER_SECOND = MessageLimits.MAX_ENTRY_BYTES / 8;
 
-  private static final int BACKLOG_BYTES = RatisProperties.MAX_ENTRY_BYTES * 9 / 8;
+  private static final int BACKLOG_BYTES = MessageLimits.MAX_ENTRY_BYTES * 9 / 8;
 
   @TempDir Path directory;
 
@@ -70,7 +71,7 @@ final class SlowLinkTest {
     for (long appended = 0; appended < BACKLOG_BYTES; ) {
       RatisLog leader = cluster.log(cluster.awaitLeader());
       List<CompletableFuture<Result>> results =
-          Collections.nCopies(ProposalBatcher.MAX_QUEUED_PROPOSALS, proposal).stream()
+          Collections.nCopies(MessageLimits.MAX_QUEUED_PROPOSALS, proposal).stream()
               .map(leader::propose)
               .toList();
       appended += size * results.stream().filter(it -> it.join() instanceof Result.Done).count();

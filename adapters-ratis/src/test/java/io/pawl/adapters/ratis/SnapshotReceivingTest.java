@@ -8,7 +8,7 @@ import static io.pawl.ports.testkit.Deadline.await;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.adapters.ratis.patched.reflect.SnapshotReload;
+import io.pawl.adapters.ratis.snapshot.SnapshotReload;
 import io.pawl.domain.log.LogPosition;
 import java.io.IOException;
 import java.nio.file.Files;

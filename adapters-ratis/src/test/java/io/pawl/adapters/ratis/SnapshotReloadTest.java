@@ -6,7 +6,7 @@ import static io.pawl.adapters.ratis.RaftRequests.snapshotChunks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.pawl.adapters.ratis.patched.reflect.SnapshotReload;
+import io.pawl.adapters.ratis.snapshot.SnapshotReload;
 import io.pawl.ports.testkit.Deadline;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,8 +3,9 @@ package io.pawl.adapters.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.adapters.ratis.patched.reflect.OpenSegment;
-import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.adapters.ratis.disk.OpenSegment;
+import io.pawl.adapters.ratis.disk.StoredLog;
+import io.pawl.adapters.ratis.snapshot.SnapshotDirectory;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.log.LogError;

@@ -3,8 +3,8 @@ package io.pawl.adapters.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.adapters.ratis.patched.reflect.LogHook;
-import io.pawl.adapters.ratis.stored.VoteFile;
+import io.pawl.adapters.ratis.disk.LogHook;
+import io.pawl.adapters.ratis.disk.VoteFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.apache.ratis.server.storage.RaftStorageMetadata;

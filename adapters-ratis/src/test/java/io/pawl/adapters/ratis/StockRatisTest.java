@@ -52,8 +52,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Reproduces the defects that {@link io.pawl.adapters.ratis.patched} works around, using Pawl's
- * settings but none of its patches.
+ * Reproduces the defects that the adapter works around, using Pawl's settings but none of its
+ * patches.
  *
  * <p>Every test asserts the <em>wrong</em> behavior, so a failure after a Ratis upgrade is good
  * news: it names a patch that may no longer be needed. A fix can also make a test block, hence the

@@ -6,8 +6,8 @@ import static io.pawl.adapters.ratis.RaftRequests.entries;
 import static io.pawl.adapters.ratis.RaftRequests.overwriting;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.adapters.ratis.patched.SyncMarkWriter;
-import io.pawl.adapters.ratis.stored.SyncMark;
+import io.pawl.adapters.ratis.disk.SyncMark;
+import io.pawl.adapters.ratis.disk.SyncMarkWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,8 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.net.HostAndPort;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.adapters.ratis.disk.StoredLog;
+import io.pawl.adapters.ratis.relay.RaftPeers;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
@@ -50,10 +51,10 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.jspecify.annotations.Nullable;
 
 /** An in-process cluster. Each member has its own directory and {@link MemoryApplier}. */
-final class TestCluster implements AutoCloseable {
-  static final String HOST = "127.0.0.1";
+public final class TestCluster implements AutoCloseable {
+  public static final String HOST = "127.0.0.1";
   static final int SNAPSHOT_EVERY = 100;
-  static final ClusterId CLUSTER = new ClusterId(1, 2);
+  public static final ClusterId CLUSTER = new ClusterId(1, 2);
   static final RaftGroupId GROUP = RaftGroupId.valueOf(new UUID(CLUSTER.high(), CLUSTER.low()));
 
   /** Starts below the ephemeral port range. */
@@ -79,7 +80,7 @@ final class TestCluster implements AutoCloseable {
    * Defines nodes {@code n1}, {@code n2} and so on, without starting them. {@code n1} bootstraps
    * the cluster.
    */
-  TestCluster(Path root, int size) {
+  public TestCluster(Path root, int size) {
     this.root = root;
     for (int n = 1; n <= size; n++) {
       add("n" + n);
@@ -92,7 +93,7 @@ final class TestCluster implements AutoCloseable {
     members.put(name, new Member(id, HOST + ":" + freePort(), "http-of-" + name));
   }
 
-  static TestCluster started(Path root, int size) {
+  public static TestCluster started(Path root, int size) {
     return new TestCluster(root, size).startAll();
   }
 
@@ -115,7 +116,7 @@ final class TestCluster implements AutoCloseable {
     return RaftGroup.valueOf(GROUP, members.values().stream().map(RaftPeers::peer).toList());
   }
 
-  Member member(String name) {
+  public Member member(String name) {
     return requireNonNull(members.get(name));
   }
 
@@ -159,7 +160,7 @@ final class TestCluster implements AutoCloseable {
   /**
    * Returns a free port that the OS will not assign to another process while its member is down.
    */
-  static int freePort() {
+  public static int freePort() {
     int port = NEXT_PORT.incrementAndGet();
     try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
       return socket.getLocalPort();
@@ -176,7 +177,7 @@ final class TestCluster implements AutoCloseable {
     return StoredLog.of(files(name));
   }
 
-  LogEngine.Settings settings(String name, @Nullable SSLContext tls) {
+  public LogEngine.Settings settings(String name, @Nullable SSLContext tls) {
     return new LogEngine.Settings(
         member(name),
         proxied.getOrDefault(name, HostAndPort.fromString(member(name).address())),
@@ -202,7 +203,7 @@ final class TestCluster implements AutoCloseable {
     clockOffset = offset;
   }
 
-  void setAdmission(String name, Function<Proposal, Optional<Result>> admission) {
+  public void setAdmission(String name, Function<Proposal, Optional<Result>> admission) {
     admissions.put(name, admission);
   }
 
@@ -244,7 +245,7 @@ final class TestCluster implements AutoCloseable {
                 member -> member.name().value()));
   }
 
-  void stop(String name) {
+  public void stop(String name) {
     HangReport.forget(directory(name));
     requireNonNull(logs.remove(name)).close();
   }
@@ -256,11 +257,11 @@ final class TestCluster implements AutoCloseable {
     MoreFiles.deleteRecursively(directory(name), RecursiveDeleteOption.ALLOW_INSECURE);
   }
 
-  RatisLog log(String name) {
+  public RatisLog log(String name) {
     return requireNonNull(logs.get(name));
   }
 
-  MemoryApplier applier(String name) {
+  public MemoryApplier applier(String name) {
     return requireNonNull(appliers.get(name));
   }
 
@@ -273,7 +274,7 @@ final class TestCluster implements AutoCloseable {
   }
 
   /** Waits for a leader that can serve reads, and returns its name. */
-  String awaitLeader() {
+  public String awaitLeader() {
     List<String> found = new ArrayList<>();
     Deadline.await(
         () -> {
@@ -284,7 +285,7 @@ final class TestCluster implements AutoCloseable {
   }
 
   /** Returns the running members other than the leader, once they can serve reads. */
-  List<String> awaitFollowers() {
+  public List<String> awaitFollowers() {
     String leader = awaitLeader();
     List<String> followers =
         logs.keySet().stream().filter(name -> !name.equals(leader)).sorted().toList();
@@ -304,7 +305,7 @@ final class TestCluster implements AutoCloseable {
   }
 
   /** Proposes through the leader, retrying until the proposal succeeds. */
-  void append(long number) {
+  public void append(long number) {
     Deadline.await(
         () ->
             leader()
@@ -313,7 +314,7 @@ final class TestCluster implements AutoCloseable {
                 .isPresent());
   }
 
-  static Proposal proposal(long number) {
+  public static Proposal proposal(long number) {
     return new Proposal(new RequestId(0, 0, number), new KeyChange.ScheduleRotation(0));
   }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
-import io.pawl.adapters.ratis.patched.ReadConfirmation;
+import io.pawl.adapters.ratis.replication.ReadConfirmation;
 import io.pawl.ports.log.LogEngine;
 import java.io.IOException;
 import java.nio.file.Path;

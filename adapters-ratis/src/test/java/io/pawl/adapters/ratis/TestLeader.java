@@ -3,8 +3,8 @@ package io.pawl.adapters.ratis;
 
 import com.google.common.base.Stopwatch;
 import com.google.common.net.HostAndPort;
-import io.pawl.adapters.ratis.patched.PatchedRpc;
-import io.pawl.adapters.ratis.patched.ReadConfirmation;
+import io.pawl.adapters.ratis.relay.RaftPeers;
+import io.pawl.adapters.ratis.replication.ReadConfirmation;
 import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.testkit.Deadline;

@@ -4,9 +4,9 @@ package io.pawl.adapters.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.adapters.ratis.stored.LogVisitor;
-import io.pawl.adapters.ratis.stored.StoredEntry;
-import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.adapters.ratis.disk.LogVisitor;
+import io.pawl.adapters.ratis.disk.StoredEntry;
+import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.log.LogError;
 import io.pawl.ports.testkit.Deadline;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Starts a real member whose log is torn or corrupt. See also {@link LogInspectionProperties}. */
+/** Starts a real member whose log is torn or corrupt. See also {@code LogInspectionProperties}. */
 @Execution(ExecutionMode.CONCURRENT)
 final class TornLogTest {
   private static final int PROPOSALS = 6;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Decides what is too slow. Nothing here reads a clock or depends on Ratis. */
+/** Decides what is too slow, without reading a clock or depending on Ratis. */
 @NullMarked
 package io.pawl.adapters.ratis.timing;
 

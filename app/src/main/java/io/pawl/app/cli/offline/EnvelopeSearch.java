@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
-import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.app.kek.KekSource;
 import io.pawl.app.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;

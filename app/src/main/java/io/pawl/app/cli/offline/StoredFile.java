@@ -2,9 +2,9 @@
 package io.pawl.app.cli.offline;
 
 import com.google.common.base.Suppliers;
-import io.pawl.adapters.ratis.stored.LogVisitor;
-import io.pawl.adapters.ratis.stored.StoredEntry;
-import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.adapters.ratis.disk.LogVisitor;
+import io.pawl.adapters.ratis.disk.StoredEntry;
+import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.app.Features;
 import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.replica.snapshot.SnapshotFile;

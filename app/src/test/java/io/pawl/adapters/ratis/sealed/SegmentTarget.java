@@ -3,9 +3,9 @@ package io.pawl.adapters.ratis.sealed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.adapters.ratis.stored.LogVisitor;
-import io.pawl.adapters.ratis.stored.StoredEntry;
-import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.adapters.ratis.disk.LogVisitor;
+import io.pawl.adapters.ratis.disk.StoredEntry;
+import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.app.Features;
 import io.pawl.app.fuzz.Errors;
 import io.pawl.app.fuzz.FuzzTarget;

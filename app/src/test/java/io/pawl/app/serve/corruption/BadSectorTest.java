@@ -4,7 +4,7 @@ package io.pawl.app.serve.corruption;
 import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.adapters.ratis.stored.SyncMark;
+import io.pawl.adapters.ratis.disk.SyncMark;
 import io.pawl.app.cli.command.ExitCode;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestNode;

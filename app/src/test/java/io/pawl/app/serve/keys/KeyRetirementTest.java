@@ -5,8 +5,8 @@ import static io.pawl.app.harness.TestCluster.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.pawl.adapters.ratis.stored.StoredEntry;
-import io.pawl.adapters.ratis.stored.StoredLog;
+import io.pawl.adapters.ratis.disk.StoredEntry;
+import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.app.api.KeyApi;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.LogFiles;

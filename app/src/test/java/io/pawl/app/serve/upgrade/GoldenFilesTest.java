@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.hash.HashCode;
 import io.pawl.adapters.ratis.OfflineLog;
-import io.pawl.adapters.ratis.stored.SyncMark;
-import io.pawl.adapters.ratis.stored.VoteFile;
+import io.pawl.adapters.ratis.disk.SyncMark;
+import io.pawl.adapters.ratis.disk.VoteFile;
 import io.pawl.app.Features;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.GoldenFiles;

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis;
+
+import static java.util.Objects.requireNonNull;
+
+import io.pawl.adapters.ratis.election.CandidateRpc;
+import io.pawl.adapters.ratis.replication.ReadConfirmation;
+import io.pawl.adapters.ratis.transport.ExpiringTls;
+import io.pawl.adapters.ratis.transport.MemberTls;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.rpc.RpcFactory;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Installs the patches of Ratis' RPCs. A custom RPC type is the only way to replace Ratis' log
+ * appender and the server behind its gRPC services.
+ */
+public final class PatchedRpc implements RpcType {
+  private static final String PARAMETER = Dependencies.class.getName();
+  private static final long HANDSHAKE_TIMEOUT_SECONDS = 10;
+
+  /** Ratis calls this constructor reflectively. */
+  public PatchedRpc() {}
+
+  /**
+   * The dependencies of the patches, which reach them through Ratis' {@link Parameters}.
+   *
+   * @param notReadyReason the reason why this member cannot lead, or empty if it can
+   * @param tls must trust only member certificates; null disables TLS
+   * @param clock used to detect that the certificate of an open connection has expired
+   * @param services registers additional gRPC services on the member port
+   */
+  record Dependencies(
+      ReadConfirmation confirmation,
+      Supplier<Optional<String>> notReadyReason,
+      @Nullable SSLContext tls,
+      InstantSource clock,
+      Consumer<NettyServerBuilder> services) {
+
+    Parameters parameters() {
+      Parameters parameters = new Parameters();
+      parameters.put(PARAMETER, this, Dependencies.class);
+      return parameters;
+    }
+  }
+
+  @Override
+  public String name() {
+    return PatchedRpc.class.getName();
+  }
+
+  @Override
+  public RpcFactory newFactory(Parameters parameters) {
+    return new Factory(parameters, requireNonNull(parameters.get(PARAMETER, Dependencies.class)));
+  }
+
+  /** Ratis creates one for each server. */
+  private static final class Factory extends GrpcFactory {
+    private final Dependencies dependencies;
+
+    Factory(Parameters parameters, Dependencies dependencies) {
+      super(parameters);
+      this.dependencies = dependencies;
+    }
+
+    @Override
+    public GrpcServices newRaftServerRpc(RaftServer server) {
+      SSLContext tls = dependencies.tls();
+      PatchedServer patched = new PatchedServer(server);
+      return CandidateRpc.wrap(
+          GrpcServicesImpl.newBuilder()
+              .setServer(patched.proxy())
+              .setServerSslContextForClient(tls == null ? null : MemberTls.clientContext(tls))
+              .setCustomizer((builder, types) -> customize(builder))
+              .build(),
+          server,
+          patched::start,
+          dependencies.notReadyReason());
+    }
+
+    private NettyServerBuilder customize(NettyServerBuilder builder) {
+      SSLContext tls = dependencies.tls();
+      if (tls != null) {
+        builder.protocolNegotiator(
+            new ExpiringTls(MemberTls.serverContext(tls), dependencies.clock()));
+      }
+      dependencies.services().accept(builder);
+      return builder.handshakeTimeout(HANDSHAKE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public LogAppender newLogAppender(
+        RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+      return dependencies.confirmation().appender(server, state, follower);
+    }
+  }
+}

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.disk;
+
+import io.pawl.adapters.ratis.sealed.Link;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.log.AppliedEntry;
+import io.pawl.ports.log.LogError;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a member authenticated before it started Ratis, as far as it decides elections: the last
+ * entry, the configurations, and the history to which the entries belong.
+ */
+public final class AuthenticatedHistory {
+  /** The latest term in which a leader vouched for each configuration. */
+  private final Map<RaftConfiguration, Long> terms = new HashMap<>();
+
+  private final List<StoredEntry> configurations = new ArrayList<>();
+
+  /** The latest consecutive entries: the first one of each term and lineage, by index. */
+  private final NavigableMap<Long, StoredEntry> runs = new TreeMap<>();
+
+  private @Nullable StoredEntry previous;
+  private long first;
+  private TermIndex last = TermIndex.valueOf(0, RaftLog.INVALID_LOG_INDEX);
+  private volatile @Nullable RaftConfiguration outdated;
+
+  /**
+   * Records the next entry of the log.
+   *
+   * @throws Fault {@code LOG_ENTRY_ALTERED} if it was not written after the previous one
+   */
+  void append(StoredEntry entry) {
+    StoredEntry before = previous;
+    if (before == null || before.index() + 1 != entry.index()) {
+      // The entries before a gap are dropped from the log.
+      runs.clear();
+      runs.put(entry.index(), entry);
+    } else if (!Link.follows(entry.proto(), before.proto())) {
+      throw LogError.LOG_ENTRY_ALTERED.fault(
+          "Entries %s and %s are from different histories.", before.index(), entry.index());
+    } else if (before.term() != entry.term() || before.link().lineage() != entry.link().lineage()) {
+      runs.put(entry.index(), entry);
+    }
+    previous = entry;
+    last = TermIndex.valueOf(entry.term(), entry.index());
+    addConfiguration(entry);
+  }
+
+  /** Returns whether a state is from another history than the entries at and after its index. */
+  public boolean contradicts(AppliedEntry state) {
+    long index = state.position().index();
+    Map.Entry<Long, StoredEntry> run = runs.floorEntry(index);
+    if (run == null) {
+      StoredEntry next = runs.get(index + 1);
+      return next != null && !next.link().continues(state);
+    }
+    // Earlier releases can leave overwritten entries below a snapshot, but none with a lineage.
+    return index <= last.getIndex()
+        && (run.getValue().link().lineage() != state.lineage()
+            || (state.lineage() != 0 && run.getValue().term() != state.position().term()));
+  }
+
+  /** Records the index at which the log starts once it is repaired. */
+  public void startAt(long index) {
+    first = index;
+  }
+
+  /** Returns every authenticated configuration. */
+  public List<LogEntryProto> configurations() {
+    return configurations.stream().map(StoredEntry::proto).toList();
+  }
+
+  /** Records the configuration in an entry, if it has one. */
+  void addConfiguration(StoredEntry entry) {
+    if (entry.configuration().isPresent()) {
+      terms.merge(parse(entry.index(), entry.configuration().get()), entry.term(), Math::max);
+      configurations.add(entry);
+    }
+  }
+
+  private static RaftConfiguration parse(long index, RaftConfigurationProto members) {
+    return LogProtoUtils.toRaftConfiguration(
+        LogEntryProto.newBuilder().setIndex(index).setConfigurationEntry(members).build());
+  }
+
+  public boolean isEmpty() {
+    return terms.isEmpty() && last.getIndex() == RaftLog.INVALID_LOG_INDEX;
+  }
+
+  /**
+   * Returns the newest configuration among the entries and the configuration file.
+   *
+   * @param limit the highest index to consider
+   */
+  public Optional<LogEntryProto> newestConfiguration(long limit) {
+    return configurations().stream()
+        .filter(entry -> entry.getIndex() <= limit)
+        .max(Comparator.comparing(TermIndex::valueOf));
+  }
+
+  /**
+   * Checks what Ratis has read. It reads the files again, and may find others than were
+   * authenticated.
+   *
+   * @param loaded Ratis' configuration, or null if it found none
+   * @param appliedTerm the term of the last applied entry
+   * @throws Fault {@code LOG_ENTRY_ALTERED} if either was not authenticated
+   */
+  public void checkLoaded(RaftLog log, @Nullable RaftConfiguration loaded, long appliedTerm) {
+    TermIndex loadedLast = log.getLastEntryTermIndex();
+    if ((loadedLast != null && (log.getStartIndex() < first || !loadedLast.equals(last)))
+        || (loaded != null && !terms.containsKey(loaded))) {
+      throw LogError.LOG_ENTRY_ALTERED.fault(
+          "Ratis read entries that were not authenticated. Its log ends at %s, with configuration %s.",
+          loadedLast, loaded);
+    }
+    if (terms.getOrDefault(loaded, 0L) < Math.max(last.getTerm(), appliedTerm)) {
+      outdated = loaded;
+    }
+  }
+
+  /** Returns the term in which a stored configuration was written, or 0 for any other. */
+  public long termOf(RaftConfiguration configuration) {
+    return terms.getOrDefault(configuration, 0L);
+  }
+
+  /**
+   * Returns why this member must not request votes under a configuration, if it must not. Every
+   * term starts with a configuration entry, so an older one may have been combined with entries of
+   * another history, which this member would then impose on the cluster.
+   */
+  public Optional<String> notReadyReason(RaftConfiguration current) {
+    RaftConfiguration loaded = outdated;
+    // The previous members are not compared, because SoloTerms may have dropped them.
+    return loaded != null
+            && loaded.getLogEntryIndex() == current.getLogEntryIndex()
+            && Set.copyOf(loaded.getCurrentPeers()).equals(Set.copyOf(current.getCurrentPeers()))
+        ? Optional.of("Its configuration is older than its last entry.")
+        : Optional.empty();
+  }
+}

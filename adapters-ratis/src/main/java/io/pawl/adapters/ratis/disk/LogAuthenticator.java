@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.disk;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.LogCipher;
+import io.pawl.ports.log.LogError;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Optional;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Authenticates the entries in a stopped member's log. That must include applied entries, which the
+ * member could send to others, and uncommitted ones, which it would commit if it were elected. A
+ * forged entry would then halt every member.
+ */
+public final class LogAuthenticator {
+  private static final Logger LOG = LoggerFactory.getLogger(LogAuthenticator.class);
+
+  private final StoredLog log;
+  private final LogCipher cipher;
+  private final AuthenticatedHistory history = new AuthenticatedHistory();
+
+  public LogAuthenticator(StoredLog log, LogCipher cipher) {
+    this.log = log;
+    this.cipher = cipher;
+  }
+
+  /** Authenticates the next entry, as {@link StoredEntry#open} does. */
+  @CanIgnoreReturnValue
+  public Optional<Bytes> open(StoredEntry entry) {
+    Optional<Bytes> content = entry.open(log.group(), cipher);
+    history.append(entry);
+    return content;
+  }
+
+  /**
+   * Authenticates the configuration file, after the last entry.
+   *
+   * <p>Discards a configuration that is empty, or under a key that this member lacks. A snapshot's
+   * configuration is stored just before the snapshot, which has the key, so the leader will send
+   * both again. A forger gains nothing by this, because the file can just as well be deleted.
+   */
+  public AuthenticatedHistory finish() throws IOException {
+    try {
+      Optional<StoredEntry> entry = log.readConfiguration();
+      if (entry.flatMap(StoredEntry::requiredKey).filter(key -> !cipher.accepts(key)).isPresent()) {
+        LOG.warn("Discarding {}, whose key this member does not have.", log.configurationFile());
+        Files.delete(log.configurationFile());
+      } else if (entry.isPresent()) {
+        var unused = entry.get().open(log.group(), cipher);
+        history.addConfiguration(entry.get());
+      } else {
+        Files.deleteIfExists(log.configurationFile());
+      }
+      return history;
+    } catch (InvalidProtocolBufferException e) {
+      throw LogError.LOG_DAMAGED.fault(e, "%s is corrupt.", log.configurationFile());
+    }
+  }
+}

@@ -1,0 +1,284 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.disk;
+
+import io.pawl.adapters.ratis.election.RaftState;
+import io.pawl.adapters.ratis.election.SoloTerms;
+import io.pawl.adapters.ratis.election.VoteTimeout;
+import io.pawl.adapters.ratis.reflection.RatisField;
+import io.pawl.adapters.ratis.sealed.LogChain;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.support.ResourceStack;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.exceptions.StateMachineException;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.util.JavaUtils;
+import org.apache.ratis.util.function.CheckedSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets a state machine authenticate the configuration entries that its leader writes, which Ratis
+ * does without consulting it. Followers store them unchanged, both in the log and in {@code
+ * raft-meta.conf}.
+ *
+ * <p>It also writes terms and votes itself. If the disk is full, Ratis replaces the file with an
+ * empty one, and carries on in a term that it would forget.
+ */
+public final class LogHook {
+  private static final Logger LOG = LoggerFactory.getLogger(LogHook.class);
+
+  /**
+   * How far the term may be ahead of the last entry. A century of failed elections stays below
+   * this, and it is far from overflowing.
+   */
+  private static final long MAX_TERMS_WITHOUT_ENTRY = 1L << 33;
+
+  private final RaftServer.Division division;
+  private final LongSupplier commitLimit;
+  private final VoteTimeout votes;
+
+  /**
+   * The latest term and vote that this process has written. No entry is appended until the current
+   * term is durable.
+   */
+  private volatile RaftStorageMetadata durableVote = RaftStorageMetadata.getDefault();
+
+  private final AtomicInteger writers = new AtomicInteger();
+  private volatile @Nullable TermIndex lastEntry;
+
+  private LogHook(RaftServer.Division division, LongSupplier commitLimit) {
+    this.division = division;
+    this.commitLimit = commitLimit;
+    this.votes = VoteTimeout.install(division);
+  }
+
+  /** Implemented by the state machine. */
+  public interface Authenticator {
+    /** Returns the entry with a MAC. Called under the server's lock. */
+    LogEntryProto withMac(LogEntryProto configuration);
+
+    LogChain chain();
+  }
+
+  /**
+   * Wraps the log of a division that has not started yet.
+   *
+   * @param commitLimit supplies the last index that this member may commit
+   * @param onOpen called once Ratis has read the log, and before it votes or stands for election.
+   *     If it throws, the server does not start
+   */
+  public static LogHook install(
+      RaftServer.Division division, LongSupplier commitLimit, Consumer<RaftLog> onOpen) {
+    LogHook hook = new LogHook(division, commitLimit);
+    Object state = RatisField.SERVER_STATE.get(division);
+    Supplier<?> original = (Supplier<?>) RatisField.LOG.get(state);
+    RatisField.LOG.set(state, JavaUtils.memoize(() -> hook.wrap((RaftLog) original.get(), onOpen)));
+    return hook;
+  }
+
+  /**
+   * Returns the last entry, or null if the log is empty. Unlike the log itself, this never waits
+   * for a writer that is blocked on the disk.
+   */
+  public @Nullable TermIndex lastEntry() {
+    return lastEntry;
+  }
+
+  /**
+   * Returns whether an entry or an overdue vote is waiting for the disk. If every vote counted, a
+   * candidate could disqualify itself by storing its own. Never blocks.
+   */
+  public boolean isWaitingForDisk() {
+    TermIndex last = lastEntry;
+    return writers.get() > 0
+        || votes.isWriteOverdue()
+        || (last != null && last.getIndex() > division.getRaftLog().getFlushIndex());
+  }
+
+  private RaftLog wrap(RaftLog log, Consumer<RaftLog> onOpen) {
+    try {
+      onOpen.accept(log);
+    } catch (RuntimeException e) {
+      ResourceStack.closeAfter(e, log);
+      throw e;
+    }
+    lastEntry = log.getLastEntryTermIndex();
+    return new HookedLog(log);
+  }
+
+  /**
+   * Reads the term and vote, and rejects an implausible term. The term is not authenticated, but
+   * every other member would adopt it. A forged one could make their terms overflow, after which no
+   * election succeeds. A term before that of the last entry means that a later vote was lost.
+   */
+  private RaftStorageMetadata readVote(RaftLog log) throws IOException {
+    RaftStorageMetadata vote = log.loadMetadata();
+    TermIndex last = log.getLastEntryTermIndex();
+    TermIndex authentic =
+        last == null ? division.getStateMachine().getLastAppliedTermIndex() : last;
+    long authenticTerm = authentic.getTerm();
+    // The state at index 1 may have been restored from a backup, before any election.
+    boolean isRolledBack =
+        vote.getTerm() < authenticTerm && (last != null || authentic.getIndex() > 1);
+    if (isRolledBack || vote.getTerm() > authenticTerm + MAX_TERMS_WITHOUT_ENTRY) {
+      throw LogError.VOTE_LOST.fault(
+          "The stored term %s is corrupt: the last entry is from term %s.",
+          vote.getTerm(), authenticTerm);
+    }
+    return vote;
+  }
+
+  /**
+   * Writes the current term and vote, rather than those that Ratis passes. A candidate does not
+   * hold the server's lock, and could otherwise overwrite a later vote with its own.
+   */
+  private RaftStorageMetadata writeVote() throws IOException {
+    synchronized (division) {
+      new SoloTerms(division).cancelElectionInWrongTerm();
+      RaftStorageMetadata vote = new RaftState(division).vote();
+      if (vote.equals(durableVote)) {
+        return vote; // The candidate has resent its request.
+      }
+      try {
+        LOG.debug("{}: storing the vote {}", division.getId(), vote);
+        storedLog(division).voteFile().write(vote);
+      } catch (IOException e) {
+        division.getStateMachine().event().notifyLogFailed(e, null);
+        throw e;
+      }
+      durableVote = vote;
+      return vote;
+    }
+  }
+
+  public static StoredLog storedLog(RaftServer.Division division) {
+    return new StoredLog(division.getRaftStorage().getStorageDir().getRoot().toPath());
+  }
+
+  /**
+   * Appends a configuration with its link and its MAC. Ratis holds the server's lock, so no other
+   * entry can take the index.
+   */
+  private long appendConfiguration(RaftLog log, long term, RaftConfiguration configuration) {
+    LogEntryProto entry = LogProtoUtils.toLogEntryProto(configuration, term, log.getNextIndex());
+    try {
+      var unused = log.appendEntry(withMac(division, chain(division).orElseThrow().link(entry)));
+    } catch (IOException e) {
+      division.getStateMachine().event().notifyLogFailed(e, null);
+      throw new UncheckedIOException(e);
+    }
+    return entry.getIndex();
+  }
+
+  /** Authenticates a configuration entry, for the log or to accompany a snapshot. */
+  public static LogEntryProto withMac(RaftServer.Division division, LogEntryProto entry) {
+    return ((Authenticator) division.getStateMachine()).withMac(entry);
+  }
+
+  /** Returns the chain of a division's log, or empty if its state machine links no entries. */
+  public static Optional<LogChain> chain(RaftServer.Division division) {
+    return division.getStateMachine() instanceof Authenticator machine
+        ? Optional.of(machine.chain())
+        : Optional.empty();
+  }
+
+  private final class HookedLog extends ForwardingLog {
+    HookedLog(RaftLog log) {
+      super(log);
+    }
+
+    @Override
+    public RaftStorageMetadata loadMetadata() throws IOException {
+      // Ratis calls this once, after it has read the log and before its first election.
+      new SoloTerms(division).requireVoteOfSecondMember();
+      return readVote(log);
+    }
+
+    @Override
+    public void persistMetadata(RaftStorageMetadata ignored) throws IOException {
+      synchronized (division) {
+        votes.measure(LogHook.this::writeVote);
+      }
+    }
+
+    @Override
+    public boolean updateCommitIndex(long index, long term, boolean isLeader) {
+      return log.updateCommitIndex(Math.min(index, commitLimit.getAsLong()), term, isLeader);
+    }
+
+    @Override
+    public CompletableFuture<Long> onSnapshotInstalled(long index) {
+      return writing(() -> log.onSnapshotInstalled(index));
+    }
+
+    @Override
+    public CompletableFuture<Long> truncate(long index) {
+      return writing(() -> log.truncate(index));
+    }
+
+    @Override
+    public long append(long term, TransactionContext transaction) throws StateMachineException {
+      return appending(() -> log.append(term, transaction));
+    }
+
+    @Override
+    public long append(long term, RaftConfiguration configuration) {
+      return appending(() -> appendConfiguration(log, term, configuration));
+    }
+
+    @Override
+    public List<CompletableFuture<Long>> append(List<LogEntryProto> entries) {
+      return appending(() -> log.append(entries));
+    }
+
+    @Override
+    public void close() throws IOException {
+      try {
+        LogWorker.stop(log);
+      } finally {
+        log.close();
+      }
+    }
+
+    private <T, X extends Exception> T appending(CheckedSupplier<T, X> append) throws X {
+      if (durableVote.getTerm() < division.getInfo().getCurrentTerm()) {
+        try {
+          var unused = writing(LogHook.this::writeVote);
+        } catch (IOException e) {
+          throw new UncheckedIOException("The current term is not durable.", e);
+        }
+      }
+      return writing(append);
+    }
+
+    /** Tracks a call that changes the log. */
+    private <T, X extends Exception> T writing(CheckedSupplier<T, X> change) throws X {
+      writers.incrementAndGet();
+      try {
+        T result = change.get();
+        synchronized (this) {
+          lastEntry = log.getLastEntryTermIndex();
+        }
+        return result;
+      } finally {
+        writers.decrementAndGet();
+      }
+    }
+  }
+}

@@ -1,0 +1,284 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.disk;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import com.google.common.collect.Iterables;
+import com.google.common.io.ByteSource;
+import com.google.common.io.MoreFiles;
+import com.google.common.primitives.Longs;
+import io.pawl.adapters.ratis.disk.SegmentReader.End;
+import io.pawl.adapters.ratis.disk.SegmentReader.State;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.SectorReader;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides whether a stopped member still has every entry that it may have acknowledged (ADR 0086).
+ * What damage means depends on where it is:
+ *
+ * <pre>
+ * 0 ............... held ............... synced ............... end
+ *   harmless: the         corruption: the         a torn write: nothing
+ *   member has the state  entry is lost here      was acknowledged
+ * </pre>
+ *
+ * <p>An entry in a bad sector counts as synced, because nothing shows that it is incomplete.
+ */
+public final class LogInspection {
+  /** Ratis syncs the log after at most this many entries. */
+  public static final int MAX_UNSYNCED_ENTRIES = 128;
+
+  private static final Logger LOG = LoggerFactory.getLogger(LogInspection.class);
+
+  private final StoredLog log;
+  private final long held;
+  private final OptionalLong mark;
+  private final List<Segment> segments;
+
+  /** The consecutive entries that can stay in the log, with at most one run per segment. */
+  private final List<Run> usable = new ArrayList<>();
+
+  /** The last defect found in each damaged segment, up to the first lost entry. */
+  private final Map<Segment, String> flaws = new HashMap<>();
+
+  private final Set<Segment> withBadSector = new HashSet<>();
+
+  private String latestFlaw = "";
+
+  /** The highest index of any intact entry, usable or not. */
+  private long highest = -1;
+
+  /** The highest index of any entry that a bad sector is taken to hide. */
+  private long highestUnreadable = -1;
+
+  /**
+   * Intact, consecutive entries in one segment, and the offsets of their bytes. A run that starts
+   * at 0 includes the header.
+   */
+  private record Run(Segment segment, long first, long last, long start, long end) {}
+
+  private LogInspection(StoredLog log, long held) throws IOException {
+    this.log = log;
+    this.held = held;
+    this.mark = log.syncMark().read();
+    this.segments = log.exists() ? log.segments() : List.of();
+  }
+
+  /**
+   * Reads a log, without changing it.
+   *
+   * @param held the last index that the member has in its store or its snapshot, or -1
+   * @param visitor receives the intact entries in order, up to the first loss after {@code held}
+   */
+  public static LogInspection of(StoredLog log, long held, Consumer<StoredEntry> visitor)
+      throws IOException {
+    LogInspection inspection = new LogInspection(log, held);
+    for (Segment segment : inspection.segments) {
+      inspection.read(segment, visitor);
+    }
+    if (inspection.last() < held) {
+      // The log ends before the store does. Keeping it would leave a gap, which Ratis rejects.
+      inspection.usable.clear();
+    }
+    return inspection;
+  }
+
+  private void read(Segment segment, Consumer<StoredEntry> visitor) throws IOException {
+    try (SegmentReader reader = new SegmentReader(segment.file(), segment.first())) {
+      End end;
+      do {
+        long first = reader.nextIndex();
+        long start = reader.offset();
+        boolean continues = continuesUsable(segment, first);
+        boolean isUsable = continues || first <= held + 1;
+        end = reader.read(isUsable ? entry -> visitor.accept(new StoredEntry(entry)) : entry -> {});
+        long last = reader.nextIndex() - 1;
+        if (last >= first) {
+          highest = Math.max(highest, last);
+          if (isUsable) {
+            add(new Run(segment, first, last, start, end.offset()), continues);
+          }
+        }
+        if (isUsable && (end.state() != State.COMPLETE || isMisnamed(segment, last))) {
+          recordFlaw(segment, end, last + 1);
+        }
+      } while (end.state() != State.COMPLETE && skipFlaw(segment, reader, end));
+    }
+  }
+
+  /** Moves on to the next intact entry. Returns false if there is none. */
+  private boolean skipFlaw(Segment segment, SegmentReader reader, End end) throws IOException {
+    long flawed = reader.nextIndex();
+    boolean hasMore = reader.skipToIntactEntry();
+    if (end.state() == State.UNREADABLE_ENTRY) {
+      highestUnreadable = Longs.max(highestUnreadable, flawed, reader.nextIndex() - 1);
+      if (!hasMore && segment.isOpen() && mark.isEmpty()) {
+        // Nothing shows where the log ends, so it may go beyond what the member holds.
+        highestUnreadable = Math.max(highestUnreadable, held + 1);
+      }
+    }
+    return hasMore;
+  }
+
+  private boolean continuesUsable(Segment segment, long index) {
+    Run previous = Iterables.getLast(usable, null);
+    return previous != null && previous.last() + 1 == index && !previous.segment().equals(segment);
+  }
+
+  private void add(Run run, boolean continues) {
+    if (!continues) {
+      usable.clear();
+    }
+    usable.add(run);
+  }
+
+  private static boolean isMisnamed(Segment segment, long last) {
+    return !segment.isOpen() && segment.last() != last;
+  }
+
+  private void recordFlaw(Segment segment, End end, long index) {
+    String reason =
+        end.reason().isEmpty() ? "Entry %s is cut short.".formatted(index) : end.reason();
+    latestFlaw = "%s, at offset %s: %s".formatted(segment.file(), end.offset(), reason);
+    flaws.put(segment, latestFlaw);
+    if (end.state().isUnreadable()) {
+      withBadSector.add(segment);
+    }
+  }
+
+  /** Returns the first index in the log once it is repaired, even if there is no such entry yet. */
+  public long first() {
+    return usable.isEmpty() ? held + 1 : usable.get(0).first();
+  }
+
+  /** Returns the index up to which the member has every entry, or its effects. */
+  public long last() {
+    return usable.isEmpty() ? held : usable.get(usable.size() - 1).last();
+  }
+
+  /** Returns the highest index that any evidence shows to have been synced. */
+  private long synced() {
+    long synced = Longs.max(mark.orElse(-1), highest - MAX_UNSYNCED_ENTRIES, highestUnreadable);
+    for (Segment segment : segments) {
+      synced = Math.max(synced, segment.isOpen() ? segment.first() - 1 : segment.last());
+    }
+    return synced;
+  }
+
+  /** Returns whether the member has every entry that it is known to have synced. */
+  public boolean isComplete() {
+    return last() >= synced();
+  }
+
+  /**
+   * Checks that the log {@linkplain #isComplete is complete}.
+   *
+   * @param snapshotIndex the last index that the latest snapshot covers, or -1
+   * @throws Fault {@code LOG_DAMAGED} otherwise, or if the store is ahead of the log and its mark,
+   *     because it is then unknown how far the log went
+   */
+  public void requireComplete(long snapshotIndex) {
+    if (!isComplete()) {
+      throw damaged(
+          "Entry %s is corrupt or missing, but the log was synced up to entry %s."
+              .formatted(last() + 1, synced()));
+    }
+    if (held > Longs.max(snapshotIndex, highest, mark.orElse(-1))) {
+      throw damaged("The log ends before entry %s, which was already applied.".formatted(held));
+    }
+  }
+
+  private Fault damaged(String finding) {
+    String place = latestFlaw.isEmpty() ? "See %s.".formatted(log.directory()) : latestFlaw;
+    return LogError.LOG_DAMAGED.fault(finding + " " + place);
+  }
+
+  /**
+   * Removes everything but the usable entries, and keeps what it cuts off a damaged segment. The
+   * log must be complete, and a durable snapshot must reach its {@link #first} index. If a crash
+   * interrupts this, the next inspection finds the same entries.
+   */
+  public void repair() throws IOException {
+    Files.deleteIfExists(replacement());
+    for (Segment segment : segments) {
+      Optional<Run> run = usable.stream().filter(it -> it.segment().equals(segment)).findAny();
+      if (flaws.containsKey(segment)) {
+        keepCutBytes(segment, run);
+      }
+      if (run.isEmpty()) {
+        Files.delete(segment.file());
+      } else if (flaws.containsKey(segment)) {
+        reduceTo(run.get());
+      }
+      DurableFile.sync(segment.file().resolveSibling("."));
+    }
+    if (!mark.equals(OptionalLong.of(last()))) {
+      log.syncMark().write(last());
+    }
+  }
+
+  private void keepCutBytes(Segment segment, Optional<Run> run) throws IOException {
+    ByteSource content = ByteSource.wrap(SectorReader.readAll(segment.file()));
+    ByteSource cut =
+        ByteSource.concat(
+            content.slice(0, run.map(Run::start).orElse(0L)),
+            content.slice(run.map(Run::end).orElse(0L), content.size()));
+    Path copy = log.discarded().keep(segment, cut);
+    boolean isTornWrite =
+        segment.isOpen() && first() <= segment.first() && !withBadSector.contains(segment);
+    LOG.warn(
+        isTornWrite
+            ? "Cutting off a torn write, which was never acknowledged. {} Its bytes are kept in {}."
+            : "Dropping a damaged part of the log that this member does not need. Check the disk. {} Its bytes are kept in {}.",
+        flaws.get(segment),
+        copy);
+  }
+
+  /**
+   * Cuts off a torn write in place, which needs no disk space. A file with a bad sector is
+   * replaced, so that it does not grow over that sector again.
+   */
+  private void reduceTo(Run run) throws IOException {
+    Path file = run.segment().file();
+    if (run.start() == 0 && !withBadSector.contains(run.segment())) {
+      try (FileChannel channel = FileChannel.open(file, WRITE, NOFOLLOW_LINKS)) {
+        channel.truncate(run.end()).force(true);
+      }
+    } else {
+      long start = Math.max(run.start(), StoredLog.SEGMENT_HEADER.length());
+      ByteSource entries = MoreFiles.asByteSource(file).slice(start, run.end() - start);
+      DurableFile.create(
+          replacement(), StoredLog.SEGMENT_HEADER.concat(Bytes.wrap(entries.read())));
+      Files.move(replacement(), file, ATOMIC_MOVE);
+    }
+    Files.move(file, run.segment().fileFor(run.first(), run.last()), ATOMIC_MOVE);
+  }
+
+  /**
+   * Returns the temporary file for a rewrite. Its name must not start like a segment's, or Ratis
+   * would load it.
+   */
+  private Path replacement() {
+    return log.directory().resolve(StoredLog.SEGMENT_DIRECTORY).resolve("repaired-segment");
+  }
+}

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.disk;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.ports.log.LogCipher;
+import io.pawl.ports.log.LogError;
+import java.io.IOException;
+import java.util.function.IntConsumer;
+import java.util.function.LongSupplier;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+
+/**
+ * Rereads the entries, the configuration and the vote of a running member.
+ *
+ * @param snapshotIndex supplies the last index that the latest snapshot covers, or -1
+ * @param pace receives the size of each entry
+ */
+public record LogScrub(
+    StoredLog log, LongSupplier snapshotIndex, LogCipher cipher, IntConsumer pace) {
+
+  /** Tries again after a failure, because a concurrent truncation can look like damage. */
+  public void run() throws IOException {
+    try {
+      verify();
+    } catch (Fault suspected) {
+      verify();
+    }
+  }
+
+  private void verify() throws IOException {
+    verifyEntries();
+    verifyConfiguration();
+    if (!log.voteFile().isIntact()) {
+      throw LogError.VOTE_LOST.fault("%s is damaged.", log.voteFile().file());
+    }
+  }
+
+  private void verifyEntries() throws IOException {
+    long synced = readMark();
+    Entries entries = new Entries(pace);
+    log.read(entries);
+    long covered = snapshotIndex.getAsLong();
+    long needed = Math.min(synced, readMark());
+    if (needed > covered && (entries.last < needed || log.firstIndex().orElse(0) > covered + 1)) {
+      throw LogError.LOG_DAMAGED.fault(
+          "Entries up to %s are missing from %s.", needed, log.directory());
+    }
+  }
+
+  private long readMark() throws IOException {
+    return log.syncMark()
+        .read()
+        .orElseThrow(() -> LogError.LOG_DAMAGED.fault("%s is damaged.", log.syncMark().file()));
+  }
+
+  /**
+   * Authenticates the configuration file, unless its key is unknown. It then belongs to a snapshot
+   * that is still being loaded.
+   */
+  private void verifyConfiguration() throws IOException {
+    try {
+      var unused =
+          log.readConfiguration()
+              .filter(entry -> entry.requiredKey().map(cipher::accepts).orElse(true))
+              .flatMap(entry -> entry.open(log.group(), cipher));
+    } catch (InvalidProtocolBufferException e) {
+      throw LogError.LOG_DAMAGED.fault("%s is corrupt.", log.configurationFile());
+    }
+  }
+
+  private static final class Entries implements LogVisitor {
+    private final IntConsumer pace;
+    private String segment = "";
+    private long last = RaftLog.INVALID_LOG_INDEX;
+
+    Entries(IntConsumer pace) {
+      this.pace = pace;
+    }
+
+    @Override
+    public void segment(String file) {
+      segment = file;
+    }
+
+    @Override
+    public void entry(StoredEntry entry) {
+      last = entry.index();
+      pace.accept(entry.size());
+    }
+
+    @Override
+    public void damaged(long offset, String reason) {
+      throw LogError.LOG_DAMAGED.fault("%s, at offset %s: %s", segment, offset, reason);
+    }
+  }
+}

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.disk;
+
+import io.pawl.domain.log.LogPosition;
+import io.pawl.ports.log.LogSummary;
+import io.pawl.ports.log.Member;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.apache.ratis.util.ProtoUtils;
+
+/** Builds the {@link LogSummary} of a stopped member's log. */
+public final class LogSummarizer {
+  private LogPosition last = new LogPosition(0, 0);
+  private List<Member> members = List.of();
+  private List<Member> oldMembers = List.of();
+  private long configurationIndex;
+  private boolean isIntact = true;
+
+  private LogSummarizer() {}
+
+  /** Reads the whole log, given the position of the latest snapshot. */
+  public static LogSummary read(StoredLog log, Optional<TermIndex> snapshot) throws IOException {
+    LogSummarizer scanner = new LogSummarizer();
+    snapshot.ifPresent(position -> scanner.advance(position.getTerm(), position.getIndex()));
+    scanner.readAppliedConfiguration(log);
+    long held = snapshot.map(TermIndex::getIndex).orElse(RaftLog.INVALID_LOG_INDEX);
+    boolean isComplete = log.exists() && LogInspection.of(log, held, scanner::add).isComplete();
+    return new LogSummary(
+        scanner.last, scanner.members, scanner.oldMembers, isComplete && scanner.isIntact);
+  }
+
+  private void readAppliedConfiguration(StoredLog log) throws IOException {
+    try {
+      log.readConfiguration().ifPresent(this::configureFrom);
+    } catch (InvalidProtocolBufferException e) {
+      isIntact = false;
+    }
+  }
+
+  private void configureFrom(StoredEntry entry) {
+    entry.configuration().ifPresent(configuration -> configure(entry.index(), configuration));
+  }
+
+  private void configure(long index, RaftConfigurationProto configuration) {
+    if (index < configurationIndex) {
+      return;
+    }
+    try {
+      members = membersOf(configuration.getPeersList());
+      oldMembers = membersOf(configuration.getOldPeersList());
+      configurationIndex = index;
+    } catch (IllegalArgumentException malformed) {
+      isIntact = false;
+    }
+  }
+
+  private static List<Member> membersOf(List<RaftPeerProto> peers) {
+    return ProtoUtils.toRaftPeers(peers).stream()
+        .map(
+            peer -> new Member(peer.getId().toString(), peer.getAddress(), peer.getClientAddress()))
+        .toList();
+  }
+
+  private void advance(long term, long index) {
+    if (term < 0) {
+      isIntact = false;
+    } else if (index >= last.index()) {
+      last = new LogPosition(term, index);
+    }
+  }
+
+  private void add(StoredEntry entry) {
+    advance(entry.term(), entry.index());
+    configureFrom(entry);
+  }
+}

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.disk;
+
+import io.pawl.domain.key.DekId;
+import io.pawl.ports.log.LogError;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Finds the keys that a running member's {@link LogAuthenticator} would need at a restart. */
+public final class RequiredKeys implements LogVisitor {
+  private final Set<DekId> keys = new HashSet<>();
+
+  private RequiredKeys() {}
+
+  public static Set<DekId> of(StoredLog log) {
+    RequiredKeys required = new RequiredKeys();
+    try {
+      log.read(required);
+      log.readConfiguration().ifPresent(required::entry);
+      return required.keys;
+    } catch (IOException e) {
+      throw LogError.LOG_FAILED.fault(e, "Cannot read %s.", log.directory());
+    }
+  }
+
+  @Override
+  public void entry(StoredEntry entry) {
+    entry.requiredKey().ifPresent(keys::add);
+  }
+
+  @Override
+  public void damaged(long offset, String reason) {
+    throw LogError.LOG_DAMAGED.fault("At offset %s: %s", offset, reason);
+  }
+}

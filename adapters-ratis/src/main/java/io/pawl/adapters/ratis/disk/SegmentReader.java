@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.disk;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.pawl.ports.support.SectorReader;
+import java.io.BufferedInputStream;
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+
+/**
+ * Reads one segment of a Ratis log.
+ *
+ * <pre>
+ * segment: "RaftLog1" | entries | zero padding
+ * entry:   length varint | LogEntryProto | checksum u32 (CRC-32C of the first two fields)
+ * </pre>
+ */
+final class SegmentReader implements Closeable {
+  static final String HEADER = "RaftLog1";
+
+  private static final int BUFFER_LENGTH = 1 << 16;
+  private static final int LAST_BYTE_MASK = 0xff;
+
+  /** Bounds the search for an intact entry after damage. Exceeds the size of any segment. */
+  private static final int MAX_SKIPPED_BYTES = 16 << 20;
+
+  /**
+   * The protobuf tags of an entry's first two fields: the field number, with wire type 0 (varint).
+   */
+  private static final int TERM_TAG = LogEntryProto.TERM_FIELD_NUMBER << 3;
+
+  private static final int INDEX_TAG = LogEntryProto.INDEX_FIELD_NUMBER << 3;
+
+  private final SectorReader file;
+  private final CRC32C checksum = new CRC32C();
+  private long offset;
+  private long nextIndex;
+
+  SegmentReader(Path file, long firstIndex) throws IOException {
+    this.file = SectorReader.open(file);
+    this.nextIndex = firstIndex;
+  }
+
+  enum State {
+    COMPLETE,
+    /** The last entry was only partially written. */
+    INCOMPLETE,
+    DAMAGED,
+    /** A bad sector hides the next entry, or whether there is one. */
+    UNREADABLE_ENTRY,
+    /** All entries were read, but a bad sector follows them. */
+    UNREADABLE_PADDING;
+
+    boolean isUnreadable() {
+      return this == UNREADABLE_ENTRY || this == UNREADABLE_PADDING;
+    }
+  }
+
+  /**
+   * Where and why reading stopped.
+   *
+   * @param offset the end of the last complete entry
+   */
+  record End(State state, long offset, String reason) {}
+
+  /** The index that the next entry must have. */
+  long nextIndex() {
+    return nextIndex;
+  }
+
+  /** Where the next entry starts, or 0 before the header has been read. */
+  long offset() {
+    return offset;
+  }
+
+  /** Visits the remaining entries. Another call resumes where this one stopped. */
+  End read(Consumer<LogEntryProto> visitor) throws IOException {
+    file.seek(offset);
+    DataInputStream in =
+        new DataInputStream(
+            new CheckedInputStream(new BufferedInputStream(file, BUFFER_LENGTH), checksum));
+    Optional<End> end = offset == 0 ? readHeader(in) : Optional.empty();
+    while (end.isEmpty()) {
+      end = readEntry(in, visitor);
+    }
+    return file.hasBadSectorSince(offset) ? unreadable() : end.get();
+  }
+
+  private End unreadable() throws IOException {
+    file.seek(offset);
+    return file.read() == 0
+        ? new End(State.UNREADABLE_PADDING, offset, "The padding has a bad sector.")
+        : new End(
+            State.UNREADABLE_ENTRY, offset, "Entry %s has a bad sector.".formatted(nextIndex));
+  }
+
+  /** After damage, moves on to the next entry that is intact. Returns false if there is none. */
+  boolean skipToIntactEntry() throws IOException {
+    file.seek(offset);
+    byte[] rest = file.readNBytes(MAX_SKIPPED_BYTES);
+    for (int start = 0; start < rest.length; start++) {
+      long index = indexOfEntryAt(rest, start);
+      if (index > nextIndex || (index == nextIndex && start > 0)) {
+        offset += start;
+        nextIndex = index;
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Optional<End> readHeader(InputStream in) throws IOException {
+    String header = new String(in.readNBytes(HEADER.length()), US_ASCII);
+    if (header.equals(HEADER)) {
+      offset = HEADER.length();
+      return Optional.empty();
+    }
+    boolean isPartialWrite = HEADER.startsWith(header.replace("\0", "")) && isAllZeros(in);
+    return isPartialWrite ? incomplete() : damaged("Not a Ratis log segment (bad magic number).");
+  }
+
+  private Optional<End> readEntry(DataInputStream in, Consumer<LogEntryProto> visitor)
+      throws IOException {
+    checksum.reset();
+    int first = in.read();
+    if (first <= 0) {
+      return isAllZeros(in)
+          ? Optional.of(new End(State.COMPLETE, offset, ""))
+          : damaged("Unexpected data after the zero padding.");
+    }
+    byte[] message = {};
+    try {
+      int length = CodedInputStream.readRawVarint32(first, in);
+      message = in.readNBytes(Math.max(length, 0));
+      int computed = (int) checksum.getValue();
+      int stored = in.readInt();
+      if (stored != computed) {
+        // Entries are written front to back, so a partial write always lacks the last byte.
+        boolean isPartialWrite = (stored & LAST_BYTE_MASK) == 0 && isAllZeros(in);
+        return isPartialWrite
+            ? incompleteOrCorrupt(message)
+            : damaged("Checksum mismatch in entry %s.");
+      }
+      LogEntryProto entry = LogEntryProto.parseFrom(message);
+      if (entry.getIndex() != nextIndex) {
+        return damaged("Entry %s is missing.");
+      }
+      visitor.accept(entry);
+      offset += CodedOutputStream.computeUInt32SizeNoTag(length) + length + Integer.BYTES;
+      nextIndex++;
+      return Optional.empty();
+    } catch (EOFException e) {
+      return incompleteOrCorrupt(message);
+    } catch (InvalidProtocolBufferException e) {
+      return isAllZeros(in) ? incomplete() : damaged("Entry %s is malformed.");
+    }
+  }
+
+  /**
+   * Distinguishes a partially written entry from one with a corrupt length. The length must be
+   * corrupt if the supposed body contains the next entry, which Ratis writes only after this one.
+   */
+  private Optional<End> incompleteOrCorrupt(byte[] message) throws IOException {
+    for (int start = 0; start < message.length; start++) {
+      if (indexOfEntryAt(message, start) == nextIndex + 1) {
+        return damaged("Entry %s has a corrupt length.");
+      }
+    }
+    return incomplete();
+  }
+
+  /** Returns the index of the intact entry that starts at an offset, or -1 if there is none. */
+  private static long indexOfEntryAt(byte[] bytes, int start) throws IOException {
+    if (bytes[start] == 0) {
+      return -1;
+    }
+    CodedInputStream in = CodedInputStream.newInstance(bytes, start, bytes.length - start);
+    try {
+      int length = in.readRawVarint32();
+      int maxLength = bytes.length - start - in.getTotalBytesRead() - Integer.BYTES;
+      int checksummedLength = in.getTotalBytesRead() + length;
+      boolean isPlausible =
+          length > 0
+              && length <= maxLength
+              && in.readRawByte() == TERM_TAG
+              && in.readUInt64() > 0
+              && in.readRawByte() == INDEX_TAG;
+      if (!isPlausible) {
+        return -1;
+      }
+      CRC32C expected = new CRC32C();
+      expected.update(bytes, start, checksummedLength);
+      return ByteBuffer.wrap(bytes).getInt(start + checksummedLength) == (int) expected.getValue()
+          ? in.readUInt64()
+          : -1;
+    } catch (InvalidProtocolBufferException e) {
+      return -1;
+    }
+  }
+
+  private Optional<End> incomplete() {
+    return Optional.of(new End(State.INCOMPLETE, offset, ""));
+  }
+
+  private Optional<End> damaged(String reason) {
+    return Optional.of(new End(State.DAMAGED, offset, reason.formatted(nextIndex)));
+  }
+
+  private static boolean isAllZeros(InputStream rest) throws IOException {
+    byte[] bytes = rest.readNBytes(BUFFER_LENGTH);
+    while (bytes.length > 0) {
+      for (byte b : bytes) {
+        if (b != 0) {
+          return false;
+        }
+      }
+      bytes = rest.readNBytes(BUFFER_LENGTH);
+    }
+    return true;
+  }
+
+  @Override
+  public void close() throws IOException {
+    file.close();
+  }
+}

@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.disk;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.pawl.adapters.ratis.disk.SegmentReader.End;
+import io.pawl.adapters.ratis.disk.SegmentReader.State;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.LogFiles;
+import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.SectorReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+
+/**
+ * The on-disk log of one Raft group. Reading takes no lock and modifies nothing, so it is safe
+ * while the server is running.
+ *
+ * <p>Ratis' own reader is not safe for this, because it deletes any empty segment it finds.
+ */
+public record StoredLog(Path directory) {
+  /** The subdirectory of a group directory that holds the segments. */
+  public static final String SEGMENT_DIRECTORY = "current";
+
+  /** The magic number at the start of every segment. */
+  public static final Bytes SEGMENT_HEADER = Bytes.copyOf(SegmentReader.HEADER.getBytes(US_ASCII));
+
+  /** Locates a member's log. The id of the Raft group is that of the cluster. */
+  public static StoredLog of(LogFiles files) {
+    UUID group = new UUID(files.cluster().high(), files.cluster().low());
+    return new StoredLog(files.directory().resolve(group.toString()));
+  }
+
+  /**
+   * Reads a single segment file, which may be in any directory.
+   *
+   * @return false if the file is not named like a segment. The name supplies the first index, so
+   *     the file cannot be read without it
+   */
+  public static boolean readSegment(Path file, LogVisitor visitor) throws IOException {
+    Optional<Segment> segment = Segment.of(file);
+    if (segment.isPresent()) {
+      var unused = read(segment.get(), 0, visitor);
+    }
+    return segment.isPresent();
+  }
+
+  /** Streams the whole log, visiting each entry once. */
+  public void read(LogVisitor visitor) throws IOException {
+    long next = 0;
+    Optional<Segment> last = Optional.empty();
+    Optional<Segment> segment = segmentFrom(next);
+    while (segment.isPresent() && !segment.equals(last)) {
+      try {
+        if (segment.get().first() > next && firstIndex().orElse(next) < next) {
+          visitor.damaged(
+              0,
+              "Entries %s to %s are missing after this segment."
+                  .formatted(next, segment.get().first() - 1));
+        }
+        next = read(segment.get(), next, visitor);
+        last = segment;
+      } catch (NoSuchFileException e) {
+        // Ratis has just purged the segment, or closed and thereby renamed it.
+      }
+      segment = segmentFrom(next);
+    }
+  }
+
+  /** The id of the Raft group, which Ratis names the directory after. */
+  public UUID group() {
+    return UUID.fromString(String.valueOf(directory.getFileName()));
+  }
+
+  public boolean exists() {
+    return Files.isDirectory(directory.resolve(SEGMENT_DIRECTORY));
+  }
+
+  public SyncMark syncMark() {
+    return new SyncMark(directory.resolve(SEGMENT_DIRECTORY).resolve("sync-mark"));
+  }
+
+  public DiscardedSegments discarded() {
+    return new DiscardedSegments(directory.resolve("discarded"));
+  }
+
+  public VoteFile voteFile() {
+    return new VoteFile(directory.resolve(SEGMENT_DIRECTORY).resolve("raft-meta"));
+  }
+
+  /** The file in which Ratis keeps the configuration, because the log may be purged. */
+  public Path configurationFile() {
+    return directory.resolve(SEGMENT_DIRECTORY).resolve("raft-meta.conf");
+  }
+
+  /**
+   * Reads the {@link #configurationFile}, if there is one. Ratis leaves it empty if the disk is
+   * full, and the entry is then still in the log.
+   *
+   * @throws InvalidProtocolBufferException if it is malformed
+   */
+  public Optional<StoredEntry> readConfiguration() throws IOException {
+    Path file = configurationFile();
+    return Files.exists(file) && Files.size(file) > 0
+        ? Optional.of(new StoredEntry(LogEntryProto.parseFrom(SectorReader.readAll(file))))
+        : Optional.empty();
+  }
+
+  /** Durably replaces the {@link #configurationFile}. */
+  public void writeConfiguration(LogEntryProto entry) throws IOException {
+    DurableFile.replace(configurationFile(), Bytes.wrap(entry.toByteArray()));
+  }
+
+  /** Durably replaces the {@link #configurationFile}, unless it is at least as recent. */
+  public void advanceConfiguration(LogEntryProto entry) throws IOException {
+    Optional<TermIndex> stored = readConfiguration().map(it -> TermIndex.valueOf(it.proto()));
+    if (stored.isEmpty() || stored.get().compareTo(TermIndex.valueOf(entry)) < 0) {
+      writeConfiguration(entry);
+    }
+  }
+
+  /**
+   * Makes the configuration that Ratis has just written durable. Ratis neither syncs the directory
+   * nor reports a failed write.
+   *
+   * @throws IOException if the file lacks the configuration at this index
+   */
+  public void syncConfiguration(long index) throws IOException {
+    if (readConfiguration().filter(entry -> entry.index() >= index).isEmpty()) {
+      throw new IOException("Cannot write %s.".formatted(configurationFile()));
+    }
+    DurableFile.sync(directory.resolve(SEGMENT_DIRECTORY));
+  }
+
+  /** Returns the first segment that may contain this index or a later one. */
+  private Optional<Segment> segmentFrom(long index) throws IOException {
+    return segments().stream().filter(segment -> segment.last() >= index).findFirst();
+  }
+
+  /** Returns the index of the first entry, or empty if there are no segments. */
+  public OptionalLong firstIndex() throws IOException {
+    return exists()
+        ? segments().stream().mapToLong(Segment::first).findFirst()
+        : OptionalLong.empty();
+  }
+
+  /** Returns whether a segment ends before this index, judging by its name or by its successor. */
+  public boolean hasSegmentBefore(long index) throws IOException {
+    List<Segment> begun = segments().stream().filter(segment -> segment.first() <= index).toList();
+    return begun.size() > 1 || begun.stream().anyMatch(segment -> segment.last() < index);
+  }
+
+  /** Lists until the result is stable, because a listing can miss a file that is being renamed. */
+  List<Segment> segments() throws IOException {
+    List<Segment> previous = List.of();
+    List<Segment> found = listSegments();
+    while (!found.equals(previous)) {
+      previous = found;
+      found = listSegments();
+    }
+    return found;
+  }
+
+  private List<Segment> listSegments() throws IOException {
+    try (Stream<Path> files = Files.list(directory.resolve(SEGMENT_DIRECTORY))) {
+      return files
+          .filter(Files::isRegularFile)
+          .flatMap(file -> Segment.of(file).stream())
+          .sorted(Segment.ORDER)
+          .toList();
+    }
+  }
+
+  /**
+   * Reads the entries of a segment.
+   *
+   * @param from the lowest index to visit
+   * @return the index after the last entry
+   */
+  private static long read(Segment segment, long from, LogVisitor visitor) throws IOException {
+    Consumer<LogEntryProto> entries =
+        entry -> {
+          if (entry.getIndex() >= from) {
+            visitor.entry(new StoredEntry(entry));
+          }
+        };
+    try (SegmentReader reader = new SegmentReader(segment.file(), segment.first())) {
+      visitor.segment(segment.name());
+      End end = reader.read(entries);
+      long previous = -1;
+      while (segment.isOpen() && end.state() == State.DAMAGED && end.offset() > previous) {
+        // The read may have raced with a write, which has finished by now.
+        previous = end.offset();
+        end = reader.read(entries);
+      }
+      if (end.state() == State.DAMAGED || end.state().isUnreadable()) {
+        visitor.damaged(end.offset(), end.reason());
+      } else if (!segment.isOpen() && reader.nextIndex() <= segment.last()) {
+        visitor.damaged(
+            end.offset(),
+            "Segment is truncated: entries %s to %s are missing."
+                .formatted(reader.nextIndex(), segment.last()));
+      }
+      return segment.isOpen() ? reader.nextIndex() : segment.last() + 1;
+    }
+  }
+}

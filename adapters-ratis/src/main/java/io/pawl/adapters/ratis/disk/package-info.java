@@ -1,0 +1,6 @@
+// SPDX-License-Identifier: Apache-2.0
+/** Guards what Ratis writes to a member's log, and reads and authenticates those files. */
+@NullMarked
+package io.pawl.adapters.ratis.disk;
+
+import org.jspecify.annotations.NullMarked;

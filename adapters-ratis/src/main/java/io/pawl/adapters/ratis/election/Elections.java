@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.election;
+
+import java.io.IOException;
+import java.util.Optional;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.function.CheckedSupplier;
+
+/**
+ * Makes a server take part in elections as Raft requires (ADR 0068): it votes whatever its own
+ * configuration says, and stands for election exactly when that configuration includes it.
+ *
+ * <p>A configuration is out of date whenever a server has missed a membership change. Ratis then
+ * refuses to vote, refuses to stand, or shuts down, and a running majority can be left without a
+ * leader for good.
+ */
+public final class Elections {
+  private final RaftServer.Division division;
+  private final RaftState state;
+
+  /** Whether elections are paused, because this server is not in its own configuration. */
+  private volatile boolean isPaused;
+
+  public Elections(RaftServer.Division division) {
+    this.division = division;
+    this.state = new RaftState(division);
+  }
+
+  /** Must be called once the division has started, and before it receives a request. */
+  public void start() throws IOException {
+    synchronized (division) {
+      followConfiguration();
+      if (division.getInfo().getLifeCycleState() == LifeCycle.State.STARTING) {
+        state.finishStarting();
+      }
+    }
+  }
+
+  /** Must be called after every request that may have changed the configuration. */
+  public void followConfiguration() throws IOException {
+    boolean mustPause = !isMember(division.getId());
+    if (isPaused == mustPause) {
+      return;
+    }
+    synchronized (division) {
+      isPaused = !isMember(division.getId());
+      state.pauseElections(isPaused);
+      DivisionInfo info = division.getInfo();
+      if (info.isCandidate()) {
+        // An idle candidate would never start the election that it may now hold.
+        state.follow(info.getCurrentTerm());
+      }
+    }
+  }
+
+  /**
+   * Must be called when a snapshot transfer ends or fails. Ratis suspends the election timer while
+   * a request is outstanding, and never ends a chunk that it rejects, or the appends that a
+   * snapshot replaces.
+   */
+  public void restartTimer(long leaderTerm) throws IOException {
+    synchronized (division) {
+      DivisionInfo info = division.getInfo();
+      if (info.isAlive() && info.isFollower() && info.getCurrentTerm() == leaderTerm) {
+        state.restartFollower();
+      }
+    }
+  }
+
+  /**
+   * Refuses a pre-vote that would disrupt an election which is only waiting for a disk. The reply
+   * has the candidate's own term, because storing a later one would delay its vote. Never blocks.
+   */
+  public Optional<RequestVoteReplyProto> refuseIfDisruptive(RequestVoteRequestProto request) {
+    return VoteTimeout.of(division)
+        .filter(votes -> request.getPreVote() && votes.isElectionWaitingForDisk())
+        .map(votes -> reply(request.getServerRequest(), false, request.getCandidateTerm()).build());
+  }
+
+  /**
+   * Decides a vote.
+   *
+   * @param ratis decides instead if the configuration includes both the voter and the candidate
+   */
+  public RequestVoteReplyProto vote(
+      RequestVoteRequestProto request, CheckedSupplier<RequestVoteReplyProto, IOException> ratis)
+      throws IOException {
+    RaftPeerId candidate = RaftPeerId.valueOf(request.getServerRequest().getRequestorId());
+    if (isMember(candidate) && isMember(division.getId())) {
+      return ratis.get();
+    }
+    synchronized (division) {
+      boolean isGranted = !hasLeaderOtherThan(candidate) && qualifies(candidate, request);
+      if (isGranted && !request.getPreVote()) {
+        state.follow(request.getCandidateTerm());
+        state.voteFor(candidate);
+      }
+      return reply(request.getServerRequest(), isGranted, division.getInfo().getCurrentTerm())
+          .setLastEntry(state.lastEntry().toProto())
+          .build();
+    }
+  }
+
+  private boolean isMember(RaftPeerId id) {
+    return division.getRaftConf().getCurrentPeers().stream()
+        .anyMatch(member -> member.getId().equals(id));
+  }
+
+  /**
+   * Disregarding candidates while there is a leader keeps a removed member from deposing it. A
+   * leader that asks for votes has stepped down, even if this server's timer has not fired yet.
+   */
+  private boolean hasLeaderOtherThan(RaftPeerId candidate) {
+    DivisionInfo info = division.getInfo();
+    RaftPeerId leader = info.getLeaderId();
+    return info.isLeader() || (info.isFollower() && leader != null && !leader.equals(candidate));
+  }
+
+  /** Raft's two conditions: a log that is at least as up to date, and one vote per term. */
+  private boolean qualifies(RaftPeerId candidate, RequestVoteRequestProto request)
+      throws IOException {
+    long term = division.getInfo().getCurrentTerm();
+    boolean mayVote =
+        request.getPreVote()
+            || request.getCandidateTerm() > term
+            || (request.getCandidateTerm() == term && !state.hasVotedForOtherThan(candidate));
+    return mayVote
+        && TermIndex.valueOf(request.getCandidateLastEntry()).compareTo(lastProtectedEntry()) >= 0;
+  }
+
+  /**
+   * Returns the last entry that a candidate must have. A member that is being removed cannot stand,
+   * so it must not insist on the entries from its removal on. Those commit only with a majority of
+   * the remaining members, one of which the candidate needs as well.
+   */
+  private TermIndex lastProtectedEntry() throws IOException {
+    TermIndex last = state.lastEntry();
+    RaftConfiguration members = division.getRaftConf();
+    boolean isBeingRemoved =
+        members.getPeer(division.getId()) != null && !isMember(division.getId());
+    // Every term starts with a configuration, so the entries around the latest one share its term.
+    return isBeingRemoved && members.getLogEntryIndex() <= last.getIndex()
+        ? TermIndex.valueOf(last.getTerm(), members.getLogEntryIndex() - 1)
+        : last;
+  }
+
+  private static RequestVoteReplyProto.Builder reply(
+      RaftRpcRequestProto request, boolean isGranted, long term) {
+    return RequestVoteReplyProto.newBuilder()
+        .setServerReply(
+            RaftRpcReplyProto.newBuilder()
+                .setRequestorId(request.getRequestorId())
+                .setReplyId(request.getReplyId())
+                .setRaftGroupId(request.getRaftGroupId())
+                .setCallId(request.getCallId())
+                .setSuccess(isGranted))
+        .setTerm(term);
+  }
+}

@@ -1,0 +1,384 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.relay;
+
+import io.pawl.adapters.ratis.replication.ReadConfirmation;
+import io.pawl.adapters.ratis.timing.Timeouts;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.ports.log.Applier;
+import io.pawl.ports.log.LogCipher;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.Member;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
+import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
+import org.apache.ratis.protocol.exceptions.StateMachineException;
+import org.apache.ratis.rpc.CallId;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Performs the leader's operations on this member. Refuses them with {@code NO_LEADER} while it is
+ * not the leader.
+ */
+public final class LocalLeader implements Leader {
+  /** How long a leader refuses writes for lack of a writer session before it steps down. */
+  private static final Duration STEP_DOWN_TIMEOUT = Duration.ofSeconds(5);
+
+  private final RaftServer.Division division;
+  private final ReadConfirmation confirmation;
+  private final Function<Proposal, Optional<Result>> admission;
+  private final MembershipChanges changes;
+  private final LogCipher cipher;
+  private final Applier applier;
+  private final ClientId clientId = ClientId.randomId();
+
+  // Ratis logs messages, so keep the content out of toString().
+  private final ProposalBatcher batcher =
+      new ProposalBatcher(
+          entry -> append(Message.valueOf(entry, () -> "entry")), Timeouts.PROPOSAL);
+
+  /**
+   * Prerequisites of sealing have their own queue, because ordinary proposals may be waiting for
+   * them.
+   */
+  private final ProposalBatcher prerequisites =
+      new ProposalBatcher(
+          entry -> appendPrerequisites(new Prerequisites(entry)), Timeouts.PROPOSAL);
+
+  /** The entries that Ratis has yet to reply to, at most one per queue. */
+  private final Set<InFlight> inFlight = ConcurrentHashMap.newKeySet();
+
+  /** When each follower last relayed a request, or was first expected to. */
+  private final Map<RaftPeerId, Long> relayedAtNanos = new ConcurrentHashMap<>();
+
+  /** When the first write was refused for lack of a session, or null if none has been. */
+  private volatile @Nullable Long firstRefusalNanos;
+
+  private record InFlight(long term, CompletableFuture<List<Result>> results) {}
+
+  public LocalLeader(
+      RaftServer.Division division,
+      ReadConfirmation confirmation,
+      LogCipher cipher,
+      Function<Proposal, Optional<Result>> admission,
+      Applier applier) {
+    this.cipher = cipher;
+    this.applier = applier;
+    this.division = division;
+    this.confirmation = confirmation;
+    this.admission = admission;
+    this.changes =
+        new MembershipChanges(
+            division.getRaftServer(), division, confirmation, applier::clusterVersion);
+  }
+
+  /**
+   * Returns whether this member is the leader and has applied the first entry of its term. Until
+   * then, its commit index may be behind that of an earlier leader.
+   */
+  public boolean isReady() {
+    DivisionInfo info = division.getInfo();
+    // A closed log still reports itself as the leader.
+    return info.isAlive() && info.isLeader() && info.isLeaderReady();
+  }
+
+  /**
+   * Checks the sender of a relayed request, and records that it can reach this member.
+   *
+   * @throws Fault {@code NO_LEADER} if this member is not the leader, or the sender is not a member
+   */
+  void requireLeaderOf(String sender) {
+    if (!isReady()) {
+      throw notLeader();
+    }
+    if (division.getRaftConf().getPeer(RaftPeerId.valueOf(sender)) == null) {
+      throw LogError.NO_LEADER.fault("%s is not a member.", sender);
+    }
+    relayedAtNanos.put(RaftPeerId.valueOf(sender), System.nanoTime());
+  }
+
+  /**
+   * Returns the ids of the followers that reply to this leader, but have relayed nothing lately.
+   */
+  public Set<String> followersUnableToRelay(Duration timeout) {
+    List<RaftPeerId> responsive = responsiveFollowers();
+    // A follower that was down gets the full timeout when it returns.
+    relayedAtNanos.keySet().retainAll(responsive);
+    long now = System.nanoTime();
+    responsive.forEach(id -> relayedAtNanos.putIfAbsent(id, now));
+    if (confirmation.millisAsLeader() < timeout.toMillis()) {
+      return Set.of();
+    }
+    return responsive.stream()
+        .filter(id -> now - relayedAtNanos.getOrDefault(id, now) > timeout.toNanos())
+        .map(RaftPeerId::toString)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /**
+   * Makes the timeouts for relays and for a session start when this member is next ready to lead.
+   */
+  public void resetTimeouts() {
+    firstRefusalNanos = null;
+    relayedAtNanos.clear();
+  }
+
+  /**
+   * Returns the last index that a quorum without this member has stored, or -1 if too few followers
+   * respond to elect another leader.
+   */
+  public long replicatedWithoutLeader() {
+    return responsiveFollowers().stream()
+        .map(confirmation::matchIndex)
+        .sorted(Comparator.reverseOrder())
+        .skip(division.getRaftConf().getCurrentPeers().size() / 2)
+        .findFirst()
+        .orElse(RaftLog.INVALID_LOG_INDEX);
+  }
+
+  private List<RaftPeerId> responsiveFollowers() {
+    return division.getRaftConf().getCurrentPeers().stream()
+        .map(RaftPeer::getId)
+        .filter(
+            id -> confirmation.millisSinceLastReply(id) < division.properties().maxRpcTimeoutMs())
+        .toList();
+  }
+
+  /** Gives up the leadership without choosing a successor. Does not block. */
+  public void stepDown() {
+    changes.stepDown();
+  }
+
+  private Fault notLeader() {
+    return LogError.NO_LEADER.fault("%s is not the leader.", division.getId());
+  }
+
+  /**
+   * Refuses a proposal that does not decode, because committing it would halt every member for
+   * good. A relayed proposal has been decoded already.
+   */
+  @Override
+  public CompletableFuture<Result> propose(Proposal proposal) {
+    try {
+      var unused = applier.catalog().decodeEntry(Proposal.encode(List.of(proposal))).orElseThrow();
+    } catch (Fault bug) {
+      return CompletableFuture.completedFuture(
+          new Result.Refused(
+              CoreError.INPUT_MALFORMED, "The change cannot be stored. " + bug.detail()));
+    }
+    return proposeAll(List.of(proposal)).get(0);
+  }
+
+  /** Queues all admitted proposals before appending any, so that they can share an entry. */
+  List<CompletableFuture<Result>> proposeAll(List<Proposal> proposals) {
+    List<CompletableFuture<Result>> results = new ArrayList<>(proposals.size());
+    for (Proposal proposal : proposals) {
+      results.add(
+          cipher.isPrerequisite(proposal)
+              ? prerequisites.add(proposal)
+              : admission
+                  .apply(proposal)
+                  .or(() -> admitUpgrade(proposal))
+                  .map(CompletableFuture::completedFuture)
+                  .orElseGet(() -> batcher.add(proposal)));
+    }
+    abandonEarlierTerms();
+    prerequisites.flush();
+    batcher.flush();
+    return results;
+  }
+
+  /**
+   * Ratis can lose the reply to an entry while this member steps down. The entry's queue would wait
+   * for it through every later term, so its outcome is declared unknown.
+   */
+  private void abandonEarlierTerms() {
+    long currentTerm = division.getInfo().getCurrentTerm();
+    for (InFlight entry : inFlight) {
+      if (entry.term() < currentTerm) {
+        entry.results().complete(List.of());
+      }
+    }
+  }
+
+  private Optional<Result> admitUpgrade(Proposal proposal) {
+    return proposal.command() instanceof Command.Upgrade upgrade
+        ? changes.admit(upgrade)
+        : Optional.empty();
+  }
+
+  /** While registrations commit late, the lack of a session is no reason to step down. */
+  private CompletableFuture<List<Result>> appendPrerequisites(Prerequisites entry) {
+    long start = System.nanoTime();
+    return append(entry)
+        .whenComplete(
+            (results, failure) -> {
+              if (System.nanoTime() - start > Timeouts.ENTRY.toNanos()) {
+                firstRefusalNanos = null;
+              }
+            });
+  }
+
+  private CompletableFuture<List<Result>> append(Message entry) {
+    if (!isReady()) {
+      return CompletableFuture.failedFuture(notLeader());
+    }
+    if (!(entry instanceof Prerequisites) && !cipher.canSeal()) {
+      return refuseWithoutSession();
+    }
+    RaftClientRequest request =
+        RaftClientRequest.newBuilder()
+            .setClientId(clientId)
+            .setServerId(division.getId())
+            .setGroupId(division.getMemberId().getGroupId())
+            .setCallId(CallId.getAndIncrement())
+            .setType(RaftClientRequest.writeRequestType())
+            .setMessage(entry)
+            .build();
+    long term = division.getInfo().getCurrentTerm();
+    try {
+      // The division appends on this thread, whereas the server would hand off to another.
+      CompletableFuture<List<Result>> results =
+          ((RaftClientAsynchronousProtocol) division)
+              .submitClientRequestAsync(request)
+              .thenApply(this::resultsOf);
+      InFlight appended = new InFlight(term, results);
+      inFlight.add(appended);
+      return results.whenComplete((applied, failure) -> inFlight.remove(appended));
+    } catch (IOException | RuntimeException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /**
+   * Refuses a batch for lack of a writer session. Steps down if that persists, because another
+   * member may have one.
+   */
+  private CompletableFuture<List<Result>> refuseWithoutSession() {
+    Long first = firstRefusalNanos;
+    if (first == null) {
+      firstRefusalNanos = System.nanoTime();
+    } else if (System.nanoTime() - first > STEP_DOWN_TIMEOUT.toNanos()) {
+      firstRefusalNanos = null;
+      changes.stepDown();
+    }
+    return CompletableFuture.failedFuture(cannotEncrypt());
+  }
+
+  private Fault cannotEncrypt() {
+    return LogError.NO_LEADER.fault("%s cannot encrypt log entries yet.", division.getId());
+  }
+
+  /**
+   * Extracts the results from a reply, or returns an empty list if the outcome is unknown. A {@code
+   * NotLeaderException} is not a refusal, because Ratis also reports it for entries that it has
+   * appended.
+   */
+  private List<Result> resultsOf(RaftClientReply reply) {
+    if (reply.getException() instanceof LeaderSteppingDownException) {
+      throw notLeader();
+    }
+    // The state machine fails a transaction only before the append, when it cannot protect it.
+    if (reply.getException() instanceof LeaderNotReadyException
+        || (reply.getException() instanceof StateMachineException refusal
+            && refusal.getCause() instanceof Fault)) {
+      throw cannotEncrypt();
+    }
+    return reply.getMessage() instanceof Results applied ? applied.results() : List.of();
+  }
+
+  @Override
+  public CompletableFuture<Long> readIndex() {
+    return readIndex(division.getId(), division.getInfo().getCurrentTerm());
+  }
+
+  /**
+   * Returns a read index on behalf of a member.
+   *
+   * @param term the requester's term, sampled after all the reads in this round had arrived
+   */
+  CompletableFuture<Long> readIndex(RaftPeerId requester, long term) {
+    if (!isReadyIn(term)) {
+      return CompletableFuture.failedFuture(notLeader());
+    }
+    // Use the commit index, because a follower can apply an entry before the leader does.
+    long index = division.getRaftLog().getLastCommittedIndex();
+    confirmation.announceCommit(requester, index);
+    return confirmation
+        .confirm(division, requester)
+        .thenApply(
+            confirmed -> {
+              if (!confirmed || !isReadyIn(term)) {
+                throw notLeader();
+              }
+              return index;
+            });
+  }
+
+  private boolean isReadyIn(long term) {
+    return division.getInfo().getCurrentTerm() == term && isReady();
+  }
+
+  @Override
+  public CompletableFuture<Long> join(Member node, ClusterVersion supported, boolean wasMember) {
+    return CompletableFuture.supplyAsync(
+        () -> changes.join(node, supported, wasMember), Runnable::run);
+  }
+
+  @Override
+  public CompletableFuture<Void> remove(String id) {
+    return CompletableFuture.runAsync(() -> changes.remove(id), Runnable::run);
+  }
+
+  public CompletableFuture<?> transferLeadership(Set<String> candidates) {
+    return isReady() ? changes.transferTo(candidates) : CompletableFuture.completedFuture(null);
+  }
+
+  /** Blocks until the configuration has been committed again, or the attempt has failed. */
+  public void renewConfiguration() {
+    var unused = changes.renew().join();
+  }
+
+  /** The results of an entry. Ratis never sends them over the network, so they need no encoding. */
+  public record Results(List<Result> results) implements Message {
+    @Override
+    public ByteString getContent() {
+      return ByteString.EMPTY;
+    }
+  }
+
+  /** An entry that is authenticated but not encrypted. See {@link LogCipher#isPrerequisite}. */
+  public record Prerequisites(ByteString content) implements Message {
+    @Override
+    public ByteString getContent() {
+      return content;
+    }
+  }
+}

@@ -1,0 +1,398 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.relay;
+
+import com.google.common.collect.ImmutableList;
+import io.pawl.adapters.ratis.election.SoloTerms;
+import io.pawl.adapters.ratis.replication.ReadConfirmation;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.Member;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.rpc.CallId;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out membership changes on the leader (ADR 0049).
+ *
+ * <p>Each change adds one member, removes one member, or updates one member's addresses. Ratis does
+ * not complete a joint consensus that a failed leader left unfinished: the next leader drops the
+ * old configuration. If two members changed at once, two leaders could then be elected in the same
+ * term, and acknowledged entries could be lost.
+ */
+final class MembershipChanges {
+  private static final Logger LOG = LoggerFactory.getLogger(MembershipChanges.class);
+
+  /** A member that has not responded for this long is unreachable. Heartbeats are more frequent. */
+  private static final long UNREACHABLE_AFTER_MILLIS = 2_000;
+
+  /** How long to wait for a quorum to respond before refusing a change. */
+  private static final long QUORUM_TIMEOUT_MILLIS = 1_000;
+
+  /**
+   * Limits a leadership transfer to about the duration of an election, because writes are refused
+   * meanwhile.
+   */
+  private static final long TRANSFER_TIMEOUT_MILLIS = 1_000;
+
+  private static final long RENEWAL_TIMEOUT_SECONDS = 10;
+
+  private final RaftServer server;
+  private final RaftServer.Division division;
+  private final ReadConfirmation confirmation;
+  private final SoloTerms soloTerms;
+  private final Supplier<ClusterVersion> appliedVersion;
+  private final ClientId clientId = ClientId.randomId();
+  private CompletableFuture<?> pending = CompletableFuture.completedFuture(null);
+
+  /** When each change that has yet to start was first requested, keyed by its target membership. */
+  private final Map<List<RaftPeer>, Long> requestedAtNanos = new HashMap<>();
+
+  /**
+   * The highest version of any upgrade admitted in {@link #upgradeTerm}. It may not be applied yet.
+   */
+  private ClusterVersion admittedVersion = ClusterVersion.INITIAL;
+
+  private long upgradeTerm;
+
+  MembershipChanges(
+      RaftServer server,
+      RaftServer.Division division,
+      ReadConfirmation confirmation,
+      Supplier<ClusterVersion> appliedVersion) {
+    this.appliedVersion = appliedVersion;
+    this.server = server;
+    this.division = division;
+    this.confirmation = confirmation;
+    this.soloTerms = new SoloTerms(division);
+  }
+
+  /**
+   * Advances the process of adding a node by one step.
+   *
+   * @return the last committed index that the node has acknowledged, once it is a member
+   * @throws Fault if the change is still in progress or was refused
+   */
+  synchronized long join(Member node, ClusterVersion supported, boolean wasMember) {
+    List<RaftPeer> current = stableMembers();
+    RaftPeer joining =
+        RaftPeer.newBuilder(RaftPeers.peer(node)).setPriority(current.get(0).getPriority()).build();
+    for (RaftPeer existing : current) {
+      if (existing.getId().equals(joining.getId())) {
+        if (!hasSameAddresses(existing, joining)) {
+          throw startChange(current, withAddresses(current, joining));
+        }
+        long committed = division.getRaftLog().getLastCommittedIndex();
+        return Math.min(committed, confirmation.matchIndex(existing.getId()));
+      }
+    }
+    if (wasMember) {
+      throw LogError.MEMBER_REMOVED.fault(
+          "Member %s has been removed from the cluster or replaced.", node.id());
+    }
+    if (requiredVersion().isAfter(supported)) {
+      throw CoreError.RELEASE_TOO_OLD.fault(
+          "The cluster requires version %s, but %s supports only %s.",
+          requiredVersion(), node.node(), supported);
+    }
+    for (RaftPeer existing : current) {
+      NodeName name = RaftPeers.member(existing).name();
+      if (name.equals(node.name())) {
+        if (confirmation.millisAsLeader() < UNREACHABLE_AFTER_MILLIS) {
+          // A new leader cannot tell yet which members are unreachable.
+          throw changeInProgress(current);
+        }
+        if (isReachable(existing)) {
+          throw LogError.NAME_IN_USE.fault(
+              "%s is running at %s.", existing.getId(), existing.getAddress());
+        }
+        throw startChange(current, without(current, existing.getId()));
+      }
+      if (NodeId.of(name).slot().equals(NodeId.of(node.name()).slot())) {
+        throw CoreError.SLOT_TAKEN.fault(
+            "The node names %s and %s hash to the same slot.", name.value(), node.name().value());
+      }
+    }
+    throw startChange(
+        current, ImmutableList.<RaftPeer>builder().addAll(current).add(joining).build());
+  }
+
+  /**
+   * Refuses an upgrade unless it names exactly the members, and no node is being added. Once it is
+   * admitted, nodes that do not support its version can no longer join.
+   */
+  synchronized Optional<Result> admit(Command.Upgrade upgrade) {
+    try {
+      List<RaftPeer> current = stableMembers();
+      Set<String> ids =
+          current.stream().map(member -> member.getId().toString()).collect(Collectors.toSet());
+      if (!ids.equals(Set.copyOf(upgrade.members()))) {
+        throw changeInProgress(current);
+      }
+    } catch (Fault refusal) {
+      return Optional.of(new Result.Refused(refusal.sentinel(), refusal.detail()));
+    }
+    admittedVersion = requiredVersion().max(upgrade.target());
+    upgradeTerm = division.getInfo().getCurrentTerm();
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the cluster version that a joining node must support. Only this term's upgrades can be
+   * pending, because a ready leader has applied every upgrade of an earlier term that will ever be
+   * committed.
+   */
+  private ClusterVersion requiredVersion() {
+    ClusterVersion applied = appliedVersion.get();
+    return upgradeTerm == division.getInfo().getCurrentTerm()
+        ? applied.max(admittedVersion)
+        : applied;
+  }
+
+  /**
+   * Advances the removal of a member by one step, and returns normally once it has been removed.
+   *
+   * @throws Fault if the change is still in progress or was refused
+   */
+  synchronized void remove(String member) {
+    List<RaftPeer> current = stableMembers();
+    RaftPeerId id = RaftPeerId.valueOf(member);
+    List<RaftPeer> remaining = without(current, id);
+    if (remaining.size() == current.size()) {
+      return;
+    }
+    if (remaining.isEmpty()) {
+      throw CoreError.INPUT_MALFORMED.fault(
+          "Cannot remove %s, the only member. To shut down the cluster, stop that node.", member);
+    }
+    if (id.equals(division.getId())) {
+      requireQuorum(current, remaining);
+      throw transferLeadership(remaining);
+    }
+    throw startChange(current, remaining);
+  }
+
+  /**
+   * Commits the current configuration again, with a MAC under the newest key. Members keep their
+   * configuration indefinitely, so the old key could otherwise never be retired.
+   */
+  synchronized CompletableFuture<?> renew() {
+    List<RaftPeer> current = stableMembers();
+    submit(current, withAddresses(current, current.get(0)));
+    return pending.copy().completeOnTimeout(null, RENEWAL_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+  }
+
+  /**
+   * Returns the current members, provided that this member is the leader and no change is in
+   * progress. Adding the second member ends with an election, which this method starts.
+   */
+  private List<RaftPeer> stableMembers() {
+    if (!division.getInfo().isLeader() || !division.getInfo().isLeaderReady()) {
+      throw LogError.NO_LEADER.fault("This member is not the leader.");
+    }
+    RaftConfiguration members = division.getRaftConf();
+    if (!pending.isDone() || !members.getPreviousPeers().isEmpty()) {
+      throw changeInProgress(members.getCurrentPeers());
+    }
+    if (soloTerms.needsReelection()) {
+      LOG.info("Starting an election, because this member is no longer the only one.");
+      // On another thread, because storing the vote waits for the disk.
+      pending = CompletableFuture.runAsync(soloTerms::reelect);
+      throw changeInProgress(members.getCurrentPeers());
+    }
+    return List.copyOf(members.getCurrentPeers());
+  }
+
+  private static Fault changeInProgress(Collection<RaftPeer> current) {
+    return LogError.MEMBERS_CHANGING.fault(
+        "A membership change is in progress. The current members are %s.",
+        names(current, any -> true));
+  }
+
+  private static String names(Collection<RaftPeer> members, Predicate<RaftPeer> filter) {
+    return members.stream()
+        .filter(filter)
+        .map(member -> member.getId().toString())
+        .sorted()
+        .collect(Collectors.joining(", "));
+  }
+
+  private boolean isReachable(RaftPeer member) {
+    return member.getId().equals(division.getId())
+        || confirmation.millisSinceLastReply(member.getId()) < UNREACHABLE_AFTER_MILLIS;
+  }
+
+  private static boolean hasSameAddresses(RaftPeer one, RaftPeer other) {
+    return one.getAddress().equals(other.getAddress())
+        && one.getClientAddress().equals(other.getClientAddress());
+  }
+
+  private static List<RaftPeer> without(List<RaftPeer> members, RaftPeerId removed) {
+    return members.stream().filter(member -> !member.getId().equals(removed)).toList();
+  }
+
+  /**
+   * Replaces a member's addresses. Ratis ignores a new configuration with the same ids and
+   * priorities, so this also toggles the priority of every member, which keeps them all equal.
+   */
+  private static List<RaftPeer> withAddresses(List<RaftPeer> members, RaftPeer moved) {
+    int priority = 1 - members.get(0).getPriority();
+    return members.stream()
+        .map(member -> member.getId().equals(moved.getId()) ? moved : member)
+        .map(member -> RaftPeer.newBuilder(member).setPriority(priority).build())
+        .toList();
+  }
+
+  /**
+   * Checks that the reachable members form a quorum of the new configuration. A joining node does
+   * not count, because it might fail immediately. A single-member cluster is exempt, since it could
+   * never grow otherwise.
+   *
+   * <p>Only responses received after the change was requested count. A member that has just crashed
+   * would otherwise still appear reachable.
+   */
+  private void requireQuorum(List<RaftPeer> current, List<RaftPeer> next) {
+    long nanos = System.nanoTime();
+    long waited = millis(nanos - requestedAtNanos.getOrDefault(next, nanos));
+    if (waited == 0 || waited > UNREACHABLE_AFTER_MILLIS) {
+      requestedAtNanos.put(next, nanos);
+      waited = 0;
+    }
+    long sinceRequest = waited;
+    Predicate<RaftPeer> hasResponded =
+        member ->
+            member.getId().equals(division.getId())
+                || confirmation.millisSinceLastReply(member.getId()) < sinceRequest;
+    if (current.size() == 1
+        || 2 * next.stream().filter(current::contains).filter(hasResponded).count() > next.size()) {
+      return;
+    }
+    if (waited < QUORUM_TIMEOUT_MILLIS) {
+      throw changeInProgress(current);
+    }
+    throw LogError.MEMBERS_MISSING.fault(
+        "A membership change could lose the quorum while these members are unreachable: %s.",
+        names(current, hasResponded.negate()));
+  }
+
+  private static long millis(long nanos) {
+    return TimeUnit.NANOSECONDS.toMillis(nanos);
+  }
+
+  /** Starts a change, and returns the fault that tells the caller it is in progress. */
+  private Fault startChange(List<RaftPeer> current, List<RaftPeer> next) {
+    requireQuorum(current, next);
+    requestedAtNanos.clear();
+    LOG.info(
+        "Changing the membership from [{}] to [{}].",
+        names(current, any -> true),
+        names(next, any -> true));
+    submit(current, next);
+    return changeInProgress(current);
+  }
+
+  private void submit(List<RaftPeer> current, List<RaftPeer> next) {
+    try {
+      pending =
+          server
+              .setConfigurationAsync(
+                  new SetConfigurationRequest(
+                      clientId,
+                      division.getId(),
+                      division.getMemberId().getGroupId(),
+                      CallId.getAndIncrement(),
+                      SetConfigurationRequest.Arguments.newBuilder()
+                          .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+                          .setServersInCurrentConf(current)
+                          .setServersInNewConf(next)
+                          .build()))
+              .whenComplete(MembershipChanges::logFailure);
+    } catch (IOException e) {
+      LOG.info("Could not start the membership change.", e);
+    }
+  }
+
+  private static void logFailure(@Nullable RaftClientReply reply, @Nullable Throwable thrown) {
+    Throwable failure = reply == null ? thrown : reply.getException();
+    if (failure != null) {
+      LOG.warn(
+          "The membership change did not complete. Check that the leader can reach every node. {}",
+          failure.getMessage());
+    }
+  }
+
+  /**
+   * Transfers leadership to the most up-to-date reachable member, which removes this one when the
+   * caller retries.
+   */
+  private Fault transferLeadership(List<RaftPeer> others) {
+    RaftPeerId next = successorAmong(others.stream()).orElseThrow();
+    pending = startTransfer(next);
+    return LogError.NO_LEADER.fault("Leadership is being transferred to %s.", next);
+  }
+
+  /** Transfers leadership to the most up-to-date reachable candidate, if there is one. */
+  CompletableFuture<?> transferTo(Set<String> candidates) {
+    return successorAmong(
+            division.getRaftConf().getCurrentPeers().stream()
+                .filter(member -> candidates.contains(member.getId().toString())))
+        .<CompletableFuture<?>>map(next -> startTransfer(next).exceptionally(failure -> null))
+        .orElseGet(() -> CompletableFuture.completedFuture(null));
+  }
+
+  private Optional<RaftPeerId> successorAmong(Stream<RaftPeer> members) {
+    return members
+        .filter(this::isReachable)
+        .map(RaftPeer::getId)
+        .max(Comparator.comparing(confirmation::matchIndex));
+  }
+
+  /** Gives up the leadership without choosing a successor. */
+  void stepDown() {
+    var unused = startTransfer(null);
+  }
+
+  private CompletableFuture<?> startTransfer(@Nullable RaftPeerId next) {
+    try {
+      return server.transferLeadershipAsync(
+          new TransferLeadershipRequest(
+              clientId,
+              division.getId(),
+              division.getMemberId().getGroupId(),
+              CallId.getAndIncrement(),
+              next,
+              TRANSFER_TIMEOUT_MILLIS));
+    } catch (IOException e) {
+      LOG.info("Could not start the leadership transfer.", e);
+      return CompletableFuture.completedFuture(null);
+    }
+  }
+}

@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.relay;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.pawl.adapters.ratis.transport.MessageLimits;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.ports.log.LogError;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+
+/**
+ * A bounded queue of proposals that keeps one batch in flight: a log entry on the leader, or a
+ * relay request on a follower. Proposals that arrive in the meantime form the next batch and share
+ * the cost of its round trip.
+ *
+ * <p>Thread-safe. Every proposal completes no later than shortly after the timeout, even if its
+ * batch never does.
+ */
+final class ProposalBatcher {
+  /** One periodic sweep enforces all timeouts, which is cheaper than a timer per proposal. */
+  private static final Executor NEXT_SWEEP =
+      CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS, Runnable::run);
+
+  /** The weight limit of a batch. A heavier proposal is sent on its own. */
+  private static final int MAX_BATCH_WEIGHT = 1 << 20;
+
+  /** Room for the envelope, and for the framing that Ratis adds to an entry. */
+  private static final int MAX_ENTRY_OVERHEAD = 1 << 10;
+
+  /**
+   * Limits the queue to a fraction of the heap. Appending holds about four copies of a proposal.
+   */
+  private static final long HEAP_DIVISOR = 16;
+
+  private static final long MIN_CAPACITY_BYTES = 32L << 20;
+
+  private final Function<ByteString, CompletableFuture<List<Result>>> sender;
+  private final long timeoutNanos;
+  private final long capacityBytes =
+      Math.max(MIN_CAPACITY_BYTES, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
+
+  @GuardedBy("this")
+  private final Deque<Pending> queue = new ArrayDeque<>();
+
+  @GuardedBy("this")
+  private long queuedBytes;
+
+  @GuardedBy("this")
+  private List<Pending> inFlight = List.of();
+
+  @GuardedBy("this")
+  private boolean isSweepScheduled;
+
+  private record Pending(
+      ByteString proposal, int weight, long deadlineNanos, CompletableFuture<Result> result) {
+
+    boolean isOverdue(long nowNanos) {
+      return nowNanos - deadlineNanos >= 0;
+    }
+  }
+
+  /**
+   * @param sender sends a batch and returns one result per proposal. Its future may fail with a
+   *     {@link Fault} only if the batch is certain never to be appended
+   */
+  ProposalBatcher(Function<ByteString, CompletableFuture<List<Result>>> sender, Duration timeout) {
+    this.sender = sender;
+    this.timeoutNanos = timeout.toNanos();
+  }
+
+  /** Queues a proposal for the next {@link #flush}, or refuses it if the queue is full. */
+  CompletableFuture<Result> add(Proposal proposal) {
+    ByteString bytes =
+        UnsafeByteOperations.unsafeWrap(Proposal.encode(List.of(proposal)).toArray());
+    if (bytes.size() > MessageLimits.MAX_ENTRY_BYTES - MAX_ENTRY_OVERHEAD) {
+      return refused(
+          LogError.LOG_ENTRY_TOO_LARGE, "The proposal is %s bytes long.".formatted(bytes.size()));
+    }
+    Pending added =
+        new Pending(
+            bytes,
+            bytes.size() + proposal.command().applyWeight(),
+            System.nanoTime() + timeoutNanos,
+            new CompletableFuture<>());
+    synchronized (this) {
+      boolean isFull =
+          queue.size() >= MessageLimits.MAX_QUEUED_PROPOSALS
+              || queuedBytes + bytes.size() > capacityBytes;
+      // Revocations are small, and the members limit how many each principal has in flight.
+      if (isFull && !proposal.command().priority().bypassesFullQueue()) {
+        return refused(LogError.OVERLOADED, "The proposal queue is full.");
+      }
+      queue.add(added);
+      queuedBytes += bytes.size();
+      if (!isSweepScheduled) {
+        isSweepScheduled = true;
+        NEXT_SWEEP.execute(this::sweep);
+      }
+    }
+    return added.result();
+  }
+
+  private static CompletableFuture<Result> refused(Sentinel reason, String detail) {
+    return CompletableFuture.completedFuture(new Result.Refused(reason, detail));
+  }
+
+  /** Sends the queued proposals now, or as soon as the batch in flight completes. */
+  void flush() {
+    // A loop, because recursion could overflow the stack when every batch fails immediately.
+    while (true) {
+      List<Pending> batch = takeNext();
+      if (batch.isEmpty()) {
+        return;
+      }
+      // A batch is the concatenation of its encoded proposals.
+      CompletableFuture<List<Result>> results =
+          sender
+              .apply(ByteString.copyFrom(batch.stream().map(Pending::proposal).toList()))
+              .exceptionally(failure -> refusals(failure, batch.size()));
+      if (!results.isDone()) {
+        var unused =
+            results.thenAccept(
+                received -> {
+                  clearInFlight();
+                  // Send the next batch first, so that it overlaps with this batch's callbacks.
+                  flush();
+                  complete(batch, received);
+                });
+        return;
+      }
+      clearInFlight();
+      complete(batch, results.join());
+    }
+  }
+
+  private static List<Result> refusals(Throwable failure, int count) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return cause instanceof Fault fault
+        ? Collections.nCopies(count, new Result.Refused(fault.sentinel(), fault.detail()))
+        : List.of();
+  }
+
+  private static void complete(List<Pending> batch, List<Result> results) {
+    boolean isDecided = results.size() == batch.size();
+    for (int i = 0; i < batch.size(); i++) {
+      batch.get(i).result().complete(isDecided ? results.get(i) : new Result.Unknown());
+    }
+  }
+
+  private synchronized List<Pending> takeNext() {
+    if (!inFlight.isEmpty()) {
+      return List.of();
+    }
+    List<Pending> next = new ArrayList<>();
+    int room = MAX_BATCH_WEIGHT;
+    while (!queue.isEmpty() && (next.isEmpty() || room >= queue.element().weight())) {
+      Pending taken = take();
+      next.add(taken);
+      room -= taken.weight();
+    }
+    inFlight = next;
+    return next;
+  }
+
+  @GuardedBy("this")
+  private Pending take() {
+    Pending taken = queue.remove();
+    queuedBytes -= taken.proposal().size();
+    return taken;
+  }
+
+  private synchronized void clearInFlight() {
+    inFlight = List.of();
+  }
+
+  /**
+   * Times out overdue proposals. An overdue batch stays in flight, so that a stalled log does not
+   * accumulate entries.
+   */
+  private void sweep() {
+    long now = System.nanoTime();
+    List<Pending> sent;
+    List<Pending> unsent = new ArrayList<>();
+    synchronized (this) {
+      sent = inFlight.stream().filter(each -> each.isOverdue(now)).toList();
+      while (!queue.isEmpty() && queue.element().isOverdue(now)) {
+        unsent.add(take());
+      }
+      isSweepScheduled = !queue.isEmpty() || sent.size() < inFlight.size();
+      if (isSweepScheduled) {
+        NEXT_SWEEP.execute(this::sweep);
+      }
+    }
+    Result refused = new Result.Refused(LogError.NO_LEADER, "The leader is not making progress.");
+    sent.forEach(each -> each.result().complete(new Result.Unknown()));
+    unsent.forEach(each -> each.result().complete(refused));
+  }
+}

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.relay;
+
+import io.pawl.ports.log.Member;
+import org.apache.ratis.protocol.RaftPeer;
+
+/** Converts between members and Ratis' peers. */
+public final class RaftPeers {
+  private RaftPeers() {}
+
+  /** Ratis replicates a peer's client address without using it. */
+  public static RaftPeer peer(Member member) {
+    return RaftPeer.newBuilder()
+        .setId(member.id())
+        .setAddress(member.address())
+        .setClientAddress(member.clientAddress())
+        .build();
+  }
+
+  public static Member member(RaftPeer peer) {
+    return new Member(peer.getId().toString(), peer.getAddress(), peer.getClientAddress());
+  }
+}

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.relay;
+
+import io.pawl.adapters.ratis.timing.Timeouts;
+import io.pawl.adapters.ratis.transport.MessageLimits;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.Member;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.thirdparty.io.grpc.CallOptions;
+import org.apache.ratis.thirdparty.io.grpc.ClientCall;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection to one leader. Setting up a gRPC call costs more than the request that it carries,
+ * so a call can stay open for the next one. Each has at most one request in flight, which pairs
+ * responses with requests. Thread-safe.
+ */
+final class RelayChannel implements AutoCloseable {
+  private final Member leader;
+  private final ManagedChannel channel;
+  private final Map<MethodDescriptor<Bytes, Bytes>, RelayCall> idle = new ConcurrentHashMap<>();
+
+  /**
+   * @param tls null disables TLS
+   */
+  RelayChannel(Member leader, @Nullable SslContext tls) {
+    NettyChannelBuilder builder =
+        NettyChannelBuilder.forTarget(leader.address())
+            .proxyDetector(address -> null)
+            .maxInboundMessageSize(MessageLimits.MAX_MESSAGE_BYTES)
+            // A fixed window, because gRPC tunes an adaptive one with extra pings.
+            .flowControlWindow(NettyChannelBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
+            .disableRetry()
+            .directExecutor();
+    this.leader = leader;
+    this.channel = (tls == null ? builder.usePlaintext() : builder.sslContext(tls)).build();
+  }
+
+  Member leader() {
+    return leader;
+  }
+
+  /**
+   * Sends a request once. The future fails if no response arrives within {@link Timeouts#RELAY}.
+   */
+  CompletableFuture<Bytes> send(MethodDescriptor<Bytes, Bytes> method, Bytes request) {
+    RelayCall call = acquire(method);
+    return call.send(request)
+        .orTimeout(Timeouts.RELAY.toMillis(), TimeUnit.MILLISECONDS)
+        .whenComplete(
+            (response, failure) -> {
+              if (failure == null) {
+                release(method, call);
+              } else {
+                // A late response must not be mistaken for that of the next request.
+                call.cancel();
+              }
+            });
+  }
+
+  private RelayCall acquire(MethodDescriptor<Bytes, Bytes> method) {
+    RelayCall call = idle.remove(method);
+    return call != null && call.isOpen()
+        ? call
+        : new RelayCall(channel.newCall(method, CallOptions.DEFAULT));
+  }
+
+  private void release(MethodDescriptor<Bytes, Bytes> method, RelayCall call) {
+    if (idle.putIfAbsent(method, call) != null) {
+      call.cancel();
+    } else if (channel.isShutdown()) {
+      cancelIdle(method);
+    }
+  }
+
+  private void cancelIdle(MethodDescriptor<Bytes, Bytes> method) {
+    RelayCall call = idle.remove(method);
+    if (call != null) {
+      call.cancel();
+    }
+  }
+
+  /** Disconnects once the requests in flight have completed or timed out. Does not block. */
+  @Override
+  public void close() {
+    channel.shutdown();
+    idle.keySet().forEach(this::cancelIdle);
+  }
+
+  /** Only the thread that has acquired a call may use it. */
+  private static final class RelayCall extends ClientCall.Listener<Bytes> {
+    private final ClientCall<Bytes, Bytes> call;
+
+    /**
+     * The response to the next request. Created in advance, so that it also records a call that
+     * ends while idle.
+     */
+    private volatile CompletableFuture<Bytes> nextResponse = new CompletableFuture<>();
+
+    RelayCall(ClientCall<Bytes, Bytes> call) {
+      this.call = call;
+      call.start(this, new Metadata());
+      call.request(1);
+    }
+
+    boolean isOpen() {
+      return !nextResponse.isDone();
+    }
+
+    CompletableFuture<Bytes> send(Bytes request) {
+      CompletableFuture<Bytes> response = nextResponse;
+      call.sendMessage(request);
+      return response;
+    }
+
+    void cancel() {
+      call.cancel("The call is no longer needed.", null);
+    }
+
+    @Override
+    public void onMessage(Bytes message) {
+      CompletableFuture<Bytes> response = nextResponse;
+      nextResponse = new CompletableFuture<>();
+      call.request(1);
+      response.complete(message);
+    }
+
+    @Override
+    public void onClose(Status status, Metadata trailers) {
+      nextResponse.completeExceptionally(status.asException());
+    }
+  }
+}

@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.relay;
+
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.Sentinels;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.wire.Decoded;
+import io.pawl.ports.kek.KekError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.store.StoreError;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.ratis.thirdparty.io.grpc.KnownLength;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+
+/**
+ * The gRPC methods through which a member reaches the leader, and their wire format (ADR 0051).
+ *
+ * <p>A call carries any number of requests, and their responses in the same order.
+ *
+ * <pre>
+ * request     cluster 16 | receiver string | sender string | arguments
+ * response    01 | value, or 02 | sentinel string | detail string if the leader refused
+ *
+ * method      arguments                                      value
+ * Propose     proposals, as in a log entry                   one result each
+ * ReadIndex   the sender's term u64                          commit index u64
+ * Join        id, address, client strings                    acknowledged index u64
+ *               | supported_version u16 | wasMember flag
+ * Remove      id string                                      none
+ *
+ * result      01 | length u16 | stored result, or 02 | sentinel string | detail string, or 03
+ * </pre>
+ */
+final class RelayProtocol {
+  static final String SERVICE = "pawl.Relay";
+  static final MethodDescriptor<Bytes, Bytes> PROPOSE = method("Propose");
+  static final MethodDescriptor<Bytes, Bytes> READ_INDEX = method("ReadIndex");
+  static final MethodDescriptor<Bytes, Bytes> JOIN = method("Join");
+  static final MethodDescriptor<Bytes, Bytes> REMOVE = method("Remove");
+
+  private static final int DONE = 1;
+  private static final int REFUSED = 2;
+  private static final int UNKNOWN = 3;
+
+  private final Sentinels sentinels;
+
+  /** Creates a reader of responses, which knows the errors of the catalog and of the ports. */
+  RelayProtocol(Catalog catalog) {
+    sentinels =
+        catalog
+            .sentinels()
+            .with(LogError.values())
+            .with(StoreError.values())
+            .with(KekError.values());
+  }
+
+  record RelayRequest(ClusterId cluster, String receiver, String sender, Bytes arguments) {
+
+    Bytes encode() {
+      ByteWriter writer = new ByteWriter().u64(cluster.high()).u64(cluster.low());
+      return writer.string(receiver).string(sender).bytes(arguments).toBytes();
+    }
+
+    static RelayRequest read(ByteReader reader) {
+      return new RelayRequest(
+          new ClusterId(reader.u64("cluster"), reader.u64("cluster")),
+          reader.string("receiver"),
+          reader.string("sender"),
+          reader.bytes(reader.remaining(), "arguments"));
+    }
+  }
+
+  record Join(Member node, ClusterVersion supported, boolean wasMember) {
+
+    Bytes encode() {
+      ByteWriter writer =
+          new ByteWriter().string(node.id()).string(node.address()).string(node.clientAddress());
+      return supported.writeTo(writer).flag(wasMember).toBytes();
+    }
+
+    static Join read(ByteReader reader) {
+      return new Join(
+          new Member(reader.string("id"), reader.string("address"), reader.string("client")),
+          ClusterVersion.read(reader),
+          reader.flag("wasMember"));
+    }
+  }
+
+  static Bytes response(Bytes value) {
+    return new ByteWriter().u8(DONE).bytes(value).toBytes();
+  }
+
+  static Bytes refusal(Fault reason) {
+    return encode(List.of(new Result.Refused(reason.sentinel(), reason.detail())));
+  }
+
+  /**
+   * Returns the value of a response.
+   *
+   * @throws Fault if the leader refused the request
+   * @throws IllegalStateException if the response is malformed, so the outcome is unknown
+   */
+  <T> T valueOf(Bytes response, Function<ByteReader, T> value) {
+    if (response.startsWith(response(Bytes.EMPTY))) {
+      return parseResponse(response.suffix(1), value);
+    }
+    if (parseResponse(response, this::readResult) instanceof Result.Refused refused) {
+      throw new Fault(refused.sentinel(), refused.detail());
+    }
+    throw new IllegalStateException("The leader's response has neither a value nor a refusal.");
+  }
+
+  private static <T> T parseResponse(Bytes bytes, Function<ByteReader, T> parser) {
+    return Decoded.parse(bytes, CoreError.INPUT_MALFORMED, parser)
+        .orElse(
+            malformed -> {
+              throw new IllegalStateException("Malformed response. " + malformed.detail());
+            });
+  }
+
+  static Bytes encode(long number) {
+    return new ByteWriter().u64(number).toBytes();
+  }
+
+  static Bytes encode(List<Result> results) {
+    ByteWriter writer = new ByteWriter();
+    for (Result result : results) {
+      if (result instanceof Result.Done done) {
+        Bytes encoded = done.encode();
+        writer.u8(DONE).u16(encoded.length()).bytes(encoded);
+      } else if (result instanceof Result.Refused refused) {
+        writer.u8(REFUSED).string(refused.sentinel().name()).string(refused.detail());
+      } else {
+        writer.u8(UNKNOWN);
+      }
+    }
+    return writer.toBytes();
+  }
+
+  Result readResult(ByteReader reader) {
+    int kind = reader.u8("kind");
+    return switch (kind) {
+      case DONE -> readDone(reader);
+      case REFUSED -> new Result.Refused(readSentinel(reader), reader.string("detail"));
+      case UNKNOWN -> new Result.Unknown();
+      default -> throw CoreError.INPUT_MALFORMED.fault("Unknown result kind %s.", kind);
+    };
+  }
+
+  /**
+   * Decodes a successful result. Rejects a refusal as malformed, because refusals have their own
+   * tag.
+   */
+  private static Result readDone(ByteReader reader) {
+    Bytes stored = reader.bytes(reader.u16("length"), "result");
+    return StoredResult.decode(stored, Stream.empty()).orElseThrow().toResult();
+  }
+
+  private Sentinel readSentinel(ByteReader reader) {
+    String name = reader.string("sentinel");
+    return sentinels
+        .named(name)
+        .orElseThrow(() -> CoreError.INPUT_MALFORMED.fault("Unknown sentinel %s.", name));
+  }
+
+  private static MethodDescriptor<Bytes, Bytes> method(String name) {
+    return MethodDescriptor.newBuilder(new BytesMarshaller(), new BytesMarshaller())
+        .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
+        .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, name))
+        .build();
+  }
+
+  private static final class BytesMarshaller implements MethodDescriptor.Marshaller<Bytes> {
+    @Override
+    public InputStream stream(Bytes message) {
+      return new ByteArrayInputStream(message.toArray());
+    }
+
+    @Override
+    public Bytes parse(InputStream message) {
+      try {
+        // The size hint avoids the 8 KB buffer that readAllBytes allocates for every message.
+        return Bytes.wrap(
+            message instanceof KnownLength
+                ? message.readNBytes(message.available())
+                : message.readAllBytes());
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+}

@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.relay;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.pawl.adapters.ratis.relay.RelayProtocol.Join;
+import io.pawl.adapters.ratis.relay.RelayProtocol.RelayRequest;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.wire.Decoded;
+import io.pawl.ports.log.LogEngine;
+import io.pawl.ports.log.LogError;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves the requests that other members relay to this one. See {@link RelayProtocol}.
+ *
+ * @param leader not called until the server has started
+ */
+public record RelayService(
+    LogEngine.Settings settings, Catalog catalog, Supplier<LocalLeader> leader) {
+  private static final Logger LOG = LoggerFactory.getLogger(RelayService.class);
+
+  /**
+   * Runs the calls that may block: Ratis' own, and membership changes, which take its locks. Idle
+   * threads time out, so the pool needs no shutdown.
+   */
+  private static final Executor BLOCKING =
+      Executors.newCachedThreadPool(
+          new ThreadFactoryBuilder().setNameFormat("pawl-member-call-%d").setDaemon(true).build());
+
+  /** Adds this service to Ratis' server. Proposals and reads stay on the event loop. */
+  public void addTo(NettyServerBuilder server) {
+    server
+        .addService(
+            ServerServiceDefinition.builder(RelayProtocol.SERVICE)
+                .addMethod(RelayProtocol.PROPOSE, handler(this::propose))
+                .addMethod(RelayProtocol.READ_INDEX, handler(this::readIndex))
+                .addMethod(RelayProtocol.JOIN, handler(this::join))
+                .addMethod(RelayProtocol.REMOVE, handler(this::remove))
+                .build())
+        .directExecutor()
+        .callExecutor(RelayService::executorOf);
+  }
+
+  private static <I, O> @Nullable Executor executorOf(ServerCall<I, O> call, Metadata unused) {
+    MethodDescriptor<I, O> method = call.getMethodDescriptor();
+    boolean isDirect =
+        method.equals(RelayProtocol.PROPOSE) || method.equals(RelayProtocol.READ_INDEX);
+    return isDirect ? null : BLOCKING;
+  }
+
+  private CompletableFuture<Bytes> propose(RelayRequest request) {
+    leader.get().requireLeaderOf(request.sender());
+    // A malformed proposal in the log would halt every member.
+    List<Proposal> proposals = catalog.decodeEntry(request.arguments()).orElseThrow();
+    List<CompletableFuture<Result>> results = leader.get().proposeAll(proposals);
+    return CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
+        .thenApply(
+            all -> RelayProtocol.encode(results.stream().map(CompletableFuture::join).toList()));
+  }
+
+  private CompletableFuture<Bytes> readIndex(RelayRequest request) {
+    leader.get().requireLeaderOf(request.sender());
+    long term = parse(request.arguments(), reader -> reader.u64("term"));
+    return leader
+        .get()
+        .readIndex(RaftPeerId.valueOf(request.sender()), term)
+        .thenApply(RelayProtocol::encode);
+  }
+
+  private CompletableFuture<Bytes> join(RelayRequest request) {
+    Join join = parse(request.arguments(), Join::read);
+    requireMayChange(request.sender(), join.node().id());
+    return leader
+        .get()
+        .join(join.node(), join.supported(), join.wasMember())
+        .thenApply(RelayProtocol::encode);
+  }
+
+  private CompletableFuture<Bytes> remove(RelayRequest request) {
+    String id = parse(request.arguments(), reader -> reader.string("id"));
+    requireMayChange(request.sender(), id);
+    return leader.get().remove(id).thenApply(removed -> Bytes.EMPTY);
+  }
+
+  /** A non-member may only make requests about itself, which is how it learns of its removal. */
+  private void requireMayChange(String sender, String subject) {
+    if (!sender.equals(subject)) {
+      leader.get().requireLeaderOf(sender);
+    }
+  }
+
+  private ServerCallHandler<Bytes, Bytes> handler(
+      Function<RelayRequest, CompletableFuture<Bytes>> method) {
+    return (call, headers) -> new Responder(call, method.compose(this::accept));
+  }
+
+  /**
+   * Parses a request and checks that it is addressed to this member. The leader's last known
+   * address may now belong to a different node, even one in another cluster.
+   */
+  private RelayRequest accept(Bytes message) {
+    RelayRequest request = parse(message, RelayRequest::read);
+    if (!request.cluster().equals(settings.files().cluster())
+        || !request.receiver().equals(settings.self().id())) {
+      throw LogError.NO_LEADER.fault(
+          "Reached %s of cluster %s instead of %s of cluster %s.",
+          settings.self().id(), settings.files().cluster(), request.receiver(), request.cluster());
+    }
+    return request;
+  }
+
+  private static <T> T parse(Bytes bytes, Function<ByteReader, T> parser) {
+    return Decoded.parse(bytes, CoreError.INPUT_MALFORMED, parser).orElseThrow();
+  }
+
+  /**
+   * Serves the requests of one call. It reads the next request only after responding to the
+   * previous one.
+   */
+  private static final class Responder extends ServerCall.Listener<Bytes> {
+    private final ServerCall<Bytes, Bytes> call;
+    private final Function<Bytes, CompletableFuture<Bytes>> method;
+
+    /** Fails if the call has been closed with an error. */
+    private CompletableFuture<?> responded = completedFuture(null);
+
+    Responder(ServerCall<Bytes, Bytes> call, Function<Bytes, CompletableFuture<Bytes>> method) {
+      this.call = call;
+      this.method = method;
+      call.sendHeaders(new Metadata());
+      call.request(1);
+    }
+
+    @Override
+    public void onMessage(Bytes request) {
+      responded =
+          completedFuture(request)
+              .thenCompose(method)
+              .thenApply(RelayProtocol::response)
+              .exceptionallyCompose(this::refuseOrClose)
+              .thenAccept(this::respond);
+    }
+
+    private CompletableFuture<Bytes> refuseOrClose(Throwable failure) {
+      if (failure.getCause() instanceof Fault refusal) {
+        return completedFuture(RelayProtocol.refusal(refusal));
+      }
+      LOG.error("A relayed request failed.", failure);
+      call.close(Status.UNKNOWN, new Metadata());
+      return failedFuture(failure);
+    }
+
+    private void respond(Bytes response) {
+      call.sendMessage(response);
+      call.request(1);
+    }
+
+    @Override
+    public void onHalfClose() {
+      var unused = responded.thenRun(() -> call.close(Status.OK, new Metadata()));
+    }
+  }
+}

@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.relay;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.pawl.adapters.ratis.relay.RelayProtocol.Join;
+import io.pawl.adapters.ratis.relay.RelayProtocol.RelayRequest;
+import io.pawl.adapters.ratis.timing.Timeouts;
+import io.pawl.adapters.ratis.transport.MemberTls;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.LogEngine;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.Member;
+import java.net.ConnectException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Relays the leader's operations from a follower to the leader, over the member port. Every call is
+ * a single attempt, and completes on gRPC's event loop or a timer thread.
+ */
+public final class RemoteLeader implements Leader, AutoCloseable {
+  private final LogEngine.Settings settings;
+  private final RelayProtocol protocol;
+  private final @Nullable SslContext tls;
+  private final Supplier<Optional<Member>> leader;
+  private final LongSupplier term;
+  private final ProposalBatcher batcher = new ProposalBatcher(this::relay, Timeouts.PROPOSAL);
+
+  @GuardedBy("this")
+  private @Nullable RelayChannel connection;
+
+  @GuardedBy("this")
+  private boolean isClosed;
+
+  /**
+   * @param leader supplies the current leader, if known
+   * @param term supplies this member's current term
+   */
+  public RemoteLeader(
+      LogEngine.Settings settings,
+      Catalog catalog,
+      Supplier<Optional<Member>> leader,
+      LongSupplier term) {
+    this.settings = settings;
+    this.protocol = new RelayProtocol(catalog);
+    this.tls = settings.tls() == null ? null : MemberTls.clientContext(settings.tls());
+    this.leader = leader;
+    this.term = term;
+  }
+
+  @Override
+  public CompletableFuture<Result> propose(Proposal proposal) {
+    CompletableFuture<Result> result = batcher.add(proposal);
+    batcher.flush();
+    return result;
+  }
+
+  private CompletableFuture<List<Result>> relay(ByteString batch) {
+    return call(
+        RelayProtocol.PROPOSE,
+        Bytes.wrap(batch.toByteArray()),
+        reader -> reader.listToEnd(protocol::readResult));
+  }
+
+  @Override
+  public CompletableFuture<Long> readIndex() {
+    return call(
+        RelayProtocol.READ_INDEX,
+        RelayProtocol.encode(term.getAsLong()),
+        reader -> reader.u64("index"));
+  }
+
+  @Override
+  public CompletableFuture<Long> join(Member node, ClusterVersion supported, boolean wasMember) {
+    Bytes arguments = new Join(node, supported, wasMember).encode();
+    return call(RelayProtocol.JOIN, arguments, reader -> reader.u64("index"))
+        .exceptionallyCompose(RemoteLeader::asFault);
+  }
+
+  @Override
+  public CompletableFuture<Void> remove(String id) {
+    return call(RelayProtocol.REMOVE, new ByteWriter().string(id).toBytes(), reader -> true)
+        .exceptionallyCompose(RemoteLeader::asFault)
+        .thenAccept(removed -> {});
+  }
+
+  /** Membership steps are idempotent, so a lost response becomes a retryable {@code NO_LEADER}. */
+  private static <T> CompletableFuture<T> asFault(Throwable failure) {
+    return CompletableFuture.failedFuture(
+        failure.getCause() instanceof Fault refusal
+            ? refusal
+            : LogError.NO_LEADER.fault(failure, "The leader did not respond."));
+  }
+
+  /** Fails with a {@link Fault} only if the request was refused or never sent. */
+  private <T> CompletableFuture<T> call(
+      MethodDescriptor<Bytes, Bytes> method, Bytes arguments, Function<ByteReader, T> value) {
+    return leader
+        .get()
+        .flatMap(this::connect)
+        .map(target -> send(target, method, arguments))
+        .orElseGet(() -> CompletableFuture.failedFuture(noLeader()))
+        .thenApply(response -> protocol.valueOf(response, value));
+  }
+
+  private static Fault noLeader() {
+    return LogError.NO_LEADER.fault("No leader is currently known.");
+  }
+
+  private CompletableFuture<Bytes> send(
+      RelayChannel target, MethodDescriptor<Bytes, Bytes> method, Bytes arguments) {
+    String receiver = target.leader().id();
+    Bytes request =
+        new RelayRequest(settings.files().cluster(), receiver, settings.self().id(), arguments)
+            .encode();
+    return target
+        .send(method, request)
+        .exceptionallyCompose(
+            failure -> {
+              discard(target);
+              return CompletableFuture.failedFuture(
+                  wasNeverSent(failure)
+                      ? LogError.NO_LEADER.fault(failure, "Cannot connect to %s.", receiver)
+                      : failure);
+            });
+  }
+
+  private static boolean wasNeverSent(Throwable failure) {
+    return Status.fromThrowable(failure).getCause() instanceof ConnectException;
+  }
+
+  private synchronized Optional<RelayChannel> connect(Member target) {
+    if (connection != null && !connection.leader().equals(target)) {
+      discard(connection);
+    }
+    if (connection == null && !isClosed) {
+      connection = new RelayChannel(target, tls);
+    }
+    return Optional.ofNullable(connection);
+  }
+
+  /**
+   * Makes the next call use a new channel. gRPC would keep using a connection that a partition has
+   * black-holed, and would back off for up to two minutes after failing to connect. Calls in flight
+   * continue until their deadline.
+   */
+  private synchronized void discard(RelayChannel stale) {
+    if (stale.equals(connection)) {
+      connection = null;
+      stale.close();
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+    if (connection != null) {
+      discard(connection);
+    }
+  }
+}

@@ -1,0 +1,6 @@
+// SPDX-License-Identifier: Apache-2.0
+/** Carries proposals, reads and membership changes to the leader, and executes them there. */
+@NullMarked
+package io.pawl.adapters.ratis.relay;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.replication;
+
+import io.pawl.adapters.ratis.reflection.RatisField;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
+
+/** The stream that carries entries to a follower. Ratis does not report when it has failed. */
+final class AppendStream {
+  private AppendStream() {}
+
+  /** If it is not open, the next request opens a new one, and earlier requests may be lost. */
+  static boolean isOpen(GrpcLogAppender appender) {
+    return RatisField.APPEND_STREAM.get(appender) != null;
+  }
+}

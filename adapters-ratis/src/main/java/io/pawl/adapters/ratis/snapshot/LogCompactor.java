@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.snapshot;
+
+import io.pawl.adapters.ratis.disk.OpenSegment;
+import io.pawl.adapters.ratis.disk.StoredLog;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.RunningLog;
+import io.pawl.ports.support.DurableFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.SnapshotManagementRequest;
+import org.apache.ratis.rpc.CallId;
+import org.apache.ratis.server.RaftServer;
+
+/** Implements {@link RunningLog#takeSnapshot} and {@link RunningLog#compact}. */
+public record LogCompactor(
+    RunningLog log, RaftServer.Division division, Snapshotter snapshotter, Path groupDirectory) {
+  /** Appended only to advance the log. Its result is ignored, so the request ID can be constant. */
+  private static final Proposal NOOP = new Proposal(new RequestId(0, 0, 0), new Command.Noop());
+
+  private static final ClientId CLIENT_ID = ClientId.randomId();
+  private static final long PURGE_AFTER_ENTRIES = 1;
+
+  public CompletableFuture<LogPosition> takeSnapshot() {
+    return snapshotter
+        .needsEntryToPurge()
+        .thenCompose(needed -> needed ? takeAfterNoop() : snapshotter.take())
+        .thenCompose(written -> snapshotter.purge(written, this::requestPurge));
+  }
+
+  public void compact() {
+    try {
+      long last = OpenSegment.close(division.getRaftLog());
+      // A snapshot can only end at a proposal, but the segment may end with a configuration.
+      // Appending a proposal lets the snapshot cover the whole segment, and keeps the log nonempty.
+      var unused = log.propose(NOOP).join();
+      if (!log.readBarrier().join() || takeSnapshot().join().index() <= last) {
+        throw LogError.NO_LEADER.fault("No entry could be committed after entry %s.", last);
+      }
+      StoredLog stored = new StoredLog(groupDirectory);
+      // Installing a snapshot can cancel the renaming of the closed segment. If no other segment
+      // follows it, takeSnapshot() mistakes it for the open one.
+      if (stored.firstIndex().orElse(Long.MAX_VALUE) <= last) {
+        throw LogError.LOG_NOT_PURGED.fault("Entries up to %s remain.", last);
+      }
+      DurableFile.sync(groupDirectory.resolve(StoredLog.SEGMENT_DIRECTORY));
+      stored.discarded().clear();
+      SnapshotDirectory snapshots = new SnapshotDirectory(groupDirectory);
+      snapshots.deleteOldSnapshots();
+      DurableFile.sync(snapshots.path());
+    } catch (IOException e) {
+      throw LogError.LOG_FAILED.fault(e, "Cannot compact %s.", groupDirectory);
+    }
+  }
+
+  /** Even a refused proposal may have advanced the log, so its result does not tell. */
+  private CompletableFuture<LogPosition> takeAfterNoop() {
+    return log.propose(NOOP)
+        .thenCompose(ignored -> log.readBarrier())
+        .thenCompose(ignored -> snapshotter.needsEntryToPurge())
+        .thenCompose(
+            stillNeeded ->
+                stillNeeded
+                    ? CompletableFuture.failedFuture(
+                        LogError.NO_LEADER.fault("Purging the log requires a new entry."))
+                    : snapshotter.take());
+  }
+
+  /** Ratis' response does not tell whether it has purged anything. */
+  private void requestPurge() {
+    var unused =
+        division
+            .getRaftServer()
+            .snapshotManagementAsync(
+                SnapshotManagementRequest.newCreate(
+                    CLIENT_ID,
+                    division.getId(),
+                    division.getMemberId().getGroupId(),
+                    CallId.getAndIncrement(),
+                    Snapshotter.PURGE_TIMEOUT.toMillis(),
+                    PURGE_AFTER_ENTRIES));
+  }
+}

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.snapshot;
+
+import io.pawl.adapters.ratis.disk.LogHook;
+import io.pawl.adapters.ratis.election.RaftState;
+import io.pawl.adapters.ratis.sealed.LogChain;
+import io.pawl.adapters.ratis.timing.Timeouts;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.util.IOUtils;
+import org.apache.ratis.util.TimeDuration;
+
+/**
+ * Adopts the configuration that accompanies a snapshot, together with the snapshot.
+ *
+ * <p>Ratis adopts it with every chunk, even one from a deposed leader, and ignores a failure to
+ * store it. A member that restarts during a transfer would have replaced its configuration with one
+ * that it cannot authenticate, because the key arrives with the snapshot.
+ */
+public final class SnapshotConfiguration {
+  private SnapshotConfiguration() {}
+
+  /** Installs a chunk. No other request may change the term or the log meanwhile. */
+  public static InstallSnapshotReplyProto install(
+      RaftServer.Division division, InstallSnapshotRequestProto request) throws IOException {
+    LogEntryProto configuration = request.getLastRaftConfigurationLogEntryProto();
+    InstallSnapshotRequestProto.SnapshotChunkProto chunk = request.getSnapshotChunk();
+    Optional<LogChain> chain = LogHook.chain(division);
+    TermIndex last = TermIndex.valueOf(chunk.getTermIndex());
+    boolean installs =
+        chunk.getDone()
+            && last.getIndex() > division.getRaftLog().getLastCommittedIndex()
+            && request.getLeaderTerm() >= division.getInfo().getCurrentTerm();
+    if (installs && chain.isPresent() && chain.get().checkSnapshot(last)) {
+      truncate(division, request.getLeaderTerm(), last.getIndex());
+    }
+    if (installs && request.hasLastRaftConfigurationLogEntryProto()) {
+      chain.ifPresent(it -> it.addConfiguration(configuration));
+      // Store the configuration first. After a crash, it may be newer than the snapshot, but it
+      // must never be older.
+      LogHook.storedLog(division).writeConfiguration(configuration);
+      synchronized (division) {
+        new RaftState(division).configure(configuration);
+      }
+    }
+    return division
+        .getRaftServer()
+        .installSnapshot(request.toBuilder().clearLastRaftConfigurationLogEntryProto().build());
+  }
+
+  /**
+   * Ends the log before a snapshot that contradicts it, so that Ratis discards all of it. Ratis
+   * would keep the segment with that index, and could later send its uncommitted entries to others.
+   */
+  private static void truncate(RaftServer.Division division, long leaderTerm, long index)
+      throws IOException {
+    CompletableFuture<Long> truncated;
+    synchronized (division) {
+      new RaftState(division).follow(leaderTerm);
+      truncated = division.getRaftLog().truncate(index);
+    }
+    var unused =
+        IOUtils.getFromFuture(
+            truncated,
+            () -> "truncation",
+            TimeDuration.valueOf(Timeouts.TRANSFER.toMillis(), TimeUnit.MILLISECONDS));
+  }
+}

@@ -1,0 +1,313 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.snapshot;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.io.ByteSource;
+import com.google.common.io.MoreFiles;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.kek.KekError;
+import io.pawl.ports.log.Applier;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.SectorReader;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.MessageDigest;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.ratis.io.MD5Hash;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.FileInfo;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
+import org.apache.ratis.statemachine.StateMachineStorage;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
+import org.apache.ratis.util.MD5FileUtil;
+import org.apache.ratis.util.Timestamp;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This member's snapshots, stored where Ratis expects them. Each is a single engine-independent
+ * file named after its log position, and is renamed into place only once it is complete and
+ * durable, whether this member wrote it or received it.
+ */
+public final class SnapshotDirectory implements StateMachineStorage {
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotDirectory.class);
+  private static final int BUFFER_LENGTH = 1 << 16;
+  private static final Set<Sentinel> HEADER_FAULTS =
+      Set.of(KekError.KEK_MISMATCH, LogError.SNAPSHOT_VERSION_UNKNOWN);
+
+  /** Has no leading zeros, or a snapshot could outlast the one that is written to replace it. */
+  private static final Pattern NAME =
+      Pattern.compile("snapshot\\.(0|[1-9]\\d{0,17})_(0|[1-9]\\d{0,17})");
+
+  private final Path directory;
+  private final SnapshotInbox inbox;
+  private volatile @Nullable SingleFileSnapshotInfo latest;
+
+  /**
+   * @param groupDirectory the Raft group's storage directory
+   */
+  public SnapshotDirectory(Path groupDirectory) {
+    this.directory = groupDirectory.resolve("sm");
+    this.inbox = new SnapshotInbox(groupDirectory);
+  }
+
+  public Path path() {
+    return directory;
+  }
+
+  @Override
+  public void init(RaftStorage storage) throws IOException {
+    open();
+  }
+
+  /**
+   * Returns a scratch directory instead of the real one, because Ratis replaces this directory when
+   * it installs a snapshot.
+   */
+  @Override
+  public File getSnapshotDir() {
+    return inbox.scratchDirectory().toFile();
+  }
+
+  /** Locates the latest snapshot. */
+  public synchronized void open() throws IOException {
+    DurableFile.createDirectories(directory);
+    Optional<Path> newest = newest();
+    if (newest.isPresent()) {
+      setLatest(describe(newest.get()));
+    }
+  }
+
+  /**
+   * Describes a snapshot file, including the MD5 digest against which the file is checked when it
+   * is sent or scrubbed.
+   */
+  private static SingleFileSnapshotInfo describe(Path file) throws IOException {
+    MD5Hash digest = digestOf(file);
+    return new SingleFileSnapshotInfo(new FileInfo(file, digest), positionOf(file));
+  }
+
+  private static MD5Hash digestOf(Path file) throws IOException {
+    return digestOf(file, bytes -> {});
+  }
+
+  /** Ratis' own {@link MD5FileUtil#computeMd5ForFile} fails on a file of more than 2 GiB. */
+  private static MD5Hash digestOf(Path file, IntConsumer pace) throws IOException {
+    MessageDigest digest = MD5FileUtil.newMD5();
+    byte[] buffer = new byte[BUFFER_LENGTH];
+    try (InputStream in = Files.newInputStream(file)) {
+      for (int length = in.read(buffer); length > 0; length = in.read(buffer)) {
+        digest.update(buffer, 0, length);
+        pace.accept(length);
+      }
+    }
+    return MD5Hash.newInstance(digest.digest());
+  }
+
+  private static Path digestFileOf(Path snapshot) {
+    return MD5FileUtil.getDigestFileForFile(snapshot.toFile()).toPath();
+  }
+
+  /** Throws {@code SNAPSHOT_MALFORMED} if the latest snapshot has changed on disk, or is gone. */
+  public void verifyLatest(IntConsumer pace) throws IOException {
+    SingleFileSnapshotInfo snapshot = latest;
+    if (snapshot == null) {
+      return;
+    }
+    Path file = snapshot.getFile().getPath();
+    boolean isChanged = Files.notExists(file) || !isIntact(snapshot.getFile(), pace);
+    // A missing file is not damage if a newer snapshot has replaced it in the meantime.
+    if (isChanged && snapshot.equals(latest)) {
+      throw LogError.SNAPSHOT_MALFORMED.fault("The snapshot %s has changed on disk.", file);
+    }
+  }
+
+  private static boolean isIntact(FileInfo file, IntConsumer pace) throws IOException {
+    try {
+      return digestOf(file.getPath(), pace).equals(file.getFileDigest());
+    } catch (IOException e) {
+      if (SectorReader.findBadSector(file.getPath()).isPresent()) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
+  public long latestIndex() {
+    SingleFileSnapshotInfo snapshot = latest;
+    return snapshot == null ? RaftLog.INVALID_LOG_INDEX : snapshot.getIndex();
+  }
+
+  /** Returns the latest snapshot, or null if there is none. */
+  @Override
+  public @Nullable SingleFileSnapshotInfo getLatestSnapshot() {
+    return latest;
+  }
+
+  /**
+   * Deletes all but the latest snapshot. Unless an operator asks for their space, older ones are
+   * kept until the next is written, because a follower may still be receiving them.
+   */
+  public void deleteOldSnapshots() throws IOException {
+    for (Path old : newestFirst().stream().skip(1).toList()) {
+      Files.deleteIfExists(old);
+      Files.deleteIfExists(digestFileOf(old));
+    }
+  }
+
+  /**
+   * Durably moves a finished snapshot into this directory. Does nothing if a snapshot at least as
+   * recent has been installed in the meantime.
+   */
+  public void publish(Path file, LogPosition position) throws IOException {
+    MD5Hash digest = digestOf(file);
+    moveIn(new FileInfo(file, digest), TermIndex.valueOf(position.term(), position.index()));
+  }
+
+  /** Durably moves the snapshot that Ratis has just received and verified into this directory. */
+  void publishReceived() throws IOException {
+    FileInfo received = inbox.received();
+    DurableFile.sync(received.getPath());
+    moveIn(received, positionOf(received.getPath()));
+  }
+
+  private synchronized void moveIn(FileInfo file, TermIndex position) throws IOException {
+    SingleFileSnapshotInfo newest = latest;
+    if (newest != null && newest.getIndex() >= position.getIndex()) {
+      return;
+    }
+    Path target =
+        directory.resolve(
+            SimpleStateMachineStorage.getSnapshotFileName(position.getTerm(), position.getIndex()));
+    DurableFile.createDirectories(directory);
+    Files.move(file.getPath(), target, StandardCopyOption.ATOMIC_MOVE);
+    DurableFile.sync(directory);
+    setLatest(new SingleFileSnapshotInfo(new FileInfo(target, file.getFileDigest()), position));
+  }
+
+  /**
+   * Makes a snapshot the latest. Saving its digest is best effort, because {@link #read} uses it
+   * only to diagnose a failure.
+   */
+  private void setLatest(SingleFileSnapshotInfo snapshot) {
+    latest = snapshot;
+    FileInfo file = snapshot.getFile();
+    try {
+      DurableFile.replace(
+          digestFileOf(file.getPath()), Bytes.utf8(file.getFileDigest().toString()));
+    } catch (IOException e) {
+      LOG.warn("Cannot record the digest of {}. Check the disk.", file.getPath(), e);
+    }
+  }
+
+  @Override
+  public void format() {
+    // An empty directory needs no formatting.
+  }
+
+  @Override
+  public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) {
+    // Ratis calls this after nearly every entry. Cleaning up once per snapshot is enough.
+  }
+
+  /** Returns the latest snapshot file, or empty if there is none or the directory is missing. */
+  public Optional<Path> newest() throws IOException {
+    return newestFirst().stream().findFirst();
+  }
+
+  private List<Path> newestFirst() throws IOException {
+    if (!Files.isDirectory(directory)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(directory)) {
+      return files
+          .filter(file -> NAME.matcher(String.valueOf(file.getFileName())).matches())
+          .sorted(Comparator.comparing(SnapshotDirectory::positionOf).reversed())
+          .toList();
+    }
+  }
+
+  /**
+   * Installs a snapshot, and checks it against its file name, which is not authenticated. Ratis
+   * trusts the name, and would skip the entries between the two positions.
+   */
+  public static void install(Path file, Applier applier) {
+    long index = positionOf(file).getIndex();
+    long size = file.toFile().length();
+    Timestamp start = Timestamp.currentTime();
+    LOG.info("Loading the snapshot at index {} ({} bytes).", index, size);
+    try {
+      load(file, applier);
+    } catch (RuntimeException e) {
+      LOG.info(
+          "Loading the snapshot at index {} ({} bytes) failed after {} ms. {}",
+          index,
+          size,
+          start.elapsedTimeMs(),
+          e instanceof Fault fault ? fault.sentinel() : e.getClass().getName());
+      throw e;
+    }
+    LOG.info(
+        "Loaded the snapshot at index {} ({} bytes) in {} ms.", index, size, start.elapsedTimeMs());
+  }
+
+  /**
+   * Passes a snapshot to a reader. A damaged header looks like one that needs another KEK or a
+   * newer release, so a failure counts as damage if the file no longer has its recorded digest.
+   */
+  public static void read(Path file, Consumer<Path> reader) {
+    try {
+      reader.accept(file);
+    } catch (Fault fault) {
+      if (HEADER_FAULTS.contains(fault.sentinel()) && hasChanged(file)) {
+        throw LogError.SNAPSHOT_MALFORMED.fault(fault, "%s does not match its digest.", file);
+      }
+      throw fault;
+    }
+  }
+
+  private static boolean hasChanged(Path file) {
+    try {
+      ByteSource recorded = MoreFiles.asByteSource(digestFileOf(file));
+      return !recorded.contentEquals(ByteSource.wrap(digestOf(file).toString().getBytes(UTF_8)));
+    } catch (IOException unknown) {
+      return false;
+    }
+  }
+
+  private static void load(Path file, Applier applier) {
+    read(file, applier::readSnapshot);
+    requireNamedAfter(file, applier.lastApplied().position());
+  }
+
+  /** Throws {@code SNAPSHOT_MALFORMED} unless a snapshot has the name of its last entry. */
+  public static void requireNamedAfter(Path file, LogPosition last) {
+    if (!positionOf(file).equals(TermIndex.valueOf(last.term(), last.index()))) {
+      throw LogError.SNAPSHOT_MALFORMED.fault("%s has been renamed: it ends at %s.", file, last);
+    }
+  }
+
+  public static TermIndex positionOf(Path file) {
+    return SimpleStateMachineStorage.getTermIndexFromSnapshotFile(file.toFile());
+  }
+}

@@ -1,0 +1,312 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.snapshot;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.primitives.Longs;
+import com.google.common.util.concurrent.MoreExecutors;
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.adapters.ratis.disk.StoredLog;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.ports.log.Applier;
+import io.pawl.ports.log.LogEngine;
+import io.pawl.ports.log.LogError;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToLongFunction;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes snapshots in the background, one at a time, while entries continue to be applied. A
+ * snapshot is due after a configured number of entries, or once the log has outgrown the last one.
+ *
+ * <p>It also decides when to report a snapshot to Ratis, which then purges the log up to it.
+ */
+public final class Snapshotter implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Snapshotter.class);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
+  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
+
+  static final Duration PURGE_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration PURGE_INTERVAL = Duration.ofMillis(10);
+
+  private static final long MIN_LOG_BYTES = 32L << 20;
+  private static final long MAX_LOG_BYTES = 256L << 20;
+
+  /** No entries are kept for a follower that has not responded for this long. */
+  private static final Duration FOLLOWER_TIMEOUT = Duration.ofSeconds(5);
+
+  private final Applier applier;
+  private final ToLongFunction<Duration> lowestMatchIndex;
+  private final SnapshotDirectory directory;
+  private final StoredLog storedLog;
+  private final Path tempFile;
+  private final long maxEntries;
+  private final ExecutorService executor =
+      Executors.newSingleThreadExecutor(
+          new ThreadFactoryBuilder().setNameFormat("pawl-snapshot").setDaemon(true).build());
+
+  /** Held while a snapshot is written or read. */
+  private final Object snapshotLock = new Object();
+
+  private volatile @Nullable SingleFileSnapshotInfo reported;
+
+  /** The index up to which explicit requests for a snapshot purge the log. */
+  private final AtomicLong requestedIndex = new AtomicLong();
+
+  /** The total size of the entries applied since a snapshot was last reported. */
+  private final AtomicLong logBytes = new AtomicLong();
+
+  private long notBefore = System.nanoTime();
+  private CompletableFuture<LogPosition> running =
+      CompletableFuture.failedFuture(new IllegalStateException("No snapshot has been started."));
+
+  public Snapshotter(
+      LogEngine.Settings settings,
+      Applier applier,
+      SnapshotDirectory directory,
+      ToLongFunction<Duration> lowestMatchIndex) {
+    this.applier = applier;
+    this.lowestMatchIndex = lowestMatchIndex;
+    this.directory = directory;
+    this.storedLog = StoredLog.of(settings.files());
+    this.tempFile = settings.files().directory().resolve(".pawl-snapshot.new");
+    this.maxEntries = settings.snapshotEvery();
+    deleteTempFile();
+  }
+
+  /**
+   * Deletes the partial snapshot left by a failure or a crash. If the disk is full, the log needs
+   * the space.
+   */
+  private void deleteTempFile() {
+    var unused = tempFile.toFile().delete();
+  }
+
+  /** Records that an entry of the given size was applied. */
+  public void onEntryApplied(int length) {
+    logBytes.addAndGet(length);
+  }
+
+  /** Returns the latest snapshot that Ratis knows of, or null if there is none. */
+  public @Nullable SingleFileSnapshotInfo reported() {
+    return reported;
+  }
+
+  private long reportedIndex() {
+    SingleFileSnapshotInfo snapshot = reported;
+    return snapshot == null ? 0 : snapshot.getIndex();
+  }
+
+  /** Reports a snapshot, unless a later one has been reported. */
+  public synchronized void report(SingleFileSnapshotInfo snapshot) {
+    if (reported == null || snapshot.getIndex() > reportedIndex()) {
+      reported = snapshot;
+      logBytes.set(0);
+    }
+  }
+
+  /**
+   * Durably stores the snapshot that has just been received, and reports it. Ratis is about to
+   * discard the log, and compares candidates with the reported snapshot while that is empty.
+   *
+   * @return the index of the snapshot
+   */
+  public long acceptReceived() throws IOException {
+    directory.publishReceived();
+    report(requireNonNull(directory.getLatestSnapshot()));
+    return reportedIndex();
+  }
+
+  /**
+   * Reports a finished snapshot once its entries may be purged. If there is none, starts one in the
+   * background when it is due.
+   *
+   * @return the index of the snapshot that this call has reported, or -1
+   */
+  public long poll(long appliedIndex) {
+    SingleFileSnapshotInfo latest = directory.getLatestSnapshot();
+    if (latest == null || latest.getIndex() <= reportedIndex()) {
+      if (isDueAt(appliedIndex) && applier.lastApplied().position().index() > 0) {
+        var unused = startIfIdle();
+      }
+    } else if (latest.getIndex() <= appliedIndex && mayPurge(latest)) {
+      report(latest);
+      return latest.getIndex();
+    }
+    return RaftLog.INVALID_LOG_INDEX;
+  }
+
+  /** Returns whether the log since the last snapshot has too many entries or bytes. */
+  public boolean isDueAt(long index) {
+    return index - reportedIndex() >= maxEntries || logBytes.get() >= logLimit();
+  }
+
+  /**
+   * Limits the log that accumulates after a snapshot, since startup reads all of it. A snapshot
+   * costs as much as it is large, so a larger one is worth a longer log.
+   */
+  private long logLimit() {
+    SingleFileSnapshotInfo snapshot = reported;
+    long snapshotBytes = snapshot == null ? 0 : snapshot.getFile().getFileSize();
+    return Longs.constrainToRange(snapshotBytes, MIN_LOG_BYTES, MAX_LOG_BYTES);
+  }
+
+  /**
+   * Returns whether the log may be purged up to a snapshot. A leader keeps the entries that a
+   * responsive follower lacks. Under write load, that follower would otherwise need another
+   * snapshot each time that it had received one. The exceptions are a requested snapshot, whose
+   * purpose is to purge, and a log that has outgrown the snapshot.
+   */
+  private boolean mayPurge(SingleFileSnapshotInfo snapshot) {
+    return lowestMatchIndex.applyAsLong(FOLLOWER_TIMEOUT) >= snapshot.getIndex()
+        || requestedIndex.get() > reportedIndex()
+        || logBytes.get() >= MAX_LOG_BYTES + snapshot.getFile().getFileSize();
+  }
+
+  /**
+   * Returns a snapshot of every entry that has been applied so far. If an older one is in progress,
+   * another follows it. Shortly after a failure, returns that failure instead.
+   */
+  public synchronized CompletableFuture<LogPosition> take() {
+    long index = applier.lastApplied().position().index();
+    if (index == 0) {
+      return CompletableFuture.failedFuture(LogError.SNAPSHOT_EMPTY.fault(""));
+    }
+    // Writing deletes all but the latest snapshot, so Ratis must not stay with an older one.
+    requestedIndex.accumulateAndGet(index, Math::max);
+    return startIfIdle()
+        .thenCompose(
+            written ->
+                written.index() < index
+                    ? startIfIdle()
+                    : CompletableFuture.completedFuture(written))
+        .thenApply(
+            written -> {
+              requestedIndex.accumulateAndGet(written.index(), Math::max);
+              return written;
+            });
+  }
+
+  /**
+   * Returns whether the reported snapshot is current, but the log has not been purged up to it, as
+   * when a restart came in between. Ratis purges only when it switches to a later snapshot, and
+   * there can be none without a later entry.
+   */
+  CompletableFuture<Boolean> needsEntryToPurge() {
+    long index = reportedIndex();
+    return applier.lastApplied().position().index() > index
+        ? CompletableFuture.completedFuture(false)
+        : CompletableFuture.supplyAsync(() -> !isPurgedUpTo(index), executor);
+  }
+
+  /**
+   * Waits until Ratis has purged the log up to a requested snapshot, and deletes the older
+   * snapshots. A follower that is still receiving one would need the latest anyway.
+   *
+   * @param requestPoll asks Ratis to call {@link #poll}. It is repeated, because Ratis may answer
+   *     with a poll that began earlier, and a poll reports nothing while the log is being replayed
+   */
+  CompletableFuture<LogPosition> purge(LogPosition snapshot, Runnable requestPoll) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          awaitPurge(snapshot.index(), requestPoll);
+          deleteReplaced();
+          return snapshot;
+        },
+        executor);
+  }
+
+  /** Ratis deletes the segments in the background, and does not report when it has finished. */
+  private void awaitPurge(long index, Runnable requestPoll) {
+    long deadline = System.nanoTime() + PURGE_TIMEOUT.toNanos();
+    while (reportedIndex() < index || !isPurgedUpTo(index)) {
+      if (executor.isShutdown() || System.nanoTime() - deadline > 0) {
+        throw LogError.LOG_NOT_PURGED.fault("The snapshot ends at entry %s.", index);
+      }
+      requestPoll.run();
+      Uninterruptibles.sleepUninterruptibly(PURGE_INTERVAL);
+    }
+  }
+
+  /** Ignores the segment that contains the entry, which may have been open during the purge. */
+  private boolean isPurgedUpTo(long index) {
+    try {
+      return !storedLog.hasSegmentBefore(index);
+    } catch (IOException e) {
+      throw LogError.LOG_FAILED.fault(e, "Cannot read %s.", storedLog.directory());
+    }
+  }
+
+  /** Deletes nothing if a newer snapshot is waiting to be reported, since Ratis still needs one. */
+  private void deleteReplaced() {
+    try {
+      if (directory.latestIndex() == reportedIndex()) {
+        directory.deleteOldSnapshots();
+      }
+    } catch (IOException e) {
+      throw LogError.LOG_FAILED.fault(e, "Cannot delete a snapshot: %s.", e.getMessage());
+    }
+  }
+
+  /** Starts a snapshot, unless one is in progress or the last one failed recently. */
+  private synchronized CompletableFuture<LogPosition> startIfIdle() {
+    if (running.isDone() && System.nanoTime() - notBefore >= 0) {
+      // A failure is recorded before the future completes, so that no snapshot starts in between.
+      running =
+          CompletableFuture.supplyAsync(this::write, executor)
+              .exceptionallyCompose(this::onFailure);
+    }
+    return running;
+  }
+
+  private synchronized CompletableFuture<LogPosition> onFailure(Throwable cause) {
+    notBefore = System.nanoTime() + RETRY_DELAY.toNanos();
+    LOG.error(
+        "Snapshot failed. No data was lost, but the log will keep growing until one succeeds.",
+        cause);
+    return CompletableFuture.failedFuture(cause);
+  }
+
+  /**
+   * Writes and publishes a snapshot on the calling thread. Before Ratis has started, it replaces an
+   * existing one at the same position.
+   */
+  public LogPosition write() {
+    synchronized (snapshotLock) {
+      try {
+        directory.deleteOldSnapshots();
+        LogPosition position = applier.writeSnapshot(tempFile);
+        directory.publish(tempFile, position);
+        return position;
+      } catch (IOException e) {
+        throw LogError.LOG_FAILED.fault(e, "Cannot write the snapshot: %s.", e.getMessage());
+      } finally {
+        deleteTempFile();
+      }
+    }
+  }
+
+  /** Replaces the state with a snapshot, after waiting for any snapshot in progress. */
+  public void read(Path snapshot) {
+    synchronized (snapshotLock) {
+      SnapshotDirectory.install(snapshot, applier);
+    }
+  }
+
+  /** Waits a limited time for a snapshot in progress to finish. */
+  @Override
+  public void close() {
+    var unused = MoreExecutors.shutdownAndAwaitTermination(executor, SHUTDOWN_TIMEOUT);
+  }
+}

@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.transport;
+
+import com.google.common.util.concurrent.RateLimiter;
+import java.net.SocketAddress;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.Comparator;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import org.apache.ratis.thirdparty.io.grpc.netty.GrpcHttp2ConnectionHandler;
+import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiator;
+import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiators;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandler;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelPipeline;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
+import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
+import org.apache.ratis.thirdparty.io.netty.util.ReferenceCountUtil;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Server-side TLS that closes a connection when data arrives after the peer's certificate has
+ * expired, and logs why handshakes fail.
+ *
+ * <p>TLS checks a certificate only during a full handshake, and an AppendEntries stream lasts for a
+ * whole term. Rejecting calls in a gRPC interceptor is not enough: Ratis would keep the connection,
+ * so the peer would never present its renewed certificate.
+ */
+public final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNegotiator {
+  private static final Logger LOG = LoggerFactory.getLogger(ExpiringTls.class);
+
+  private final InternalProtocolNegotiator.ProtocolNegotiator tls;
+  private final InstantSource clock;
+
+  /** Anyone can fail a handshake, so at most one failure per second is logged. */
+  private final RateLimiter logLimit = RateLimiter.create(1);
+
+  public ExpiringTls(SslContext context, InstantSource clock) {
+    this.tls = InternalProtocolNegotiators.serverTls(context);
+    this.clock = clock;
+  }
+
+  @Override
+  public AsciiString scheme() {
+    return tls.scheme();
+  }
+
+  @Override
+  public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
+    return new ChannelInboundHandlerAdapter() {
+      @Override
+      public void handlerAdded(ChannelHandlerContext context) {
+        context.pipeline().addAfter(context.name(), null, tls.newHandler(grpc));
+      }
+
+      /** gRPC has installed its TLS handler by the time the first bytes arrive. */
+      @Override
+      public void channelRead(ChannelHandlerContext context, Object message) {
+        ChannelPipeline pipeline = context.pipeline();
+        SslHandler sslHandler = pipeline.get(SslHandler.class);
+        pipeline.addAfter(
+            pipeline.context(sslHandler).name(), null, new ExpiryCheck(sslHandler.engine()));
+        SocketAddress peer = context.channel().remoteAddress();
+        var unused =
+            sslHandler.handshakeFuture().addListener(done -> logRefusal(peer, done.cause()));
+        pipeline.remove(this);
+        context.fireChannelRead(message);
+      }
+    };
+  }
+
+  private void logRefusal(SocketAddress peer, @Nullable Throwable failure) {
+    if (failure instanceof SSLHandshakeException && logLimit.tryAcquire()) {
+      LOG.warn("A TLS handshake from {} on the member port failed: {}", peer, failure.getMessage());
+    }
+  }
+
+  @Override
+  public void close() {
+    tls.close();
+  }
+
+  /** Sits behind the TLS handler, so the handshake is complete before it receives data. */
+  private final class ExpiryCheck extends ChannelInboundHandlerAdapter {
+    private final SSLEngine engine;
+    private @Nullable Instant expiry;
+
+    ExpiryCheck(SSLEngine engine) {
+      this.engine = engine;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+      if (expiry == null) {
+        expiry = earliestExpiry();
+      }
+      if (!clock.instant().isAfter(expiry)) {
+        context.fireChannelRead(message);
+        return;
+      }
+      ReferenceCountUtil.release(message);
+      LOG.warn(
+          "Closing the connection from {}: its certificate expired at {}. Renew it.",
+          context.channel().remoteAddress(),
+          expiry);
+      var unused = context.close();
+    }
+
+    private Instant earliestExpiry() {
+      try {
+        return Arrays.stream(engine.getSession().getPeerCertificates())
+            .map(certificate -> ((X509Certificate) certificate).getNotAfter().toInstant())
+            .min(Comparator.naturalOrder())
+            .orElseThrow();
+      } catch (SSLPeerUnverifiedException e) {
+        throw new IllegalStateException("The handshake completed without a client certificate.", e);
+      }
+    }
+  }
+}

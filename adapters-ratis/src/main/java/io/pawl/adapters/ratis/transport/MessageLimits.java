@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.transport;
+
+/** Limits what members send each other, and what waits to be sent. */
+public final class MessageLimits {
+  /** The largest entry that Ratis replicates. Appending a larger one makes the leader step down. */
+  public static final int MAX_ENTRY_BYTES = 4 << 20;
+
+  public static final int MAX_MESSAGE_BYTES = 8 << 20;
+
+  public static final int MAX_QUEUED_PROPOSALS = 4096;
+
+  private MessageLimits() {}
+}

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.transport;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.util.Timestamp;
+
+/**
+ * Replaces the channel to a peer that does not respond, which resolves its name again. If the peer
+ * has moved to another IP address, Ratis would use the old connection until TCP gives up on it,
+ * after about 15 minutes.
+ */
+public final class Reconnector {
+  /** How long a new channel gets to connect. */
+  private static final long TIMEOUT_MILLIS = 3_000;
+
+  private final GrpcServicesImpl rpc;
+  private final Map<RaftPeerId, Timestamp> replacedAt = new HashMap<>();
+
+  public Reconnector(GrpcServicesImpl rpc) {
+    this.rpc = rpc;
+  }
+
+  /**
+   * Replaces a peer's channel and fails its calls, unless it was replaced recently. Does not block.
+   */
+  public synchronized void reconnect(RaftPeerId peer) {
+    Timestamp last = replacedAt.get(peer);
+    if (last != null && last.elapsedTimeMs() < TIMEOUT_MILLIS) {
+      return;
+    }
+    replacedAt.put(peer, Timestamp.currentTime());
+    // Unless it is interrupted, Ratis waits six seconds for those calls before it cancels them.
+    boolean wasInterrupted = Thread.currentThread().isInterrupted();
+    Thread.currentThread().interrupt();
+    rpc.getProxies().resetProxy(peer);
+    if (!wasInterrupted) {
+      Thread.interrupted();
+    }
+  }
+}
