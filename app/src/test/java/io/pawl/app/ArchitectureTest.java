@@ -28,6 +28,7 @@ import io.pawl.app.features.jwt.io.NimbusJwtVerifier;
 import io.pawl.app.features.login.io.ProviderClient;
 import io.pawl.app.features.oidc.io.NimbusOidcProvider;
 import io.pawl.app.repair.DiagnosingEngine;
+import io.pawl.app.replica.Replica;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.replica.store.BatchWriter;
 import io.pawl.app.replica.store.CachedStore;
@@ -47,6 +48,7 @@ import io.pawl.domain.seal.Receipts;
 import io.pawl.domain.seal.SharedCounter;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.ReplicatedLog;
+import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.log.Snapshots;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.GuardedStore;
@@ -82,7 +84,9 @@ class ArchitectureTest {
           "identityHashCode");
 
   private static final String[] USE_CASES = {
-    "io.pawl.app..service..", "io.pawl.app.server.pipeline.."
+    "io.pawl.app..service..",
+    "io.pawl.app.replica.(clock|cluster|jobs|keys)",
+    "io.pawl.app.server.pipeline.."
   };
 
   /** Given a package name instead, ArchUnit would list the contents of every library. */
@@ -203,6 +207,21 @@ class ArchitectureTest {
           .should()
           .callMethod(Scheduler.class, "millis");
 
+  /** A proposal from anywhere else would lack the guard that rechecks its authorization. */
+  @ArchTest
+  static final ArchRule the_secret_store_proposes_only_through_a_guard =
+      noClasses()
+          .that()
+          .resideInAPackage("io.pawl.app..")
+          .and()
+          .resideOutsideOfPackages("io.pawl.app.replica..", "io.pawl.app.node..")
+          .and()
+          .doNotHaveFullyQualifiedName("io.pawl.app.server.pipeline.Execution")
+          .should()
+          .accessTargetWhere(
+              JavaAccess.Predicates.target(
+                  describe("it proposes without a guard", ArchitectureTest::proposesDirectly)));
+
   /** A route can only select an operation, so it cannot bypass the pipeline. */
   @ArchTest
   static final ArchRule routes_do_not_touch_the_state_or_the_log =
@@ -219,7 +238,9 @@ class ArchitectureTest {
                   Snapshots.class,
                   Command.class,
                   Proposal.class,
-                  ReplicatedLog.class));
+                  ReplicatedLog.class,
+                  RunningLog.class,
+                  Replica.class));
 
   @ArchTest
   static final ArchRule the_two_apis_are_independent =
@@ -330,6 +351,13 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .belongToAnyOf(CacheBuilder.class);
+
+  private static boolean proposesDirectly(AccessTarget target) {
+    JavaClass owner = target.getOwner();
+    return owner.getPackageName().equals("io.pawl.app.replica.database")
+        || (target.getName().equals("propose")
+            && (owner.isAssignableTo(ReplicatedLog.class) || owner.isEquivalentTo(Replica.class)));
+  }
 
   private static boolean createsNonceSequence(AccessTarget target) {
     return target.getName().equals(JavaConstructor.CONSTRUCTOR_NAME)

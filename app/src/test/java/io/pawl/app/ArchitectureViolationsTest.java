@@ -31,6 +31,7 @@ import io.pawl.domain.machine.TransactionViolations;
 import io.pawl.domain.seal.NonceViolations;
 import io.pawl.ports.PortViolations;
 import io.pawl.ports.log.Applier;
+import io.pawl.ports.log.RunningLog;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.stream.Stream;
@@ -62,6 +63,7 @@ public final class ArchitectureViolationsTest {
           Paper.class,
           Scissors.class,
           Applier.class,
+          RunningLog.class,
           KvFeature.class,
           ProviderClient.class,
           ValueReads.class,
@@ -94,6 +96,9 @@ public final class ArchitectureViolationsTest {
 
   static Stream<Arguments> rulesWithSeveralClauses() {
     return Stream.of(
+        arguments(
+            ArchitectureTest.the_secret_store_proposes_only_through_a_guard,
+            List.of("bypassesTheGuard", "leaksTheLog")),
         arguments(
             AllowlistRules.deterministic_code_uses_only_the_allowlist,
             methodsOf(DeterminismViolations.class)),

@@ -5,7 +5,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.server.service.cluster.BackupService;
-import io.pawl.app.server.state.restore.RestoreTable;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.LogError;
 import io.pawl.ports.peers.ClusterError;
@@ -67,10 +66,7 @@ public final class BackupSpool implements BackupService.Spool {
     current = Optional.empty();
     try {
       Files.deleteIfExists(file);
-      applier.writeBackup(
-          file,
-          RestoreTable::belongsInBackup,
-          isForOperator ? disk.get().floor() : disk.get().margin());
+      applier.writeBackup(file, isForOperator ? disk.get().floor() : disk.get().margin());
       BackupService.Backup backup =
           new BackupService.Backup(UUID.randomUUID().toString(), Files.size(file));
       current = Optional.of(backup.id());

@@ -12,14 +12,15 @@ import io.pawl.app.node.lifecycle.Lifecycle;
 import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.app.repair.Scrubber;
 import io.pawl.app.replica.Replica;
+import io.pawl.app.replica.jobs.Task;
 import io.pawl.app.replica.snapshot.SnapshotFile;
 import io.pawl.app.replica.store.CachedStore;
 import io.pawl.app.replica.store.EncryptedStore;
 import io.pawl.app.replica.store.MonitoredStore;
 import io.pawl.app.server.Server;
 import io.pawl.app.server.http.Router;
+import io.pawl.app.server.ports.Metrics;
 import io.pawl.app.server.service.cluster.CapacityCheck;
-import io.pawl.app.server.service.cluster.ClusterView;
 import io.pawl.app.server.service.cluster.InitService;
 import io.pawl.app.server.service.cluster.PeriodicSurvey;
 import io.pawl.app.server.service.cluster.StatusService;
@@ -115,20 +116,14 @@ final class RunningMember implements AutoCloseable {
     node.directory().filesOf(identity).deleteOtherStores(node.engine());
 
     Server.Platform platform =
-        new Server.Platform(
-            self,
-            node.peers(),
-            this::status,
-            capacity,
-            node::certificateProblem,
-            openSpool(),
-            init);
+        new Server.Platform(self, capacity, node::certificateProblem, openSpool(), init);
+
     server =
         closeables.add(new Server(node.build().features(), replica, node.environment(), platform));
     router = createRouter();
     closeables.add(node.scheduler().repeat(replica::maintainKeys, Replica.KEY_CHECK_INTERVAL));
     closeables.add(node.scheduler().repeat(this::clearKekCache, KEK_CACHE_INTERVAL));
-    for (Server.Task task : Iterables.concat(server.monitors(), server.jobs())) {
+    for (Task task : Iterables.concat(replica.jobs(), server.monitors(), server.jobs())) {
       closeables.add(node.scheduler().repeat(task.action(), task.interval()));
     }
     node.backups().ifPresent(this::schedule);
@@ -171,11 +166,16 @@ final class RunningMember implements AutoCloseable {
         identity.clusterId(),
         self.name(),
         isFirstMember,
-        node.kek(),
-        node.environment().entropy(),
-        node.environment().clock()::millis,
+        new Replica.Ports(
+            node.kek(),
+            node.peers(),
+            node.environment().entropy(),
+            node.scheduler(),
+            node.environment().clock()),
         node.diskSpace().floor(),
-        node.directory().version()::raiseTo);
+        node.directory().version()::raiseTo,
+        this::status,
+        () -> node.metrics().recordDecryptionFailure(Metrics.CiphertextSource.STORE));
   }
 
   private RunningLog startLog(Replica.LogContext context) {
@@ -309,15 +309,12 @@ final class RunningMember implements AutoCloseable {
 
   /** Blocks until another member has taken over as the leader, or none can. */
   void transferLeadership() {
-    var unused = server.require(ClusterView.class).transferLeadership().join();
+    var unused = replica.cluster().transferLeadership().join();
   }
 
   /** Returns a fault if this member's state has diverged from that of the others. */
   Optional<Fault> checkDivergence() {
-    return server
-        .require(ClusterView.class)
-        .compareDigests(replica.applier().applied().index())
-        .join();
+    return replica.cluster().compareDigests(replica.applier().applied().index()).join();
   }
 
   @Override
@@ -342,7 +339,7 @@ final class RunningMember implements AutoCloseable {
 
     @Override
     public void write(Path file) {
-      replica.applier().writeBackup(file, RestoreTable::belongsInBackup, marginBytes());
+      replica.applier().writeBackup(file, marginBytes());
     }
 
     @Override

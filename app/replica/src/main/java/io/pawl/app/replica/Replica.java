@@ -1,13 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.replica;
 
-import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.base.Throwables;
+import io.pawl.app.replica.clock.TrustedClock;
+import io.pawl.app.replica.cluster.ClusterView;
+import io.pawl.app.replica.jobs.Job;
+import io.pawl.app.replica.jobs.LeaderLoop;
+import io.pawl.app.replica.jobs.ResultExpiry;
+import io.pawl.app.replica.jobs.SingleFlight;
+import io.pawl.app.replica.jobs.Task;
 import io.pawl.app.replica.jobs.Threads;
 import io.pawl.app.replica.keys.KeyGenerator;
+import io.pawl.app.replica.keys.KeyLifecycle;
 import io.pawl.app.replica.keys.RaftCipher;
+import io.pawl.app.replica.keys.Reencryption;
+import io.pawl.app.replica.keys.Retirement;
+import io.pawl.app.replica.keys.RingRotation;
 import io.pawl.app.replica.keys.StorageCipher;
 import io.pawl.app.replica.keys.UnwrappedKeys;
 import io.pawl.app.replica.keys.WriterSessions;
@@ -16,15 +26,15 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.log.RequestId;
+import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.registry.RegistrySlice;
-import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Keystore;
-import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.log.Applier;
@@ -32,23 +42,31 @@ import io.pawl.ports.log.LogCipher;
 import io.pawl.ports.log.LogError;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.log.RunningLog;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Peers;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.system.Entropy;
+import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * One member of an encrypted, replicated state machine: a store, a log, and the keys that protect
- * both. It works with any catalog that has the {@link RegistrySlice}. Thread-safe.
+ * both. It works with any catalog that has the {@link RegistrySlice}. It starts no thread and never
+ * waits for another member, so a simulation can run it. Thread-safe.
+ *
+ * <p>This class is for the wiring, and has operations that are unsafe on their own. Applications
+ * use a {@code Database}.
  */
 public final class Replica implements AutoCloseable {
   /** How often to call {@link #maintainKeys}. */
@@ -56,7 +74,9 @@ public final class Replica implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
 
-  private final Entropy entropy;
+  private static final Duration JOB_INTERVAL = Duration.ofSeconds(1);
+
+  private final Ports ports;
   private final ResourceStack closeables;
   private final State stored;
   private final UnwrappedKeys keys;
@@ -65,32 +85,34 @@ public final class Replica implements AutoCloseable {
   private final RaftCipher raftCipher;
   private final RunningLog log;
   private final WriterSessions sessions;
+  private final StorageCipher cipher;
+  private final ClusterView cluster;
+  private final SingleFlight<Void> maintenance = new SingleFlight<>();
+
+  /** The ports of a process, which outlast its members. */
+  public record Ports(
+      Kek kek, Peers peers, Entropy entropy, Scheduler scheduler, TrustedClock clock) {}
 
   /**
    * What a replica needs apart from its store and its log.
    *
    * @param name under which it registers its epochs
    * @param isFirstMember whether it initializes the cluster, as opposed to joining it
-   * @param unixMillis the clock by which new keys are dated
    * @param reservedBytes the disk space that snapshots must leave free for the log
    * @param beforeUpgrade receives each higher cluster version before the store does
+   * @param status what it reports to the other members
+   * @param onDamage runs whenever a stored envelope fails authentication
    */
   public record Settings(
       Catalog catalog,
       ClusterId cluster,
       NodeName name,
       boolean isFirstMember,
-      Kek kek,
-      Entropy entropy,
-      LongSupplier unixMillis,
+      Ports ports,
       long reservedBytes,
-      Consumer<ClusterVersion> beforeUpgrade) {
-    public Settings {
-      checkArgument(
-          !catalog.slices().implementing(RegistrySlice.class).isEmpty(),
-          "The catalog has no writer registry. Add a RegistrySlice.");
-    }
-  }
+      Consumer<ClusterVersion> beforeUpgrade,
+      Supplier<MemberStatus> status,
+      Runnable onDamage) {}
 
   /**
    * What the log needs from its replica.
@@ -128,12 +150,12 @@ public final class Replica implements AutoCloseable {
       Function<LogContext, RunningLog> startLog,
       ResourceStack closeables) {
     this.closeables = closeables;
-    entropy = settings.entropy();
+    ports = settings.ports();
     stored = settings.catalog().state(store);
-    keys = closeables.add(new UnwrappedKeys(settings.kek(), new Keystore(settings.cluster())));
+    keys = closeables.add(new UnwrappedKeys(ports.kek(), new Keystore(settings.cluster())));
     Optional<KeyRing> ring = KeyTable.ring(stored);
     ring.ifPresent(keys::load);
-    generator = new KeyGenerator(settings.name(), keys, entropy, settings.unixMillis());
+    generator = new KeyGenerator(settings.name(), keys, ports.entropy(), ports.clock()::millis);
     applier =
         new StoreApplier(
             settings.catalog(),
@@ -154,7 +176,9 @@ public final class Replica implements AutoCloseable {
         closeables.add(
             startLog.apply(
                 new LogContext(applier, raftCipher, stored, bootstraps, this::notReadyReason)));
-    sessions = new WriterSessions(settings.name(), keys.keystore(), log, state(), entropy);
+    sessions = new WriterSessions(settings.name(), keys.keystore(), log, state(), ports.entropy());
+    cipher = new StorageCipher(state(), keys, sessions, settings.onDamage());
+    cluster = new ClusterView(log, log, ports.peers(), settings.status(), applier::digestAt);
   }
 
   private Optional<String> notReadyReason() {
@@ -164,26 +188,32 @@ public final class Replica implements AutoCloseable {
   }
 
   /**
-   * Proposes the initial keys if this member leads a new cluster, and {@linkplain #adoptLatestKeys
-   * adopts the latest ones}. Blocks, and must be called periodically.
+   * Proposes the initial keys if this member leads a new cluster, and from then on {@linkplain
+   * #adoptLatestKeys adopts the latest ones}. Must be called periodically.
    */
   public void maintainKeys() {
-    try {
-      proposeFirstKeys();
-      adoptLatestKeys().join();
-    } catch (RuntimeException e) {
-      Throwable cause = Throwables.getRootCause(e);
-      boolean isRoutine = cause instanceof Fault fault && fault.sentinel() == LogError.NO_LEADER;
-      if (!isRoutine) {
-        LOG.warn("Cannot start using the cluster's latest keys. The node will retry.", e);
-      }
-    }
+    var unused =
+        maintenance.run(
+            () ->
+                Threads.DIRECT
+                    .blocking(this::nextKeyStep)
+                    .thenCompose(step -> step.thenAccept(done -> {}))
+                    .whenComplete((done, failure) -> logUnlessRoutine(failure)));
   }
 
-  private void proposeFirstKeys() {
-    if (KeyTable.ring(stored).isEmpty() && log.status().role() == MemberRole.LEADER) {
-      RequestId id = entropy.requestId(stored.revision());
-      raftCipher.bootstrap().ifPresent(first -> log.propose(new Proposal(id, first)).join());
+  private CompletableFuture<?> nextKeyStep() {
+    return KeyTable.ring(stored).isEmpty() && isLeader()
+        ? raftCipher.bootstrap().map(this::proposeOwn).orElse(completedFuture(null))
+        : adoptLatestKeys();
+  }
+
+  private static void logUnlessRoutine(@Nullable Throwable failure) {
+    boolean isRoutine =
+        failure == null
+            || (Throwables.getRootCause(failure) instanceof Fault fault
+                && fault.sentinel() == LogError.NO_LEADER);
+    if (!isRoutine) {
+      LOG.warn("Cannot start using the cluster's latest keys. The node will retry.", failure);
     }
   }
 
@@ -215,38 +245,62 @@ public final class Replica implements AutoCloseable {
   }
 
   /**
-   * Encrypts under the active storage key, and returns the envelope. The first use of a key blocks,
-   * to unwrap it and to register an epoch. This member may not have applied the latest rotation, so
-   * the command that stores the envelope must check its key.
-   *
-   * @param context associated data, which is authenticated but not stored
-   * @throws Fault if the KEK or a leader is needed but unavailable
+   * Makes one attempt to append a proposal. A command that needs a higher cluster version never
+   * leaves this member, because an older release could not decode it.
    */
-  public Bytes encrypt(Bytes plaintext, Bytes context) {
-    return await(cipher(() -> {}).encrypt(plaintext, context, Threads.DIRECT));
+  public CompletableFuture<Result> propose(Proposal proposal) {
+    return StateMachine.gate(state(), proposal)
+        // The cluster has reached the minimum, even if this member has yet to apply that.
+        .filter(refusal -> proposal.since().isAfter(ClusterVersion.MINIMUM))
+        .map(CompletableFuture::completedFuture)
+        .orElseGet(() -> log.propose(proposal));
   }
 
-  /**
-   * Decrypts an envelope from this member's {@link #state}. The first use of a key may block on the
-   * KEK.
-   *
-   * @throws Fault {@code INTEGRITY} if the envelope or its context has been modified
-   */
-  public Bytes decrypt(BoundEnvelope stored) {
-    return await(cipher(() -> {}).decrypt(stored, Threads.DIRECT));
+  private CompletableFuture<Result> proposeOwn(Command command) {
+    return propose(new Proposal(ports.entropy().requestId(state().revision()), command));
   }
 
-  /** Encrypts and decrypts for callers that must not block. */
-  public StorageCipher cipher(Runnable onDamage) {
-    return new StorageCipher(state(), keys, sessions, onDamage);
+  /** Creates the jobs that expire results, rotate keys and re-encrypt. Call this once. */
+  public List<Task> jobs() {
+    return Stream.of(
+            new ResultExpiry(ports.scheduler()::nanos),
+            new RingRotation(generator),
+            new Reencryption(cipher))
+        .map(job -> onLeader(JOB_INTERVAL, job))
+        .toList();
   }
 
-  private static <T> T await(CompletableFuture<T> future) {
-    try {
-      return future.join();
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof Fault fault ? fault : e;
-    }
+  /** Returns a task that runs a job while this member is the leader. */
+  public Task onLeader(Duration interval, Job job) {
+    return new Task(
+        interval,
+        new LeaderLoop(
+                job, state(), this::isLeader, this::proposeOwn, ports.scheduler(), ports.clock())
+            ::start);
+  }
+
+  private boolean isLeader() {
+    return log.status().role() == MemberRole.LEADER;
+  }
+
+  public StorageCipher cipher() {
+    return cipher;
+  }
+
+  public ClusterView cluster() {
+    return cluster;
+  }
+
+  public KeyLifecycle keyLifecycle() {
+    return new KeyLifecycle(generator, cluster);
+  }
+
+  public Retirement retirement() {
+    return new Retirement(cluster, raftCipher::sealsUnder);
+  }
+
+  public Ports ports() {
+    return ports;
   }
 
   /** What this member has applied. Reads fail while it installs a snapshot. */

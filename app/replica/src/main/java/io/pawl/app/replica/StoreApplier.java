@@ -14,6 +14,7 @@ import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Restorer;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.registry.KeyChange;
@@ -179,10 +180,11 @@ public final class StoreApplier implements Applier {
   }
 
   /**
-   * Like {@link #writeSnapshot}, but with only the rows that a restore uses and that pass a filter.
-   * Fails rather than leave less than this disk space free.
+   * Like {@link #writeSnapshot}, but with only the rows that a restore uses. Fails rather than
+   * leave less than this disk space free.
    */
-  public void writeBackup(Path file, BiPredicate<Bytes, Bytes> filter, long freeBytes) {
+  public void writeBackup(Path file, long freeBytes) {
+    BiPredicate<Bytes, Bytes> filter = Restorer.of(stored)::belongsInBackup;
     BiPredicate<Bytes, Bytes> isIncluded =
         filter.and((key, row) -> catalog.slices().tableOf(key).map(Table::isBackedUp).orElse(true));
     OrderedBytes filtered =

@@ -3,9 +3,12 @@ package io.pawl.app.replica;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.fail;
 
+import com.google.common.base.Throwables;
 import com.google.common.reflect.Reflection;
+import io.pawl.app.replica.clock.TrustedClock;
 import io.pawl.app.replica.jobs.Threads;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -26,6 +29,7 @@ import io.pawl.ports.kek.KekError;
 import io.pawl.ports.log.LogError;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.RunningLog;
+import io.pawl.ports.peers.Peers;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.system.Entropy;
 import io.pawl.ports.testkit.InMemoryCluster;
@@ -54,6 +58,7 @@ final class ReplicaTest {
   private final Entropy entropy = new SystemEntropy();
   private final VirtualTime time = new VirtualTime();
   private final InMemoryCluster cluster = new InMemoryCluster(time, new Random(1), List.of(N1, N2));
+  private final AtomicInteger alerts = new AtomicInteger();
   private final RemoteKek secondKek = new RemoteKek();
   private final Replica first = open(N1, new InMemoryKek(1));
   private final Replica second = open(N2, secondKek);
@@ -62,14 +67,14 @@ final class ReplicaTest {
   void one_member_decrypts_what_another_encrypted_before_and_after_a_rotation() {
     bootstrap();
     BoundEnvelope old = encryptOn(first);
-    assertThat(second.decrypt(old)).isEqualTo(PLAINTEXT);
+    assertThat(decryptOn(second, old)).isEqualTo(PLAINTEXT);
 
     commit(first.generator().rotate(Purpose.STORAGE, first.state()));
     BoundEnvelope current = encryptOn(second);
 
     assertThat(current.key()).isNotEqualTo(old.key());
-    assertThat(first.decrypt(current)).isEqualTo(PLAINTEXT);
-    assertThat(first.decrypt(old)).isEqualTo(PLAINTEXT);
+    assertThat(decryptOn(first, current)).isEqualTo(PLAINTEXT);
+    assertThat(decryptOn(first, old)).isEqualTo(PLAINTEXT);
   }
 
   @Test
@@ -81,21 +86,17 @@ final class ReplicaTest {
     commit(first.generator().rotate(Purpose.STORAGE, first.state()));
     BoundEnvelope current = encryptOn(first);
 
-    assertFails(() -> second.decrypt(current), KekError.KEK_UNAVAILABLE);
-    assertThat(second.decrypt(old)).isEqualTo(PLAINTEXT);
-    assertThat(second.cipher(() -> {}).decrypt(old, Threads.DIRECT))
-        .isCompletedWithValue(PLAINTEXT);
+    assertFails(() -> decryptOn(second, current), KekError.KEK_UNAVAILABLE);
+    assertThat(decryptOn(second, old)).isEqualTo(PLAINTEXT);
   }
 
   @Test
   void an_envelope_is_bound_to_its_context() {
     bootstrap();
     BoundEnvelope moved = new BoundEnvelope("note", encryptOn(first).envelope(), Bytes.EMPTY);
-    AtomicInteger alerts = new AtomicInteger();
 
-    assertFails(() -> second.decrypt(moved), CoreError.INTEGRITY);
-    assertThat(second.cipher(alerts::incrementAndGet).decrypt(moved, Threads.DIRECT))
-        .isCompletedExceptionally();
+    assertFails(() -> decryptOn(second, moved), CoreError.INTEGRITY);
+
     assertThat(alerts).hasValue(1);
   }
 
@@ -109,7 +110,12 @@ final class ReplicaTest {
   }
 
   private static BoundEnvelope encryptOn(Replica replica) {
-    return new BoundEnvelope("note", replica.encrypt(PLAINTEXT, CONTEXT), CONTEXT);
+    return new BoundEnvelope(
+        "note", replica.cipher().encrypt(PLAINTEXT, CONTEXT, Threads.DIRECT).join(), CONTEXT);
+  }
+
+  private static Bytes decryptOn(Replica replica, BoundEnvelope stored) {
+    return replica.cipher().decrypt(stored, Threads.DIRECT).join();
   }
 
   private void bootstrap() {
@@ -129,11 +135,16 @@ final class ReplicaTest {
             new ClusterId(1, 2),
             member.name(),
             member.equals(N1),
-            kek,
-            entropy,
-            time::millis,
+            new Replica.Ports(
+                kek,
+                Reflection.newProxy(Peers.class, (proxy, method, arguments) -> fail("No peers.")),
+                entropy,
+                time,
+                new TrustedClock(time)),
             0,
-            version -> {});
+            version -> {},
+            () -> fail("No status."),
+            alerts::incrementAndGet);
     return Replica.open(
         settings,
         new InMemoryStore(),
@@ -153,7 +164,7 @@ final class ReplicaTest {
   }
 
   private static void assertFails(ThrowingCallable call, Sentinel expected) {
-    assertThatThrownBy(call)
+    assertThat(Throwables.getRootCause(catchThrowable(call)))
         .isInstanceOfSatisfying(
             Fault.class, fault -> assertThat(fault.sentinel()).isEqualTo(expected));
   }

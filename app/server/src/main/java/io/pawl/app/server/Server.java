@@ -6,6 +6,10 @@ import static com.google.common.base.Preconditions.checkState;
 import com.google.common.collect.ClassToInstanceMap;
 import com.google.common.collect.MutableClassToInstanceMap;
 import io.pawl.app.replica.Replica;
+import io.pawl.app.replica.cluster.ClusterView;
+import io.pawl.app.replica.jobs.Job;
+import io.pawl.app.replica.jobs.SingleFlight;
+import io.pawl.app.replica.jobs.Task;
 import io.pawl.app.replica.keys.StorageCipher;
 import io.pawl.app.server.http.Routes;
 import io.pawl.app.server.http.v1.AccessRoutes;
@@ -21,31 +25,21 @@ import io.pawl.app.server.http.vault.TokenRoutes;
 import io.pawl.app.server.http.vault.VaultApi;
 import io.pawl.app.server.pipeline.Environment;
 import io.pawl.app.server.pipeline.Pipeline;
-import io.pawl.app.server.ports.Metrics.CiphertextSource;
+import io.pawl.app.server.ports.Metrics;
+import io.pawl.app.server.service.Sweeper;
 import io.pawl.app.server.service.access.AccessService;
 import io.pawl.app.server.service.access.MountService;
 import io.pawl.app.server.service.access.PolicyService;
 import io.pawl.app.server.service.access.TokenService;
-import io.pawl.app.server.service.background.Job;
-import io.pawl.app.server.service.background.LeaderLoop;
-import io.pawl.app.server.service.background.Reencryption;
-import io.pawl.app.server.service.background.ResultExpiry;
-import io.pawl.app.server.service.background.RingRotation;
-import io.pawl.app.server.service.background.Sweeper;
 import io.pawl.app.server.service.cluster.BackupService;
 import io.pawl.app.server.service.cluster.CapacityCheck;
 import io.pawl.app.server.service.cluster.ClockMonitor;
-import io.pawl.app.server.service.cluster.ClusterView;
-import io.pawl.app.server.service.cluster.CompactionService;
+import io.pawl.app.server.service.cluster.ClusterService;
 import io.pawl.app.server.service.cluster.InitService;
-import io.pawl.app.server.service.cluster.MembershipService;
 import io.pawl.app.server.service.cluster.PeriodicSurvey;
-import io.pawl.app.server.service.cluster.SingleFlight;
 import io.pawl.app.server.service.cluster.StatusService;
-import io.pawl.app.server.service.cluster.UpgradeService;
 import io.pawl.app.server.service.keys.KeyMetrics;
 import io.pawl.app.server.service.keys.KeyService;
-import io.pawl.app.server.service.keys.RetirementService;
 import io.pawl.app.server.service.keys.WriterService;
 import io.pawl.app.server.service.restore.RestoreJob;
 import io.pawl.app.server.service.restore.RestoreService;
@@ -57,11 +51,12 @@ import io.pawl.app.server.state.restore.RestoreSlice;
 import io.pawl.app.server.state.succession.SuccessionSlice;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Slice;
+import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.ports.log.Member;
-import io.pawl.ports.peers.MemberStatus;
-import io.pawl.ports.peers.Peers;
 import io.pawl.ports.support.ResourceStack;
+import io.pawl.ports.system.Entropy;
+import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +74,7 @@ public final class Server implements Host, AutoCloseable {
 
   private final Replica replica;
   private final Environment environment;
-  private final StorageCipher cipher;
+
   private final Pipeline pipeline;
   private final Routes vaultRoutes = VaultApi.ofMember();
   private final Routes nativeRoutes = NativeApi.ofMember();
@@ -96,15 +91,10 @@ public final class Server implements Host, AutoCloseable {
    */
   public record Platform(
       Member self,
-      Peers peers,
-      Supplier<MemberStatus> status,
       CapacityCheck capacity,
       Supplier<Optional<String>> certificateProblem,
       BackupService.Spool backups,
       InitService init) {}
-
-  /** Work that the caller must run periodically. */
-  public record Task(Duration interval, Runnable action) {}
 
   /** The state machine of a server with these features. */
   public static Catalog catalogOf(List<Feature> features) {
@@ -124,19 +114,14 @@ public final class Server implements Host, AutoCloseable {
    */
   public Server(List<Feature> features, Replica replica, Environment node, Platform platform) {
     this.replica = replica;
-    this.environment = node.with(replica.log(), replica.state());
-    this.cipher =
-        replica.cipher(() -> environment.metrics().recordDecryptionFailure(CiphertextSource.STORE));
+    this.environment = node.with(replica);
     this.pipeline = new Pipeline(environment);
-    ClusterView cluster =
-        provide(
-            ClusterView.class,
-            new ClusterView(
-                replica.log(), platform.peers(), platform.status(), replica.applier()::digestAt));
+    ClusterView cluster = replica.cluster();
     installCluster(cluster, platform);
     installMonitors(cluster, platform);
     installAccess();
-    installKeys(cluster);
+    new KeyRoutes(new KeyService(replica.keyLifecycle(), replica.retirement()), new WriterService())
+        .addTo(nativeRoutes);
     installRestores(cluster);
     try {
       features.forEach(feature -> feature.install(this));
@@ -150,6 +135,7 @@ public final class Server implements Host, AutoCloseable {
     // Use the stored state, because probes must respond while a snapshot is being installed.
     StatusService status =
         new StatusService(
+            replica.log(),
             cluster,
             new SingleFlight<>(),
             replica.storedState(),
@@ -160,16 +146,13 @@ public final class Server implements Host, AutoCloseable {
             new KeyMetrics(replica.storedState(), replica.sessions())::samples,
             environment.metrics());
     provide(StatusService.class, status);
-    new SysRoutes(status, platform.peers()::url).addTo(vaultRoutes);
+    new SysRoutes(status, cluster.peers()::url).addTo(vaultRoutes);
     new ClusterRoutes(
             status,
-            new MembershipService(replica.keys().keystore().cluster(), replica.log()),
-            new CompactionService(cluster),
-            new UpgradeService(cluster),
+            new ClusterService(cluster),
             new BackupService(replica.log(), platform.backups()))
         .addTo(nativeRoutes);
     new InitRoutes(platform.init()).addTo(nativeRoutes);
-    onLeader(JOB_INTERVAL, new ResultExpiry(environment.scheduler()::nanos));
   }
 
   private void installMonitors(ClusterView cluster, Platform platform) {
@@ -194,18 +177,9 @@ public final class Server implements Host, AutoCloseable {
     onLeader(JOB_INTERVAL, new Sweeper());
   }
 
-  private void installKeys(ClusterView cluster) {
-    new KeyRoutes(
-            provide(KeyService.class, new KeyService(replica.generator(), cluster)),
-            new RetirementService(cluster, replica.raftCipher()::sealsUnder),
-            new WriterService())
-        .addTo(nativeRoutes);
-    onLeader(JOB_INTERVAL, new RingRotation(replica.generator()));
-    onLeader(JOB_INTERVAL, new Reencryption(cipher));
-  }
-
   private void installRestores(ClusterView cluster) {
-    RestoreService restores = closeables.add(new RestoreService(cluster, cipher));
+    RestoreService restores =
+        closeables.add(new RestoreService(cluster, this::readBarrier, replica.cipher()));
     new RestoreRoutes(restores).addTo(nativeRoutes);
     monitors.add(new Task(JOB_INTERVAL, () -> restores.releaseEndedUpload(replica.storedState())));
     onLeader(JOB_INTERVAL, new RestoreJob(environment.scheduler()::nanos));
@@ -226,13 +200,33 @@ public final class Server implements Host, AutoCloseable {
   }
 
   @Override
-  public Environment environment() {
-    return environment;
+  public State state() {
+    return replica.state();
+  }
+
+  @Override
+  public CompletableFuture<Boolean> readBarrier() {
+    return replica.log().readBarrier();
+  }
+
+  @Override
+  public Scheduler scheduler() {
+    return environment.scheduler();
+  }
+
+  @Override
+  public Entropy entropy() {
+    return environment.entropy();
+  }
+
+  @Override
+  public Metrics metrics() {
+    return environment.metrics();
   }
 
   @Override
   public StorageCipher storageCipher() {
-    return cipher;
+    return replica.cipher();
   }
 
   @Override
@@ -252,7 +246,7 @@ public final class Server implements Host, AutoCloseable {
 
   @Override
   public void onLeader(Duration interval, Job job) {
-    jobs.add(new Task(interval, new LeaderLoop(job, environment)::start));
+    jobs.add(replica.onLeader(interval, job));
   }
 
   @Override

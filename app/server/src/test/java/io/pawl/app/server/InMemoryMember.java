@@ -5,6 +5,9 @@ import com.google.common.reflect.Reflection;
 import io.pawl.app.replica.Replica;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.replica.TestStates;
+import io.pawl.app.replica.clock.ClockComparison;
+import io.pawl.app.replica.clock.TrustedClock;
+import io.pawl.app.replica.jobs.Task;
 import io.pawl.app.server.pipeline.Authenticator;
 import io.pawl.app.server.pipeline.Caller;
 import io.pawl.app.server.pipeline.Environment;
@@ -14,8 +17,6 @@ import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.pipeline.Outcome;
 import io.pawl.app.server.pipeline.Pipeline;
 import io.pawl.app.server.pipeline.Request;
-import io.pawl.app.server.pipeline.clock.ClockComparison;
-import io.pawl.app.server.pipeline.clock.TrustedClock;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.app.server.ports.Metrics;
 import io.pawl.app.server.service.access.AccessService;
@@ -53,6 +54,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The production {@link Replica} and {@link Server} with a list of features, on ports in memory.
@@ -63,6 +65,7 @@ public final class InMemoryMember {
 
   public final Replica replica;
   public final Server server;
+  public final List<Task> jobs;
   public final KeyService keys;
   public final TokenService tokens;
   public final AccessService access = new AccessService();
@@ -88,11 +91,11 @@ public final class InMemoryMember {
             CLUSTER,
             self.name(),
             false,
-            new InMemoryKek(1),
-            entropy,
-            clock::millis,
+            new Replica.Ports(new InMemoryKek(1), unreachablePeers(), entropy, scheduler, clock),
             0,
-            version -> {});
+            version -> {},
+            () -> status(self),
+            () -> {});
     replica = Replica.open(settings, store, context -> startLog.apply(context.applier()));
     applier = replica.applier();
     Environment node =
@@ -112,17 +115,16 @@ public final class InMemoryMember {
     Server.Platform platform =
         new Server.Platform(
             self,
-            unreachablePeers(),
-            () -> status(self, replica.log()),
             new CapacityCheck(
                 self.node(), () -> new DiskSpace(Long.MAX_VALUE, 0), () -> RowCount.of(0, 1, 0)),
             Optional::empty,
             unavailable(BackupService.Spool.class),
             new InitService(unavailable(InitService.Initializer.class)));
     server = new Server(features, replica, node, platform);
-    keys = server.require(KeyService.class);
+    keys = new KeyService(replica.keyLifecycle(), replica.retirement());
+    jobs = Stream.concat(replica.jobs().stream(), server.jobs().stream()).toList();
     tokens = server.require(TokenService.class);
-    environment = server.environment();
+    environment = node.with(replica);
     pipeline = server.pipeline();
   }
 
@@ -135,7 +137,8 @@ public final class InMemoryMember {
         });
   }
 
-  private MemberStatus status(Member self, RunningLog log) {
+  private MemberStatus status(Member self) {
+    RunningLog log = replica.log();
     return new MemberStatus(
         self,
         CLUSTER,

@@ -3,16 +3,19 @@ package io.pawl.app.server.service;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import io.pawl.app.replica.Replica;
 import io.pawl.app.server.ports.AuditLog;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.app.server.state.policy.Acl;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.Principal;
+import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.system.Scheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Function;
 import org.bouncycastle.asn1.x500.X500Name;
 
 /**
@@ -45,5 +48,13 @@ public final class UseCaseViolations {
 
   boolean evaluatesPolicies(Acl acl) {
     return acl.permits("sys/mounts", Capability.READ);
+  }
+
+  static Object bypassesTheGuard(Replica replica, Proposal proposal) {
+    return replica.propose(proposal);
+  }
+
+  static Function<Proposal, ?> leaksTheLog(Replica replica) {
+    return replica.log()::propose;
   }
 }

@@ -19,8 +19,7 @@ public final class AppRoleFeature implements Feature {
 
   @Override
   public void install(Host host) {
-    AppRoleService appRoles =
-        new AppRoleService(host.require(LoginService.class), host.environment().entropy());
+    AppRoleService appRoles = new AppRoleService(host.require(LoginService.class), host.entropy());
     new AppRoleRoutes(appRoles).addTo(host.vaultRoutes());
   }
 }

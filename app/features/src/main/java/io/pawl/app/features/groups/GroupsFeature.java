@@ -18,7 +18,7 @@ public final class GroupsFeature implements Feature {
 
   @Override
   public void install(Host host) {
-    GroupService groups = new GroupService(host.environment().entropy());
+    GroupService groups = new GroupService(host.entropy());
     new GroupRoutes(groups, new AliasService(groups)).addTo(host.vaultRoutes());
   }
 }

@@ -9,7 +9,6 @@ import io.pawl.app.features.kv.service.ValueGrants;
 import io.pawl.app.features.kv.service.ValueReads;
 import io.pawl.app.features.kv.service.ValueWrites;
 import io.pawl.app.features.kv.state.KvSlice;
-import io.pawl.app.server.pipeline.Environment;
 import io.pawl.app.server.spi.Feature;
 import io.pawl.app.server.spi.Host;
 import io.pawl.domain.machine.Slice;
@@ -24,13 +23,9 @@ public final class KvFeature implements Feature {
 
   @Override
   public void install(Host host) {
-    Environment environment = host.environment();
+
     ChangeHub changes =
-        new ChangeHub(
-            environment.state(),
-            host::nextCommit,
-            environment.log().orElseThrow(),
-            environment.scheduler());
+        new ChangeHub(host.state(), host::nextCommit, host::readBarrier, host.scheduler());
     ValueReads reads =
         host.provide(ValueReads.class, new ValueReads(host.storageCipher(), changes));
     ValueWrites writes =

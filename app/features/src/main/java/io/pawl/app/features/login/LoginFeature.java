@@ -26,7 +26,7 @@ public final class LoginFeature implements Feature {
   public void install(Host host) {
     host.provide(
         LoginService.class,
-        new LoginService(host.require(TokenService.class), host.environment().scheduler()::nanos));
+        new LoginService(host.require(TokenService.class), host.scheduler()::nanos));
     host.provide(ConfigSecrets.class, new ConfigSecrets(host.require(ValueReads.class)));
     // Use a separate pool, because anonymous clients can keep these threads busy.
     ExecutorService threads =

@@ -36,7 +36,7 @@ public final class OidcFeature implements Feature {
             host.require(ConfigSecrets.class),
             provider,
             new RedemptionLimiter(),
-            host.environment().entropy());
+            host.entropy());
     new OidcRoutes(login).addTo(host.vaultRoutes());
   }
 }

@@ -24,11 +24,10 @@ public final class TransitFeature implements Feature {
 
   @Override
   public void install(Host host) {
-    Entropy entropy = host.environment().entropy();
+    Entropy entropy = host.entropy();
     TransitCipher cipher =
         host.provide(
-            TransitCipher.class,
-            new TransitCipher(host.storageCipher(), entropy, host.environment().metrics()));
+            TransitCipher.class, new TransitCipher(host.storageCipher(), entropy, host.metrics()));
     new TransitKeyRoutes(new TransitKeyService(cipher)).addTo(host.vaultRoutes());
     new TransitRoutes(new TransitService(cipher, entropy)).addTo(host.vaultRoutes());
     host.onLeader(Duration.ofMinutes(1), new TransitRotation(host.storageCipher(), cipher));

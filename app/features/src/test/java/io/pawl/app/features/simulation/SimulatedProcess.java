@@ -3,8 +3,8 @@ package io.pawl.app.features.simulation;
 
 import io.pawl.app.features.TestFeatures;
 import io.pawl.app.replica.Replica;
+import io.pawl.app.replica.jobs.Task;
 import io.pawl.app.server.InMemoryMember;
-import io.pawl.app.server.Server;
 import io.pawl.app.server.pipeline.Caller;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.pipeline.Outcome;
@@ -57,11 +57,11 @@ final class SimulatedProcess implements Scheduler, Entropy {
             this,
             this);
     log = (InMemoryLog) member.replica.log();
-    member.server.jobs().forEach(this::repeat);
-    repeat(new Server.Task(Replica.KEY_CHECK_INTERVAL, member.replica::adoptLatestKeys));
+    member.jobs.forEach(this::repeat);
+    repeat(new Task(Replica.KEY_CHECK_INTERVAL, member.replica::adoptLatestKeys));
   }
 
-  private void repeat(Server.Task task) {
+  private void repeat(Task task) {
     Runnable runAndRepeat =
         () -> {
           task.action().run();

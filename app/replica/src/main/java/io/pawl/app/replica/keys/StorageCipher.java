@@ -3,7 +3,6 @@ package io.pawl.app.replica.keys;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.pawl.app.replica.Replica;
 import io.pawl.app.replica.jobs.Threads;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -19,8 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Encrypts what slices store, under this member's own registered epoch, and decrypts it. This is
- * the asynchronous form of {@link Replica#encrypt} and {@link Replica#decrypt}. Thread-safe.
+ * Encrypts what slices store, under this member's own registered epoch, and decrypts it.
+ * Thread-safe.
  *
  * @param onDamage runs whenever an envelope fails authentication
  */

@@ -3,7 +3,7 @@ package io.pawl.app.server.pipeline;
 
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.protocol.error.RequestError;
-import io.pawl.app.server.pipeline.clock.ClockReading;
+import io.pawl.app.replica.clock.ClockReading;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.Principal;
 import io.pawl.app.server.state.token.Token;

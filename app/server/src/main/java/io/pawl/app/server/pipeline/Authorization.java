@@ -3,7 +3,7 @@ package io.pawl.app.server.pipeline;
 
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.protocol.error.RequestError;
-import io.pawl.app.server.pipeline.clock.ClockReading;
+import io.pawl.app.replica.clock.ClockReading;
 import io.pawl.app.server.state.access.AccessGuard;
 import io.pawl.app.server.state.access.Premise;
 import io.pawl.app.server.state.policy.Acl;

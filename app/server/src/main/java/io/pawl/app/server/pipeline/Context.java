@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.pipeline;
 
+import io.pawl.app.replica.clock.ClockReading;
+import io.pawl.app.replica.jobs.Proposer;
 import io.pawl.app.replica.jobs.Threads;
-import io.pawl.app.server.pipeline.clock.ClockReading;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.app.server.state.access.Premise;
 import io.pawl.app.server.state.mount.Mount;
@@ -188,12 +189,12 @@ public abstract class Context implements Threads {
   }
 
   /** The context of a write whose intent has been audited. */
-  public static final class Write extends Read {
+  public static final class Write extends Read implements Proposer {
     Write(Execution execution) {
       super(execution);
     }
 
-    /** Proposes a command. However often the request is retried, it takes effect at most once. */
+    @Override
     public CompletableFuture<Result> propose(Command command) {
       return execution.propose(command, 0);
     }
@@ -202,6 +203,7 @@ public abstract class Context implements Threads {
      * Waits until this member has applied every acknowledged write, then authorizes the request
      * again. Fails with {@code NO_LEADER} if that takes too long.
      */
+    @Override
     public CompletableFuture<Void> barrier() {
       return execution.barrier();
     }

@@ -5,8 +5,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.protocol.error.RequestError;
+import io.pawl.app.replica.clock.ClockReading;
 import io.pawl.app.server.pipeline.OperationSpec.Trait;
-import io.pawl.app.server.pipeline.clock.ClockReading;
 import io.pawl.app.server.state.restore.RestoreTable;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.RequestId;
@@ -16,7 +16,6 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.ports.log.LogError;
-import io.pawl.ports.log.ReplicatedLog;
 import io.pawl.ports.peers.ClusterError;
 import java.time.Duration;
 import java.util.Optional;
@@ -132,7 +131,7 @@ final class Execution {
   }
 
   CompletableFuture<Void> barrier() {
-    if (environment.log().isEmpty()) {
+    if (environment.replica().isEmpty()) {
       throw ClusterError.NOT_INITIALIZED.fault("This node cannot verify tokens yet.");
     }
     return catchUp()
@@ -193,7 +192,7 @@ final class Execution {
   }
 
   private boolean isLocal() {
-    return operation.is(Trait.LOCAL) || environment.log().isEmpty();
+    return operation.is(Trait.LOCAL) || environment.replica().isEmpty();
   }
 
   private void requireRouted(State state) {
@@ -245,12 +244,15 @@ final class Execution {
     // The state machine refuses an id from before a restore, but this one may be from after it.
     requireNoRestoreSinceStart();
     return inTurn(
-        queues.proposals(), Queues.weight(request, proposal), () -> environment.propose(proposal));
+        queues.proposals(),
+        Queues.weight(request, proposal),
+        () -> environment.replica().orElseThrow().propose(proposal));
   }
 
   /** Passes a read barrier. Completes with false if there is no quorum. */
   CompletableFuture<Boolean> catchUp() {
-    return resume(environment.log().map(ReplicatedLog::readBarrier).orElse(completedFuture(false)))
+    return resume(
+            environment.replica().map(it -> it.log().readBarrier()).orElse(completedFuture(false)))
         .thenApply(
             isCurrent -> {
               attempts.observeBarrier(isCurrent);

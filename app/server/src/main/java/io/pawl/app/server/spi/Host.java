@@ -3,17 +3,33 @@ package io.pawl.app.server.spi;
 
 import static com.google.common.base.Preconditions.checkState;
 
+import io.pawl.app.replica.jobs.Job;
 import io.pawl.app.replica.keys.StorageCipher;
 import io.pawl.app.server.http.Routes;
-import io.pawl.app.server.pipeline.Environment;
-import io.pawl.app.server.service.background.Job;
+import io.pawl.app.server.ports.Metrics;
+import io.pawl.domain.machine.State;
+import io.pawl.ports.system.Entropy;
+import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** What a starting member offers to its features. Not thread-safe. */
+/**
+ * What a starting member offers to its features. The log is not among it: a use case proposes only
+ * through its {@code Context}, which adds the guard. Not thread-safe.
+ */
 public interface Host {
-  Environment environment();
+  /** What this member has applied. */
+  State state();
+
+  /** Completes with whether this member has caught up with a quorum. Thread-safe. */
+  CompletableFuture<Boolean> readBarrier();
+
+  Scheduler scheduler();
+
+  Entropy entropy();
+
+  Metrics metrics();
 
   StorageCipher storageCipher();
 

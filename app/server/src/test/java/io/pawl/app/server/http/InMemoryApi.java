@@ -12,10 +12,10 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.pawl.app.protocol.json.Json;
 import io.pawl.app.replica.StoreApplier;
+import io.pawl.app.replica.clock.ClockComparison;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.pipeline.Account;
 import io.pawl.app.server.pipeline.Caller;
-import io.pawl.app.server.pipeline.clock.ClockComparison;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.app.server.spi.Feature;
 import io.pawl.app.server.state.policy.Rule;
@@ -349,7 +349,7 @@ public final class InMemoryApi {
   /** Returns as soon as the jobs have been started. */
   public void startJobs() {
     advance(Duration.ofSeconds(1));
-    nodes.forEach(node -> node.member().server.jobs().forEach(job -> job.action().run()));
+    nodes.forEach(node -> node.member().jobs.forEach(job -> job.action().run()));
   }
 
   /** Runs the jobs on all members at once, as if each believed that it is the leader. */

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.protocol.json.Json;
 import io.pawl.app.server.http.InMemoryApi.Reply;
-import io.pawl.app.server.state.restore.RestoreTable;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,7 +36,7 @@ public final class InMemoryRestore {
   public static Bytes backUp(InMemoryApi api) {
     return withTemporaryFile(
         file -> {
-          api.currentApplier().writeBackup(file, RestoreTable::belongsInBackup, 0);
+          api.currentApplier().writeBackup(file, 0);
           return Bytes.wrap(Files.readAllBytes(file));
         });
   }

@@ -21,7 +21,7 @@ import io.pawl.app.server.pipeline.MemoryBudget.Lease;
 import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.app.server.service.access.TokenListing;
 import io.pawl.app.server.service.access.TokenRef;
-import io.pawl.app.server.service.cluster.MembershipService;
+import io.pawl.app.server.service.cluster.ClusterService;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.Permission;
@@ -31,6 +31,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.State;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.LogError;
@@ -146,8 +147,7 @@ final class PipelineTest {
         Operation.localRead(
             "probe", permission, context -> CompletableFuture.completedFuture("served"));
     return follower.await(
-        new Pipeline(
-                member.environment.with(follower, Server.catalogOf(List.of()).state(unreadable)))
+        new Pipeline(readingFrom(Server.catalogOf(List.of()).state(unreadable)))
             .run(request, mounts -> probe));
   }
 
@@ -275,8 +275,7 @@ final class PipelineTest {
 
   @Test
   void an_interrupted_member_removal_is_an_unknown_outcome() {
-    Operation<Long> removal =
-        new MembershipService(InMemoryMember.CLUSTER, follower).remove("n2-1");
+    Operation<Long> removal = new ClusterService(member.replica.cluster()).remove("n2-1");
 
     assertFails(follower.run(InMemoryMember.OPERATOR, removal), CoreError.OUTCOME_UNKNOWN);
   }
@@ -376,5 +375,18 @@ final class PipelineTest {
 
   private List<String> outcomes() {
     return member.auditLog.stream().map(AuditRecord::outcome).toList();
+  }
+
+  private Environment readingFrom(State state) {
+    Environment usual = member.environment;
+    return new Environment(
+        usual.replica(),
+        state,
+        usual.authenticator(),
+        usual.auditLog(),
+        usual.metrics(),
+        usual.scheduler(),
+        usual.clock(),
+        usual.entropy());
   }
 }

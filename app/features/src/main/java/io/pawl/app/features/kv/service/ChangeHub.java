@@ -8,7 +8,6 @@ import io.pawl.app.features.kv.service.ChangeCache.Segment;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.domain.machine.State;
 import io.pawl.ports.log.LogError;
-import io.pawl.ports.log.ReplicatedLog;
 import io.pawl.ports.support.AsyncSemaphore;
 import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
@@ -32,7 +31,7 @@ public final class ChangeHub {
 
   private final State state;
   private final Supplier<CompletableFuture<?>> nextCommit;
-  private final ReplicatedLog log;
+  private final Supplier<CompletableFuture<Boolean>> readBarrier;
   private final Scheduler scheduler;
   private final ChangeCache cache;
 
@@ -55,11 +54,11 @@ public final class ChangeHub {
   public ChangeHub(
       State state,
       Supplier<CompletableFuture<?>> nextCommit,
-      ReplicatedLog log,
+      Supplier<CompletableFuture<Boolean>> readBarrier,
       Scheduler scheduler) {
     this.state = state;
     this.nextCommit = nextCommit;
-    this.log = log;
+    this.readBarrier = readBarrier;
     this.scheduler = scheduler;
     this.cache = new ChangeCache(state);
   }
@@ -184,7 +183,7 @@ public final class ChangeHub {
     var unused =
         scheduler
             .after(TICK)
-            .thenCompose(elapsed -> log.readBarrier())
+            .thenCompose(elapsed -> readBarrier.get())
             .whenComplete((hasQuorum, failure) -> continueTicking(failure == null && hasQuorum));
   }
 

@@ -11,10 +11,8 @@ import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.cluster.BackupService;
-import io.pawl.app.server.service.cluster.CompactionService;
-import io.pawl.app.server.service.cluster.MembershipService;
+import io.pawl.app.server.service.cluster.ClusterService;
 import io.pawl.app.server.service.cluster.StatusService;
-import io.pawl.app.server.service.cluster.UpgradeService;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Member;
@@ -22,12 +20,7 @@ import io.pawl.ports.peers.Report;
 import java.util.List;
 
 /** Probes, status, members and backups. */
-public record ClusterRoutes(
-    StatusService status,
-    MembershipService membership,
-    CompactionService compaction,
-    UpgradeService upgrades,
-    BackupService backups) {
+public record ClusterRoutes(StatusService status, ClusterService cluster, BackupService backups) {
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
 
   public void addTo(Routes routes) {
@@ -47,13 +40,12 @@ public record ClusterRoutes(
 
     routes.get("/v1/members", call -> status.members().map(ClusterRoutes::members));
     routes.post("/v1/members", this::join);
-    routes.delete(
-        "/v1/members/*", call -> membership.remove(memberId(call)).map(Response::revision));
+    routes.delete("/v1/members/*", call -> cluster.remove(memberId(call)).map(Response::revision));
 
     routes.post(
         "/v1/cluster/upgrade",
         call ->
-            upgrades
+            cluster
                 .upgrade()
                 .map(
                     it ->
@@ -62,12 +54,12 @@ public record ClusterRoutes(
     routes.post(
         "/v1/compaction?member",
         call ->
-            compaction
+            cluster
                 .compactLocally(call.parameter("member").orElseThrow())
                 .map(name -> Response.json(new MemberApi.Compacted(List.of(name)))));
     routes.post(
         "/v1/compaction",
-        call -> compaction.compactAll().map(MemberApi.Compacted::new).map(Response::json));
+        call -> cluster.compactAll().map(MemberApi.Compacted::new).map(Response::json));
     routes.post(
         "/v1/backup",
         call ->
@@ -108,7 +100,7 @@ public record ClusterRoutes(
 
   private Operation<Response> join(Call call) {
     MemberApi.JoinRequest node = call.json(MemberApi.JoinRequest.class);
-    return membership
+    return cluster
         .join(
             new Member(node.id(), node.listen(), node.address()),
             node.cluster(),

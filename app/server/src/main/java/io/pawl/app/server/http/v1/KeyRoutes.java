@@ -7,12 +7,12 @@ import com.google.common.collect.Lists;
 import io.pawl.app.api.KeyApi;
 import io.pawl.app.protocol.MemberApi;
 import io.pawl.app.protocol.json.Json;
+import io.pawl.app.replica.keys.KeyLifecycle;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.keys.KeyService;
-import io.pawl.app.server.service.keys.RetirementService;
 import io.pawl.app.server.service.keys.WriterService;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
@@ -36,7 +36,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /** {@code /v1/keys} and {@code /v1/writers}. */
-public record KeyRoutes(KeyService keys, RetirementService retirement, WriterService writers) {
+public record KeyRoutes(KeyService keys, WriterService writers) {
 
   public void addTo(Routes routes) {
     routes.get("/v1/keys", call -> keys.list().map(KeyRoutes::keyList));
@@ -60,12 +60,11 @@ public record KeyRoutes(KeyService keys, RetirementService retirement, WriterSer
             keys.scheduleRotation(
                     Duration.ofSeconds(call.json(KeyApi.Schedule.class).periodSeconds()))
                 .map(Response::done));
-    routes.post("/v1/keys/retire", call -> retirement.retire(keyId(call)).map(Response::done));
+    routes.post("/v1/keys/retire", call -> keys.retire(keyId(call)).map(Response::done));
     routes.get(
         "/v1/keys/needed",
         call ->
-            retirement
-                .isNeededBy(call.parameter("member").orElse(""), keyId(call))
+            keys.isNeededBy(call.parameter("member").orElse(""), keyId(call))
                 .map(needed -> Response.json(new MemberApi.Needed(needed))));
 
     routes.get("/v1/writers", this::listWriters);
@@ -115,7 +114,7 @@ public record KeyRoutes(KeyService keys, RetirementService retirement, WriterSer
     return new DekId(id.get());
   }
 
-  private static Response keyList(KeyService.Listing listing) {
+  private static Response keyList(KeyLifecycle.Listing listing) {
     return Response.json(
         new KeyApi.KeyList(
             listing.cluster().toString(),
@@ -127,7 +126,7 @@ public record KeyRoutes(KeyService keys, RetirementService retirement, WriterSer
     return Response.json(new MemberApi.Ring(ring.map(KeyRingCodec::encode)));
   }
 
-  private static KeyApi.Key key(KeyService.KeyUsage usage) {
+  private static KeyApi.Key key(KeyLifecycle.KeyUsage usage) {
     RingKey key = usage.key();
     return new KeyApi.Key(
         key.id().value(),

@@ -2,13 +2,13 @@
 package io.pawl.app.server.service.cluster;
 
 import com.google.common.primitives.Longs;
-import io.pawl.app.server.state.Rules;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Guard;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Restorer;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.registry.KeyTable;
@@ -155,11 +155,12 @@ public final class CapacityCheck {
     };
   }
 
-  /** A restore can free many rows between two surveys. Its last step changes the rules. */
+  /** A restore can free many rows between two surveys. */
   private boolean mayPrecedeRestore(Shortage shortage, State state) {
     return shortage.error() == StoreError.ROW_LIMIT_REACHED
         && shortages.values().stream()
-            .anyMatch(it -> it.shortage().equals(shortage) && it.revision() < Rules.version(state));
+            .filter(it -> it.shortage().equals(shortage))
+            .anyMatch(it -> Restorer.of(state).mayHaveFinishedSince(it.revision(), state));
   }
 
   /** Admits a proposal if it has an effect after those in flight. Otherwise, asks for a retry. */

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.service.cluster;
 
-import io.pawl.app.server.pipeline.clock.ClockComparison;
-import io.pawl.app.server.pipeline.clock.TrustedClock;
+import io.pawl.app.replica.clock.ClockComparison;
+import io.pawl.app.replica.clock.TrustedClock;
+import io.pawl.app.replica.cluster.ClusterView;
+import io.pawl.app.replica.jobs.SingleFlight;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Report;

@@ -3,6 +3,7 @@ package io.pawl.app.server.service.cluster;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.pawl.app.replica.jobs.SingleFlight;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.fault.Fault;

@@ -3,6 +3,8 @@ package io.pawl.app.server.service.cluster;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.pawl.app.replica.cluster.ClusterView;
+import io.pawl.app.replica.jobs.SingleFlight;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.ports.AuditLog;
@@ -31,6 +33,7 @@ import java.util.function.Supplier;
 
 /** Reports on this member and the cluster. Everything but {@link #revision} needs no quorum. */
 public record StatusService(
+    ReplicatedLog log,
     ClusterView cluster,
     SingleFlight<List<Report>> surveys,
     State state,
@@ -74,10 +77,7 @@ public record StatusService(
   public CompletableFuture<List<String>> problems() {
     List<String> problems = check().problems();
     return problems.isEmpty()
-        ? cluster
-            .log()
-            .readBarrier()
-            .thenApply(isCurrent -> isCurrent ? problems : List.of(NO_QUORUM))
+        ? log.readBarrier().thenApply(isCurrent -> isCurrent ? problems : List.of(NO_QUORUM))
         : completedFuture(problems);
   }
 
@@ -162,7 +162,8 @@ public record StatusService(
       // A warning does not make a member unready, but it may be why the member is.
       status.certificate().flatMap(MemberStatus.Certificate::warning).ifPresent(problems::add);
     }
-    return new Health(status, cluster.log().leader(), canUnwrapKeys.getAsBoolean(), problems);
+    return new Health(
+        status, cluster.membership().leader(), canUnwrapKeys.getAsBoolean(), problems);
   }
 
   private Optional<String> missingKey() {
@@ -182,7 +183,8 @@ public record StatusService(
     samples.add(gauge("ready", "1 if this member is ready.", isReady ? 1 : 0));
     samples.add(gauge("revision", "The last applied revision.", status.revision()));
     samples.add(gauge("raft_leader", "1 if this member leads.", health.isLeader() ? 1 : 0));
-    samples.add(gauge("raft_members", "The number of members.", cluster.log().members().size()));
+    samples.add(
+        gauge("raft_members", "The number of members.", cluster.membership().members().size()));
     samples.add(gauge("raft_term", "The current term.", log.term()));
     samples.add(gauge("raft_last_index", "The last entry in the log.", log.last().index()));
     samples.add(gauge("raft_commit_index", "The last committed entry.", log.committed()));

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.service.restore;
 
-import io.pawl.app.server.pipeline.Environment;
-import io.pawl.app.server.service.background.Job;
+import io.pawl.app.replica.jobs.Job;
 import io.pawl.app.server.state.restore.Restore;
 import io.pawl.app.server.state.restore.RestoreChange;
 import io.pawl.app.server.state.restore.RestoreChange.Action;
@@ -35,8 +34,8 @@ public final class RestoreJob implements Job {
   }
 
   @Override
-  public boolean mayRunIn(Environment environment) {
-    return true;
+  public boolean pauses() {
+    return false;
   }
 
   @Override

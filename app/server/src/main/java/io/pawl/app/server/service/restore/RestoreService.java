@@ -7,10 +7,10 @@ import static com.google.common.math.LongMath.saturatedMultiply;
 
 import io.pawl.app.api.ClusterApi.RestoreStatus;
 import io.pawl.app.api.ClusterApi.RestoreStatus.Outcome;
+import io.pawl.app.replica.cluster.ClusterView;
 import io.pawl.app.replica.keys.StorageCipher;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
-import io.pawl.app.server.service.cluster.ClusterView;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.restore.Restore;
 import io.pawl.app.server.state.restore.RestoreChange;
@@ -33,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,11 +46,14 @@ public final class RestoreService implements AutoCloseable {
   private static final int DISK_SPACE_FACTOR = 4;
 
   private final ClusterView cluster;
+  private final Supplier<CompletableFuture<Boolean>> readBarrier;
   private final StorageCipher cipher;
   private final AtomicReference<@Nullable Upload> upload = new AtomicReference<>();
 
-  public RestoreService(ClusterView cluster, StorageCipher cipher) {
+  public RestoreService(
+      ClusterView cluster, Supplier<CompletableFuture<Boolean>> readBarrier, StorageCipher cipher) {
     this.cluster = cluster;
+    this.readBarrier = readBarrier;
     this.cipher = cipher;
   }
 
@@ -200,7 +204,7 @@ public final class RestoreService implements AutoCloseable {
             Permission.OPERATOR,
             context ->
                 context
-                    .resume(cluster.log().readBarrier())
+                    .resume(readBarrier.get())
                     .thenApply(
                         isCurrent -> {
                           if (!isCurrent) {

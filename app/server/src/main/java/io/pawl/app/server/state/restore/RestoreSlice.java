@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.state.restore;
 
+import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.restore.Restore.Phase;
+import io.pawl.app.server.state.succession.SuccessionSlice;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Gate;
+import io.pawl.domain.machine.Restorer;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
@@ -20,7 +25,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Restores a backup on a running cluster, and holds back the writes that a restore would lose. */
-public final class RestoreSlice implements Slice, Gate, EnvelopeOwner {
+public final class RestoreSlice implements Slice, Gate, Restorer, EnvelopeOwner {
   @Override
   public void declare(Schema schema) {
     schema.command(RestoreChange.OPCODE, in -> RestoreChange.read(in, schema.slices()));
@@ -68,4 +73,30 @@ public final class RestoreSlice implements Slice, Gate, EnvelopeOwner {
 
   @Override
   public void envelopeRestored(Transaction tx, DekId key) {}
+
+  @Override
+  public boolean isUnderWay(State state) {
+    return RestoreTable.current(state).isPresent();
+  }
+
+  @Override
+  public Optional<Fault> outage(State state) {
+    return RestoreTable.outage(state);
+  }
+
+  /** The last step of a restore changes the rules. */
+  @Override
+  public boolean mayHaveFinishedSince(long revision, State state) {
+    return revision < Rules.version(state);
+  }
+
+  @Override
+  public boolean belongsInBackup(Bytes key, Bytes row) {
+    return RestoreTable.belongsInBackup(key, row);
+  }
+
+  @Override
+  public Optional<ClusterId> originalCluster(State state) {
+    return SuccessionSlice.originalCluster(state);
+  }
 }

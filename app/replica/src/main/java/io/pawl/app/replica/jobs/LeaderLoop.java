@@ -1,23 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.service.background;
+package io.pawl.app.replica.jobs;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.base.Throwables;
-import io.pawl.app.server.pipeline.Environment;
-import io.pawl.app.server.service.cluster.SingleFlight;
+import io.pawl.app.replica.clock.TrustedClock;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind.Retry;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Proposal;
-import io.pawl.ports.log.MemberRole;
-import io.pawl.ports.log.ReplicatedLog;
+import io.pawl.domain.machine.Restorer;
+import io.pawl.domain.machine.State;
+import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,24 +34,35 @@ public final class LeaderLoop {
   private static final Set<Retry> ROUTINE = Set.of(Retry.IMMEDIATELY, Retry.SHORTLY);
 
   private final Job job;
-  private final Environment environment;
-  private final ReplicatedLog log;
+  private final State state;
+  private final BooleanSupplier isLeader;
+  private final Function<Command, CompletableFuture<Result>> propose;
+  private final Scheduler scheduler;
+  private final TrustedClock clock;
   private final SingleFlight<Void> running = new SingleFlight<>();
 
-  public LeaderLoop(Job job, Environment environment) {
+  public LeaderLoop(
+      Job job,
+      State state,
+      BooleanSupplier isLeader,
+      Function<Command, CompletableFuture<Result>> propose,
+      Scheduler scheduler,
+      TrustedClock clock) {
     this.job = job;
-    this.environment = environment;
-    this.log = environment.log().orElseThrow();
+    this.state = state;
+    this.isLeader = isLeader;
+    this.propose = propose;
+    this.scheduler = scheduler;
+    this.clock = clock;
   }
 
   /** Plans the job and runs it to completion, unless it is running. Call this periodically. */
   public void start() {
-    if (isLeader()) {
+    if (isLeader.getAsBoolean()) {
       var unused =
           running.run(
               () ->
-                  environment
-                      .scheduler()
+                  scheduler
                       .blocking(this::plan)
                       .thenCompose(this::run)
                       .exceptionallyCompose(this::postpone));
@@ -58,29 +70,22 @@ public final class LeaderLoop {
   }
 
   private Iterator<Job.Step> plan() {
-    return job.mayRunIn(environment)
-        ? job.plan(environment.state(), environment.clock().millis()).iterator()
-        : Collections.emptyIterator();
+    return mayRun() ? job.plan(state, clock.millis()).iterator() : Collections.emptyIterator();
   }
 
   private CompletableFuture<Void> run(Iterator<Job.Step> steps) {
-    return environment.scheduler().blocking(() -> runNext(steps)).thenCompose(rest -> rest);
+    return scheduler.blocking(() -> runNext(steps)).thenCompose(rest -> rest);
   }
 
   private CompletableFuture<Void> runNext(Iterator<Job.Step> steps) {
-    if (isLeader() && job.mayRunIn(environment) && steps.hasNext()) {
-      return steps.next().run(this::propose).thenCompose(done -> run(steps));
+    if (isLeader.getAsBoolean() && mayRun() && steps.hasNext()) {
+      return steps.next().run(propose).thenCompose(done -> run(steps));
     }
     return completedFuture(null);
   }
 
-  private boolean isLeader() {
-    return log.status().role() == MemberRole.LEADER;
-  }
-
-  private CompletableFuture<Result> propose(Command command) {
-    long revision = environment.state().revision();
-    return environment.propose(new Proposal(environment.entropy().requestId(revision), command));
+  private boolean mayRun() {
+    return !job.pauses() || (clock.problem().isEmpty() && !Restorer.of(state).isUnderWay(state));
   }
 
   private CompletableFuture<Void> postpone(Throwable failure) {
@@ -90,6 +95,6 @@ public final class LeaderLoop {
     if (!isRoutine) {
       LOG.warn("{} failed, and will be retried.", job.getClass().getSimpleName(), failure);
     }
-    return environment.scheduler().after(RETRY_DELAY);
+    return scheduler.after(RETRY_DELAY);
   }
 }

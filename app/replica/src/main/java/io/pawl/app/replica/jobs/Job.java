@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.service.background;
+package io.pawl.app.replica.jobs;
 
-import io.pawl.app.server.pipeline.Environment;
-import io.pawl.app.server.state.restore.RestoreTable;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
@@ -23,12 +21,11 @@ public interface Job {
   Stream<Step> plan(State state, long now);
 
   /**
-   * By default, a job needs a trusted clock, and pauses during a restore, which would undo or
-   * refuse its work.
+   * Whether to pause while the clock is not trusted, and during a restore, which would undo or
+   * refuse the work.
    */
-  default boolean mayRunIn(Environment environment) {
-    return environment.clock().problem().isEmpty()
-        && RestoreTable.current(environment.state()).isEmpty();
+  default boolean pauses() {
+    return true;
   }
 
   /** The plan that proposes commands until there is none, each after the last has succeeded. */

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.pipeline.clock;
+package io.pawl.app.replica.clock;
 
 import java.time.Duration;
 import java.util.List;

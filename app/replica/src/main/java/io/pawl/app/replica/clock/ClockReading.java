@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.pipeline.clock;
+package io.pawl.app.replica.clock;
 
 import io.pawl.domain.fault.Fault;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.service.background;
+package io.pawl.app.replica.jobs;
 
-import io.pawl.app.server.pipeline.Environment;
 import io.pawl.domain.machine.ExpireResults;
 import io.pawl.domain.machine.State;
 import java.time.Duration;
@@ -34,8 +33,8 @@ public final class ResultExpiry implements Job {
   }
 
   @Override
-  public boolean mayRunIn(Environment environment) {
-    return true;
+  public boolean pauses() {
+    return false;
   }
 
   @Override

@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.service.cluster;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
+import io.pawl.app.replica.cluster.ClusterView;
+import io.pawl.app.replica.cluster.Upgrades;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.policy.Permission;
-import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
-import io.pawl.ports.log.LogError;
-import io.pawl.ports.log.LogMembership;
 import io.pawl.ports.log.Member;
+import java.util.List;
 
-/** Adds and removes members. The log relays each step to the leader. */
-public record MembershipService(ClusterId cluster, LogMembership log) {
+/** Authorizes and audits changes to the members, their logs and the cluster version. */
+public record ClusterService(ClusterView cluster) {
 
   /**
    * Takes one step towards making a node a member. Nodes call this until it succeeds, and then
@@ -27,13 +25,7 @@ public record MembershipService(ClusterId cluster, LogMembership log) {
         Operation.localWrite(
                 "member.join",
                 new Permission.Join(node.name()),
-                context -> {
-                  if (!claimed.equals(cluster.toString())) {
-                    throw LogError.STATE_MISMATCH.fault(
-                        "%s belongs to cluster %s, not %s.", node.id(), claimed, cluster);
-                  }
-                  return context.resume(log.join(node, supported, wasMember));
-                })
+                context -> context.resume(cluster.join(node, claimed, supported, wasMember)))
             .withResources(node.id());
     return wasMember ? step.auditOnlyIfDenied() : step;
   }
@@ -44,13 +36,27 @@ public record MembershipService(ClusterId cluster, LogMembership log) {
             "member.remove",
             Permission.OPERATOR,
             context -> {
-              checkArgument(
-                  log.members().stream().noneMatch(member -> member.node().equals(id)),
-                  "%s is a node name. Use the member's id instead.",
-                  id);
               long revision = context.state().revision();
-              return context.stepOutsideLog(log.remove(id)).thenApply(removed -> revision);
+              return context.stepOutsideLog(cluster.remove(id)).thenApply(removed -> revision);
             })
         .withResources(id);
+  }
+
+  public Operation<List<String>> compactAll() {
+    return Operation.readThenWrite(
+        "compaction", Permission.OPERATOR, context -> context.resume(cluster.compactAll()));
+  }
+
+  public Operation<String> compactLocally(String id) {
+    return Operation.readThenWrite(
+            "compaction.local",
+            Permission.MEMBER,
+            context -> context.blocking(() -> cluster.compactLocally(id)))
+        .auditOnlyIfDenied();
+  }
+
+  public Operation<Upgrades.Upgraded> upgrade() {
+    return Operation.readThenWrite(
+        "cluster.upgrade", Permission.OPERATOR, new Upgrades(cluster)::upgrade);
   }
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.pipeline.clock;
+package io.pawl.app.replica.clock;
 
-import static io.pawl.app.server.pipeline.clock.ClockComparison.TOLERANCE;
-import static io.pawl.app.server.pipeline.clock.TrustedClock.SETTLING_TIME;
+import static io.pawl.app.replica.clock.ClockComparison.TOLERANCE;
+import static io.pawl.app.replica.clock.TrustedClock.SETTLING_TIME;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.service.cluster;
+package io.pawl.app.replica.cluster;
 
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
@@ -8,9 +8,13 @@ import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableList;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.LogMaintenance;
+import io.pawl.ports.log.LogMembership;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
-import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.peers.ClusterError;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Peers;
@@ -27,13 +31,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The cluster status that is available without a leader.
+ * The cluster as one member sees it, by asking the others directly.
  *
  * @param self this member's current status
  * @param digests this member's state digest after a log entry, if it still knows it
  */
 public record ClusterView(
-    RunningLog log,
+    LogMembership membership,
+    LogMaintenance maintenance,
     Peers peers,
     Supplier<MemberStatus> self,
     LongFunction<Optional<Long>> digests) {
@@ -42,7 +47,7 @@ public record ClusterView(
   public CompletableFuture<List<Report>> memberStatuses() {
     MemberStatus own = self.get();
     return all(
-        log.members(),
+        membership.members(),
         member ->
             (member.id().equals(own.member().id()) ? completedFuture(own) : peers.status(member))
                 .handle((status, unreachable) -> Optional.ofNullable(status))
@@ -92,10 +97,11 @@ public record ClusterView(
 
   /** If this member is the leader, transfers leadership to one that is ready. Never fails. */
   public CompletableFuture<?> transferLeadership() {
-    if (!log.leader().map(Member::id).equals(Optional.of(self.get().member().id()))) {
+    if (!membership.leader().map(Member::id).equals(Optional.of(self.get().member().id()))) {
       return completedFuture(null);
     }
-    return memberStatuses().thenCompose(reports -> log.transferLeadership(readyFollowers(reports)));
+    return memberStatuses()
+        .thenCompose(reports -> membership.transferLeadership(readyFollowers(reports)));
   }
 
   private static Set<String> readyFollowers(List<Report> reports) {
@@ -106,6 +112,50 @@ public record ClusterView(
                 status.log().role() == MemberRole.FOLLOWER && status.notReadyReason().isEmpty())
         .map(status -> status.member().id())
         .collect(Collectors.toSet());
+  }
+
+  /**
+   * Makes every member drop its old log entries and snapshots, so that none of its files depends on
+   * a key or KEK that the current state no longer uses. Returns their names.
+   */
+  public CompletableFuture<List<String>> compactAll() {
+    return requireOfAll(
+        ClusterError.COMPACTION_INCOMPLETE,
+        member -> peers.compact(member).thenApply(done -> Optional.empty()));
+  }
+
+  /**
+   * Responds to {@link Peers#compact} with this member's name. Blocks, and must follow a read
+   * barrier.
+   */
+  public String compactLocally(String id) {
+    Member member = requireSelf(id);
+    maintenance.compact();
+    return member.node();
+  }
+
+  /**
+   * Responds to a node's request to {@linkplain LogMembership#join join}.
+   *
+   * @param claimed the cluster that the node believes it belongs to
+   */
+  public CompletableFuture<Long> join(
+      Member node, String claimed, ClusterVersion supported, boolean wasMember) {
+    ClusterId cluster = self.get().cluster();
+    if (!claimed.equals(cluster.toString())) {
+      throw LogError.STATE_MISMATCH.fault(
+          "%s belongs to cluster %s, not %s.", node.id(), claimed, cluster);
+    }
+    return membership.join(node, supported, wasMember);
+  }
+
+  /** Takes one step of a {@linkplain LogMembership#remove removal}. */
+  public CompletableFuture<Void> remove(String id) {
+    checkArgument(
+        membership.members().stream().noneMatch(member -> member.node().equals(id)),
+        "%s is a node name. Use the member's id instead.",
+        id);
+    return membership.remove(id);
   }
 
   /** Returns this member, if it is the one that a request is meant for. Addresses get reused. */
@@ -124,7 +174,7 @@ public record ClusterView(
    */
   public CompletableFuture<Optional<Fault>> compareDigests(long index) {
     return all(
-            log.members(),
+            membership.members(),
             member -> peers.digest(member, index).exceptionally(down -> Optional.empty()))
         .thenApply(responses -> divergence(index, responses));
   }

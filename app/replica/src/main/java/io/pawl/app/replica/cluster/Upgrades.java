@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.service.cluster;
+package io.pawl.app.replica.cluster;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.pawl.app.server.pipeline.Context;
-import io.pawl.app.server.pipeline.Operation;
-import io.pawl.app.server.state.policy.Permission;
+import io.pawl.app.replica.jobs.Proposer;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
@@ -17,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Raises the cluster version once every member supports a higher one (ADR 0065). */
-public record UpgradeService(ClusterView cluster) {
+public record Upgrades(ClusterView cluster) {
 
   /** The cluster version after an upgrade, and whether the request raised it. */
   public record Upgraded(ClusterVersion version, boolean raised) {}
@@ -25,18 +23,14 @@ public record UpgradeService(ClusterView cluster) {
   /**
    * Moves to the highest version that any member supports, or names the members that prevent it.
    */
-  public Operation<Upgraded> upgrade() {
-    return Operation.readThenWrite(
-        "cluster.upgrade",
-        Permission.OPERATOR,
-        context ->
-            context
-                .resume(cluster.memberStatuses())
-                .thenCompose(members -> upgrade(context, members)));
+  public CompletableFuture<Upgraded> upgrade(Proposer request) {
+    return request
+        .resume(cluster.memberStatuses())
+        .thenCompose(members -> upgrade(request, members));
   }
 
-  private static CompletableFuture<Upgraded> upgrade(Context.Write context, List<Report> members) {
-    ClusterVersion current = context.state().clusterVersion();
+  private static CompletableFuture<Upgraded> upgrade(Proposer request, List<Report> members) {
+    ClusterVersion current = request.state().clusterVersion();
     ClusterVersion target =
         members.stream()
             .flatMap(member -> member.status().stream())
@@ -51,7 +45,7 @@ public record UpgradeService(ClusterView cluster) {
       throw ClusterError.UPGRADE_BLOCKED.fault(String.join(" ", objections));
     }
     List<String> ids = members.stream().map(report -> report.member().id()).toList();
-    return context
+    return request
         .propose(new Command.Upgrade(target, ids))
         .thenApply(Result::orThrow)
         .thenApply(done -> new Upgraded(target, true));

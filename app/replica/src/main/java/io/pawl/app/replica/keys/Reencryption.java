@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.service.background;
+package io.pawl.app.replica.keys;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.pawl.app.replica.jobs.Job;
 import io.pawl.app.replica.jobs.Threads;
 import io.pawl.app.replica.keys.StorageCipher;
 import io.pawl.domain.fault.CoreError;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.service.background;
+package io.pawl.app.replica.keys;
 
-import io.pawl.app.replica.keys.KeyGenerator;
+import io.pawl.app.replica.jobs.Job;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;

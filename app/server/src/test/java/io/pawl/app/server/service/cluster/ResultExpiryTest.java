@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.service.background;
+package io.pawl.app.server.service.cluster;
 
-import static io.pawl.app.server.service.background.ResultExpiry.RETENTION;
+import static io.pawl.app.replica.jobs.ResultExpiry.RETENTION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.server.InMemoryMember;

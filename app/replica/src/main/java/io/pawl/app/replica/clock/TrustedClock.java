@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.pipeline.clock;
+package io.pawl.app.replica.clock;
 
-import static io.pawl.app.server.pipeline.clock.ClockComparison.SMALL_DISPUTE;
-import static io.pawl.app.server.pipeline.clock.ClockComparison.TOLERANCE;
+import static io.pawl.app.replica.clock.ClockComparison.SMALL_DISPUTE;
+import static io.pawl.app.replica.clock.ClockComparison.TOLERANCE;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.log.LogError;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.service.background;
+package io.pawl.app.server.service;
 
+import io.pawl.app.replica.jobs.Job;
 import io.pawl.app.server.state.Sweepable;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;

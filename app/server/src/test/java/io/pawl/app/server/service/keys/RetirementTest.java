@@ -6,10 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.reflect.Reflection;
+import io.pawl.app.replica.cluster.ClusterView;
+import io.pawl.app.replica.keys.Retirement;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.ScriptedFollower;
 import io.pawl.app.server.pipeline.Caller;
-import io.pawl.app.server.service.cluster.ClusterView;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.registry.KeyTable;
@@ -21,7 +22,7 @@ import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
 /** The races that real members run into too rarely to test. */
-final class RetirementServiceTest {
+final class RetirementTest {
   private static final Caller MEMBER =
       new Caller(
           "10.0.0.2",
@@ -29,7 +30,7 @@ final class RetirementServiceTest {
           Optional.empty());
 
   private final ScriptedFollower follower = new ScriptedFollower(List.of());
-  private final ClusterView cluster = follower.member.server.require(ClusterView.class);
+  private final ClusterView cluster = follower.member.replica.cluster();
   private final DekId old =
       KeyTable.ring(follower.leader.readableState()).orElseThrow().activeRaft();
   private final DekId active = follower.succeed(follower.member.keys.rotate(Purpose.RAFT)).id();
@@ -41,7 +42,7 @@ final class RetirementServiceTest {
   }
 
   private boolean isNeededWhileSealingUnder(DekId key) {
-    RetirementService service = new RetirementService(cluster, key::equals);
+    KeyService service = serviceOf(new Retirement(cluster, key::equals));
     return InMemoryMember.resultOf(follower.run(MEMBER, service.isNeededBy("n1-1", old)));
   }
 
@@ -51,12 +52,18 @@ final class RetirementServiceTest {
     Peers peers =
         Reflection.newProxy(
             Peers.class, (proxy, method, arguments) -> completedFuture(responses.remove()));
-    RetirementService service =
-        new RetirementService(
-            new ClusterView(follower, peers, cluster.self(), cluster.digests()), active::equals);
+    KeyService service =
+        serviceOf(
+            new Retirement(
+                new ClusterView(follower, follower, peers, cluster.self(), cluster.digests()),
+                active::equals));
 
     assertThatThrownBy(() -> follower.succeed(service.retire(old)))
         .hasMessageContaining("n1 still needs key " + old);
     assertThat(KeyTable.isRetired(follower.leader.readableState(), old)).isFalse();
+  }
+
+  private KeyService serviceOf(Retirement retirement) {
+    return new KeyService(follower.member.replica.keyLifecycle(), retirement);
   }
 }
