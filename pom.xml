@@ -25,15 +25,15 @@
     <module>adapters-rocksdb</module>
     <module>adapters-mvstore</module>
     <module>adapters-ratis</module>
-    <module>app/replica</module>
     <module>app/protocol</module>
+    <module>app/replica</module>
+    <module>app/kek</module>
+    <module>app/node</module>
     <module>app/api</module>
     <module>app/server</module>
     <module>app/features</module>
     <module>app/console</module>
     <module>app/client</module>
-    <module>app/kek</module>
-    <module>app/node</module>
     <module>app</module>
   </modules>
 

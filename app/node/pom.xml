@@ -12,7 +12,7 @@
   <artifactId>pawl-node</artifactId>
 
   <name>Pawl :: node</name>
-  <description>The lifecycle of a node, its data directory, backups, audit file, metrics and logging.</description>
+  <description>Runs an application on the core: the builder, the lifecycle, the data directory, repair and backups.</description>
 
   <properties>
     <pawl.module>io.pawl.app.node</pawl.module>
@@ -24,32 +24,45 @@
       <artifactId>guava</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.pawl</groupId>
-      <artifactId>pawl-console</artifactId>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-handler</artifactId>
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
-      <artifactId>pawl-kek</artifactId>
+      <artifactId>pawl-protocol</artifactId>
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
-      <artifactId>pawl-server</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
+      <artifactId>pawl-replica</artifactId>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-adapters-mvstore</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-adapters-ratis</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-adapters-rocksdb</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-kek</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
@@ -83,7 +96,7 @@
         </dependency>
         <dependency>
           <groupId>io.pawl</groupId>
-          <artifactId>pawl-server</artifactId>
+          <artifactId>pawl-protocol</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

@@ -15,7 +15,12 @@
   <dependencies>
     <dependency>
       <groupId>io.pawl</groupId>
-      <artifactId>pawl-replica</artifactId>
+      <artifactId>pawl-node</artifactId>
+      <version>${pawl.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-kek</artifactId>
       <version>${pawl.version}</version>
     </dependency>
     <dependency>

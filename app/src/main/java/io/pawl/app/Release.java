@@ -2,16 +2,17 @@
 package io.pawl.app;
 
 import io.pawl.adapters.ratis.RatisEngine;
-import io.pawl.app.node.Build;
+import io.pawl.app.node.Node;
+import io.pawl.app.node.NodeBuilder;
 import java.util.Optional;
 
 /** Identifies this release of Pawl. */
 public final class Release {
   private Release() {}
 
-  /** Returns the parts that this release assembles a node from. */
-  public static Build build() {
-    return new Build(version(), Features.ALL, Features.CATALOG, new RatisEngine());
+  /** Starts to configure a node with the catalog and the log of this release. */
+  public static NodeBuilder node() {
+    return Node.builder(Features.CATALOG).release(version()).log(new RatisEngine());
   }
 
   /** Returns the version in the jar's manifest, or {@code development} if not run from a jar. */

@@ -22,13 +22,7 @@ final class ModuleRules {
     "io.pawl.domain..", "io.pawl.ports..", "io.pawl.adapters..", "io.pawl.app.replica.."
   };
 
-  private static final String[] NODE = {
-    "io.pawl.app.node..",
-    "io.pawl.app.backup..",
-    "io.pawl.app.infra..",
-    "io.pawl.app.logging..",
-    "io.pawl.app.repair.."
-  };
+  ;
 
   private static final String FEATURES = "io.pawl.app.features..";
 
@@ -62,7 +56,7 @@ final class ModuleRules {
           .optionalLayer("console")
           .definedBy("io.pawl.app.console..")
           .optionalLayer("node")
-          .definedBy(NODE)
+          .definedBy("io.pawl.app.node..")
           .whereLayer("domain")
           .mayNotAccessAnyLayer()
           .whereLayer("ports")
@@ -82,22 +76,13 @@ final class ModuleRules {
           .whereLayer("kek")
           .mayOnlyAccessLayers("domain", "ports", "support", "protocol")
           .whereLayer("server")
-          .mayOnlyAccessLayers("domain", "ports", "support", "protocol", "api", "replica")
+          .mayOnlyAccessLayers("domain", "ports", "support", "protocol", "api", "replica", "node")
           .whereLayer("features")
           .mayOnlyAccessLayers("domain", "ports", "support", "protocol", "api", "replica", "server")
           .whereLayer("console")
           .mayOnlyAccessLayers("domain", "protocol", "api", "server")
           .whereLayer("node")
-          .mayOnlyAccessLayers(
-              "domain",
-              "ports",
-              "support",
-              "protocol",
-              "api",
-              "replica",
-              "kek",
-              "server",
-              "console");
+          .mayOnlyAccessLayers("domain", "ports", "support", "protocol", "replica");
 
   @ArchTest
   static final ArchRule the_core_uses_no_http_library =

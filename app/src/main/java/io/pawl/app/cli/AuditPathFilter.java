@@ -2,7 +2,7 @@
 package io.pawl.app.cli;
 
 import io.pawl.app.api.ValueApi;
-import io.pawl.app.server.ports.AuditRecord;
+import io.pawl.app.server.audit.AuditRecord;
 import java.util.Optional;
 
 /**

@@ -7,23 +7,24 @@ import static java.util.Objects.requireNonNullElse;
 import com.google.common.base.Ascii;
 import com.google.common.net.HostAndPort;
 import io.pawl.app.Release;
-import io.pawl.app.backup.BackupSchedule;
+import io.pawl.app.SecretStore;
+import io.pawl.app.Security;
 import io.pawl.app.cli.command.ConfigFile;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TimeArguments;
 import io.pawl.app.cli.command.TlsOptions;
-import io.pawl.app.infra.AuditDestination;
-import io.pawl.app.infra.Engines;
-import io.pawl.app.node.Address;
 import io.pawl.app.node.Node;
-import io.pawl.app.node.NodeSettings;
-import io.pawl.app.node.NodeSettings.Limits;
-import io.pawl.app.node.NodeSettings.Security;
+import io.pawl.app.node.NodeBuilder;
+import io.pawl.app.node.backup.BackupSchedule;
+import io.pawl.app.node.directory.Engines;
+import io.pawl.app.node.settings.Address;
+import io.pawl.app.node.settings.NodeSettings;
+import io.pawl.app.node.settings.NodeSettings.Limits;
 import io.pawl.app.protocol.tls.TlsFiles;
+import io.pawl.app.server.audit.file.AuditDestination;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.writer.NodeName;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
@@ -38,7 +39,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code pawl serve}: turns options into {@link NodeSettings}, and runs the node. */
+/**
+ * {@code pawl serve}: turns options into a {@link NodeBuilder}, and runs the secret store on it.
+ */
 @Command(
     sortOptions = false,
     description = {
@@ -226,16 +229,18 @@ final class ServeCommand extends PawlCommand {
 
   @Override
   protected Stream<Listening> run(Console console) {
-    NodeSettings settings = parseArgument(this::settings);
-    AuditDestination audit = settings.auditLog();
+    SecretStore secrets = parseArgument(this::secretStore);
+    NodeBuilder builder = parseArgument(this::builder);
+    NodeSettings settings = parseArgument(builder::settings);
+    AuditDestination audit = secrets.auditLog();
     Console messages =
         audit != null && audit.isStandardOutput()
             ? new Console(console.in(), /* out= */ console.err(), console.err())
             : console;
     NodeCommands.openLog(isJson());
-    Node running = Node.start(Release.build(), settings, NodeCommands::halt);
+    Node running = secrets.start(builder.onHalt(NodeCommands::halt));
     NodeCommands.runUntilStopped(
-        () -> running.stop(shutdownDelay),
+        running::close,
         () ->
             print(
                 messages,
@@ -243,7 +248,21 @@ final class ServeCommand extends PawlCommand {
     return Stream.empty();
   }
 
-  NodeSettings settings() {
+  NodeBuilder builder() {
+    Address members = new Address(listen, requireNonNullElse(advertiseListen, listen));
+    return Release.node()
+        .name(node)
+        .data(data)
+        .store(Engines.named(store))
+        .listen(
+            members,
+            advertiseHttp == null ? members.sibling(http) : new Address(http, advertiseHttp))
+        .peers(join.stream().map(HostAndPort::toString).toArray(String[]::new))
+        .limits(new Limits(snapshotEvery, reserve).scrubbingEvery(scrubInterval))
+        .backups(backups());
+  }
+
+  SecretStore secretStore() {
     TlsFiles files = tls.files();
     checkArgument(
         files != null || operators.isEmpty(),
@@ -252,14 +271,7 @@ final class ServeCommand extends PawlCommand {
         files == null || !insecure, "--insecure cannot be combined with TLS. Remove --insecure.");
     checkArgument(
         auditLog != null || auditLogSize == null, "--audit-log-size requires --audit-log.");
-    Address members = new Address(listen, requireNonNullElse(advertiseListen, listen));
-    return new NodeSettings(
-        new NodeName(node),
-        data,
-        store,
-        members,
-        advertiseHttp == null ? members.sibling(http) : new Address(http, advertiseHttp),
-        join,
+    return new SecretStore(
         kek.source(),
         new Security(
             files,
@@ -267,9 +279,8 @@ final class ServeCommand extends PawlCommand {
             operators,
             insecure,
             plainHttp == null ? null : Address.resolve(plainHttp)),
-        new Limits(snapshotEvery, reserve).scrubbingEvery(scrubInterval),
         auditLog == null ? null : new AuditDestination(auditLog, Optional.ofNullable(auditLogSize)),
-        backups());
+        shutdownDelay);
   }
 
   private @Nullable BackupSchedule backups() {

@@ -9,16 +9,16 @@ import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.net.HostAndPort;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.app.Release;
+import io.pawl.app.SecretStore;
+import io.pawl.app.Security;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.kek.KekSource;
-import io.pawl.app.node.Address;
 import io.pawl.app.node.Node;
-import io.pawl.app.node.NodeSettings;
-import io.pawl.app.node.NodeSettings.Limits;
-import io.pawl.app.node.NodeSettings.Security;
+import io.pawl.app.node.NodeBuilder;
+import io.pawl.app.node.directory.Engines;
+import io.pawl.app.node.settings.Address;
 import io.pawl.app.protocol.MemberApi;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -123,29 +123,25 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   public void start(String name) {
-    running.put(name, Node.start(Release.build(), settings(name), halt));
+    Addresses addresses = Objects.requireNonNull(nodes.get(name));
+    NodeBuilder node =
+        Release.node()
+            .name(name)
+            .data(home.resolve(name))
+            .store(Engines.named(Objects.requireNonNull(engines.get(name))))
+            .listen(Address.of(addresses.listen()), Address.of(addresses.http()))
+            .peers(first.toString())
+            .onHalt(halt);
+    SecretStore secrets =
+        new SecretStore(
+            new KekSource.InFile(kek()), Security.LOCAL, /* auditLog= */ null, Duration.ZERO);
+    running.put(name, secrets.start(node));
   }
 
   /** Starts a node on another storage engine, which rebuilds its store from the log. */
   void start(String name, String engine) {
     engines.put(name, engine);
     start(name);
-  }
-
-  private NodeSettings settings(String name) {
-    Addresses node = Objects.requireNonNull(nodes.get(name));
-    return new NodeSettings(
-        new NodeName(name),
-        home.resolve(name),
-        Objects.requireNonNull(engines.get(name)),
-        Address.of(node.listen()),
-        Address.of(node.http()),
-        List.of(first),
-        new KekSource.InFile(kek()),
-        Security.LOCAL,
-        Limits.DEFAULT,
-        /* auditLog= */ null,
-        /* backups= */ null);
   }
 
   public void stop(String name) {
@@ -170,7 +166,7 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Connects to one node only. */
   PawlClient connect(String name) {
-    return PawlClient.connect("http://" + settings(name).http().advertised());
+    return PawlClient.connect("http://" + Objects.requireNonNull(nodes.get(name)).http());
   }
 
   /** The directory that contains the KEK and every node's data. */

@@ -4,7 +4,7 @@ package io.pawl.app.demo;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.pawl.app.Features;
-import io.pawl.app.infra.Engines;
+import io.pawl.app.node.directory.Engines;
 import io.pawl.app.protocol.MemberApi;
 import io.pawl.app.replica.store.EncryptedEngine;
 import io.pawl.domain.fault.Fault;

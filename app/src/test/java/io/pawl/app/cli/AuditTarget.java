@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.fuzz.FuzzTarget;
 import io.pawl.app.protocol.json.Json;
-import io.pawl.app.server.ports.AuditRecord;
+import io.pawl.app.server.audit.AuditRecord;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.io.InputStream;

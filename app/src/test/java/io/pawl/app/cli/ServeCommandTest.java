@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import com.google.common.collect.ObjectArrays;
 import com.google.common.net.HostAndPort;
-import io.pawl.app.node.NodeSettings;
+import io.pawl.app.SecretStore;
+import io.pawl.app.node.settings.NodeSettings;
+import io.pawl.ports.store.WriterRegistryStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,12 +35,14 @@ final class ServeCommandTest {
         new String[] {"serve", "--config", file.toString()}, options, String.class);
   }
 
-  private static NodeSettings settings(CommandLine pawl, String... arguments) {
+  private record Settings(NodeSettings node, SecretStore secrets) {}
+
+  private static Settings settings(CommandLine pawl, String... arguments) {
     ServeCommand command = pawl.parseArgs(arguments).asCommandLineList().get(1).getCommand();
-    return command.settings();
+    return new Settings(command.builder().settings(), command.secretStore());
   }
 
-  private static NodeSettings settings(String... arguments) {
+  private static Settings settings(String... arguments) {
     return settings(Pawl.commandLine(arguments), arguments);
   }
 
@@ -73,6 +77,8 @@ final class ServeCommandTest {
         """;
 
     assertThat(settings(serve(config)))
+        .usingRecursiveComparison()
+        .withEqualsForType((a, b) -> a.name().equals(b.name()), WriterRegistryStore.Engine.class)
         .isEqualTo(
             settings(
                 "serve",
@@ -90,9 +96,9 @@ final class ServeCommandTest {
   void the_command_line_beats_the_environment_which_beats_the_file() throws IOException {
     String config = REQUIRED + "join = file:1";
 
-    assertThat(settings(withJoinInEnvironment(), serve(config)).join())
+    assertThat(settings(withJoinInEnvironment(), serve(config)).node().join())
         .containsExactly(HostAndPort.fromString("environment:1"));
-    assertThat(settings(withJoinInEnvironment(), serve(config, "--join=argument:1")).join())
+    assertThat(settings(withJoinInEnvironment(), serve(config, "--join=argument:1")).node().join())
         .containsExactly(HostAndPort.fromString("argument:1"));
   }
 
@@ -105,9 +111,14 @@ final class ServeCommandTest {
 
   @Test
   void a_flag_is_true_if_both_the_file_and_the_command_line_set_it() throws IOException {
-    assertThat(settings(serve(REQUIRED + "insecure = true", "--insecure")).security().insecure())
+    assertThat(
+            settings(serve(REQUIRED + "insecure = true", "--insecure"))
+                .secrets()
+                .security()
+                .insecure())
         .isTrue();
-    assertThat(settings(serve(REQUIRED + "insecure = false")).security().insecure()).isFalse();
+    assertThat(settings(serve(REQUIRED + "insecure = false")).secrets().security().insecure())
+        .isFalse();
   }
 
   @ParameterizedTest
@@ -180,7 +191,8 @@ final class ServeCommandTest {
   @Test
   void the_example_in_the_reference_advertises_one_host_for_both_wildcards() throws IOException {
     NodeSettings settings =
-        settings(serve(referencePage().replaceAll("(?s).*?```properties\n(.*?)```.*", "$1")));
+        settings(serve(referencePage().replaceAll("(?s).*?```properties\n(.*?)```.*", "$1")))
+            .node();
 
     assertThat(settings.listen()).hasToString("0.0.0.0:7000 (advertised as n1.example.com:7000)");
     assertThat(settings.http()).hasToString("0.0.0.0:8000 (advertised as n1.example.com:8000)");

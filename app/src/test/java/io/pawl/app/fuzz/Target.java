@@ -5,9 +5,6 @@ import com.google.common.base.Ascii;
 import io.pawl.adapters.ratis.relay.RelayTarget;
 import io.pawl.adapters.ratis.sealed.SegmentTarget;
 import io.pawl.app.cli.AuditTarget;
-import io.pawl.app.node.IdentityTarget;
-import io.pawl.app.server.http.HttpTarget;
-import io.pawl.app.server.http.vault.PolicyTarget;
 import java.io.IOException;
 import java.nio.file.Path;
 

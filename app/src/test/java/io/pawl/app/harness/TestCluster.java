@@ -6,11 +6,11 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.Security;
 import io.pawl.app.cli.Output;
 import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.kek.KekSource;
-import io.pawl.app.node.NodeSettings.Security;
 import io.pawl.app.protocol.MemberApi;
 import io.pawl.app.protocol.tls.Credentials;
 import io.pawl.app.protocol.tls.TestCa;

@@ -10,6 +10,7 @@ import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.protocol.MemberApi;
 import io.pawl.app.protocol.json.Json;
+import io.pawl.app.replica.PortRange;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.io.InputStream;

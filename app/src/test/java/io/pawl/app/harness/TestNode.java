@@ -8,20 +8,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.io.MoreFiles;
 import com.google.common.net.HostAndPort;
 import io.pawl.app.Features;
-import io.pawl.app.backup.BackupSchedule;
-import io.pawl.app.infra.AuditDestination;
-import io.pawl.app.infra.Engines;
+import io.pawl.app.SecretStore;
+import io.pawl.app.Security;
 import io.pawl.app.kek.KekSource;
-import io.pawl.app.node.Address;
 import io.pawl.app.node.Node;
-import io.pawl.app.node.NodeSettings;
-import io.pawl.app.node.NodeSettings.Limits;
-import io.pawl.app.node.NodeSettings.Security;
+import io.pawl.app.node.NodeBuilder;
+import io.pawl.app.node.backup.BackupSchedule;
+import io.pawl.app.node.directory.Engines;
+import io.pawl.app.node.settings.Address;
+import io.pawl.app.node.settings.NodeSettings.Limits;
 import io.pawl.app.protocol.tls.TlsFiles;
 import io.pawl.app.replica.store.EncryptedEngine;
+import io.pawl.app.server.audit.file.AuditDestination;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.SystemEntropy;
@@ -201,23 +201,25 @@ public final class TestNode implements AutoCloseable {
       process = startProcess(jvmOptions);
       return;
     }
+    NodeBuilder node =
+        io.pawl.app.Release.node()
+            .name(name)
+            .data(data)
+            .store(Engines.named(engine))
+            .listen(
+                new Address(bound(listen), listen), new Address(bound(httpAddress), httpAddress))
+            .peers(join.stream().map(HostAndPort::toString).toArray(String[]::new))
+            .limits(limits)
+            .backups(backups)
+            .onHalt(halts::add)
+            .wallClock(() -> Instant.now().plus(clockError));
     running =
-        Node.start(
-            io.pawl.app.Release.build(),
-            new NodeSettings(
-                new NodeName(name),
-                data,
-                engine,
-                new Address(bound(listen), listen),
-                new Address(bound(httpAddress), httpAddress),
-                join,
+        new SecretStore(
                 kekSource == null ? kekFiles() : kekSource,
                 security,
-                limits,
                 auditLog == null ? null : new AuditDestination(auditLog, auditLogSize),
-                backups),
-            halts::add,
-            () -> Instant.now().plus(clockError));
+                shutdownDelay)
+            .start(node);
   }
 
   /** Returns the child process, which may have exited by itself. */
@@ -361,7 +363,7 @@ public final class TestNode implements AutoCloseable {
   /** Stops the node gracefully, as {@code SIGTERM} does, and asserts that it had not halted. */
   public void stop() {
     if (running != null) {
-      running.stop(shutdownDelay);
+      running.close();
       running = null;
     } else if (process != null) {
       process.destroy();

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.io.MoreFiles;
 import com.google.common.reflect.Reflection;
 import io.pawl.app.Features;
-import io.pawl.app.infra.Engines;
+import io.pawl.app.node.directory.Engines;
 import io.pawl.app.replica.store.EncryptedEngine;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.wire.Bytes;

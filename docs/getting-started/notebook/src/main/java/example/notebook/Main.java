@@ -2,8 +2,12 @@
 package example.notebook;
 
 import io.pawl.adapters.mvstore.MvEngine;
+import io.pawl.adapters.ratis.RatisEngine;
 import io.pawl.adapters.rocksdb.RocksEngine;
+import io.pawl.app.kek.KekSource;
+import io.pawl.app.node.Node;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.Purpose;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
@@ -14,6 +18,8 @@ import io.pawl.ports.store.WriterRegistryStore.Engine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 
 /** Starts three members, replicates a note, and provokes every outcome of the writer registry. */
 public final class Main {
@@ -26,14 +32,16 @@ public final class Main {
 
   public static void main(String[] args) throws IOException {
     Path directory = Files.createTempDirectory(Path.of("target"), "cluster-");
-    try (LocalCluster cluster = new LocalCluster(directory)) {
-      Notebook n1 = start(cluster, "n1", new RocksEngine());
-      Notebook n2 = start(cluster, "n2", new MvEngine());
-      Notebook n3 = start(cluster, "n3", new RocksEngine());
+    new KekSource.InFile(directory.resolve("kek")).generate();
+    try (Node n1 = start(1, new RocksEngine(), directory);
+        Node n2 = start(2, new MvEngine(), directory);
+        Node n3 = start(3, new RocksEngine(), directory)) {
+      List.of(n1, n2, n3).forEach(node -> node.initialize(Duration.ofMinutes(2)));
 
-      n2.write("spare key", "under the third flowerpot");
+      new Notebook(n2.database()).write("spare key", "under the third flowerpot").join();
       System.out.println("n2 wrote a note");
-      System.out.println("n3 read it: " + n3.read("spare key"));
+      System.out.println(
+          "n3 read it: " + new Notebook(n3.database()).read("spare key").join().orElseThrow());
 
       System.out.printf("%nscenario        writer       epoch  incarnation  result%n");
       register(n1, "first start", WRITER, 0, 1);
@@ -45,19 +53,27 @@ public final class Main {
     }
   }
 
-  private static Notebook start(LocalCluster cluster, String name, Engine engine)
-      throws IOException {
-    Notebook member = cluster.start(new NodeName(name), engine);
-    System.out.printf("%s started on %s%n", name, engine.name());
-    return member;
+  private static Node start(int number, Engine engine, Path directory) {
+    Node node =
+        Node.builder(Notebook.CATALOG)
+            .name("n" + number)
+            .data(directory.resolve("n" + number))
+            .kek(new KekSource.InFile(directory.resolve("kek"))::open)
+            .store(engine)
+            .log(new RatisEngine())
+            .listen("127.0.0.1:720" + number, "127.0.0.1:721" + number)
+            .peers("127.0.0.1:7211", "127.0.0.1:7212", "127.0.0.1:7213")
+            .start();
+    System.out.printf("n%s started on %s%n", number, engine.name());
+    return node;
   }
 
   /** Real writers generate random incarnations. Small numbers are easier to follow. */
   private static void register(
-      Notebook member, String scenario, String writer, int epoch, int incarnation) {
+      Node member, String scenario, String writer, int epoch, int incarnation) {
     Registration registration =
         new Registration(
-            member.awaitActiveKey(),
+            member.database().keys().active(Purpose.STORAGE).join(),
             NodeId.of(new NodeName(writer)),
             new LocalEpoch(epoch),
             new Incarnation.Present(0, incarnation));
@@ -65,11 +81,12 @@ public final class Main {
     System.out.printf("%-15s %-12s %-6s %-12s %s%n", scenario, writer, epoch, incarnation, result);
   }
 
-  private static String resultOf(Notebook member, Register command) {
-    try {
-      return member.submit(() -> command).registration().orElseThrow().effect().name();
-    } catch (Fault fault) {
-      return fault.sentinel().name();
-    }
+  private static String resultOf(Node member, Register command) {
+    return member
+        .database()
+        .write(cipher -> command)
+        .thenApply(done -> done.registration().orElseThrow().effect().name())
+        .exceptionally(refusal -> ((Fault) refusal.getCause()).sentinel().name())
+        .join();
   }
 }

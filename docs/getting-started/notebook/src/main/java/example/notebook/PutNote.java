@@ -4,30 +4,18 @@ package example.notebook;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Transaction;
-import io.pawl.domain.registry.KeyTable;
-import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.registry.Ciphertext;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
-import java.util.List;
-import java.util.Optional;
 
-/** Creates or replaces a note, which must be encrypted under the active storage key. */
-record PutNote(Note note) implements Command {
+/** Creates or replaces a note. Every member decides this command, and none decrypts the note. */
+record PutNote(Ciphertext note) implements Command {
   static final int OPCODE = 0x80;
 
   @Override
   public StoredResult decide(Transaction tx) {
-    Optional<StoredResult> refusal = KeyTable.refusalUnlessActive(tx, note.content().key());
-    if (refusal.isPresent()) {
-      return refusal.get();
-    }
-    NoteTable.put(tx, note);
+    Notebook.NOTES.put(tx, note);
     return tx.done();
-  }
-
-  @Override
-  public List<BoundEnvelope> envelopes() {
-    return List.of(note.content());
   }
 
   @Override
@@ -36,6 +24,6 @@ record PutNote(Note note) implements Command {
   }
 
   static PutNote read(ByteReader in) {
-    return new PutNote(Note.read(in));
+    return new PutNote(Ciphertext.read(in));
   }
 }

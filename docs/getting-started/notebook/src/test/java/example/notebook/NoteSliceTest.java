@@ -13,6 +13,7 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.registry.Ciphertext;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.KeyBinding;
@@ -33,7 +34,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -47,26 +47,24 @@ final class NoteSliceTest {
   void a_key_can_be_retired_exactly_when_no_note_needs_it(@ForAll("histories") List<Step> history) {
     Machine machine = new Machine();
     List<DekId> oldKeys = new ArrayList<>();
-    Map<String, Note> model = new HashMap<>();
+    Map<Bytes, DekId> model = new HashMap<>();
 
     for (Step step : history) {
-      Note note = machine.encrypt(step.title());
+      DekId key = machine.activeKey();
+      Ciphertext note = machine.encrypt(step.title());
       if (step.rotationComesFirst()) {
-        oldKeys.add(note.content().key());
+        oldKeys.add(key);
         machine.rotate();
       } else {
-        model.put(note.title(), note);
+        model.put(note.key(), key);
       }
       assertThat(machine.accepts(new PutNote(note)))
           .as("write accepted")
           .isEqualTo(!step.rotationComesFirst());
-      assertThat(NoteTable.get(machine.state, note.title()))
-          .isEqualTo(Optional.ofNullable(model.get(note.title())));
     }
 
     for (DekId key : oldKeys) {
-      boolean isUnused =
-          model.values().stream().noneMatch(note -> note.content().key().equals(key));
+      boolean isUnused = !model.containsValue(key);
       assertThat(machine.accepts(new KeyChange.Retire(key))).as("key retired").isEqualTo(isUnused);
     }
   }
@@ -102,20 +100,24 @@ final class NoteSliceTest {
       apply(keys.bootstrap(state)).orThrow();
     }
 
+    DekId activeKey() {
+      return KeyTable.activeStorageKey(state).orElseThrow();
+    }
+
     void rotate() {
       apply(keys.rotate(Purpose.STORAGE, state)).orThrow();
     }
 
     /** The state machine never decrypts, so any key with the active key's id will do. */
-    Note encrypt(String title) {
-      DekId active = KeyTable.activeStorageKey(state).orElseThrow();
+    Ciphertext encrypt(String title) {
+      DekId active = activeKey();
       KeyBinding binding = new KeyBinding(CLUSTER, active, Purpose.STORAGE);
       Keystore keystore = new Keystore(CLUSTER);
       keystore.add(binding, SecretBytes.filledBy(entropy::fill));
       Registration writer =
           new Registration(active, new NodeId(1), new LocalEpoch(0), entropy.incarnation());
       Sealer sealer = new Sealer(keystore, new Receipts(CLUSTER).redeem(writer, 1), entropy);
-      return new Note(title, Bytes.wrap(sealer.seal(new byte[0], Note.context(title).toArray())));
+      return Notebook.NOTES.seal(state, sealer, Bytes.utf8(title), Bytes.EMPTY);
     }
 
     boolean accepts(Command command) {

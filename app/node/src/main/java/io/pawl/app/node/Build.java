@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node;
 
-import io.pawl.app.server.spi.Feature;
+import io.pawl.app.node.frontend.Frontend;
+import io.pawl.app.node.settings.NodeSettings;
 import io.pawl.domain.machine.Catalog;
+import io.pawl.ports.kek.Kek;
 import io.pawl.ports.log.LogEngine;
-import java.util.List;
+import java.time.InstantSource;
+import java.util.function.Supplier;
 
-/**
- * What a node is assembled from, as opposed to how it is {@linkplain NodeSettings configured}.
- *
- * @param release such as {@code 2.0.0}
- * @param catalog has the slices of the server and of the features
- */
-public record Build(String release, List<Feature> features, Catalog catalog, LogEngine log) {}
+/** What a node is assembled from, as opposed to how it is {@linkplain NodeSettings configured}. */
+record Build(
+    String release,
+    Catalog catalog,
+    LogEngine log,
+    Supplier<? extends Kek> kek,
+    Frontend.Factory frontend,
+    InstantSource wallClock) {}

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node;
 
+import io.pawl.app.node.frontend.Initializer;
 import io.pawl.app.node.lifecycle.Event;
 import io.pawl.app.node.lifecycle.Lifecycle;
 import io.pawl.app.node.lifecycle.NodeState;
 import io.pawl.app.node.lifecycle.Platform;
 import io.pawl.app.node.lifecycle.Survey;
 import io.pawl.app.protocol.MemberApi;
-import io.pawl.app.server.service.cluster.InitService;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.Command;
@@ -25,7 +25,7 @@ import java.util.function.Consumer;
  * Turns the requests that start a new cluster into events. It consults the peers on the caller's
  * thread, so that a slow peer does not hold up the lifecycle.
  */
-record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitService.Initializer {
+record ClusterSetup(NodeResources node, Supervisor supervisor) implements Initializer {
 
   @Override
   public ClusterId initialize() {
@@ -70,7 +70,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
 
   /** Only a barrier proves that the leader is alive: members briefly remember a dead one. */
   private boolean hasQuorum() {
-    return supervisor.replica().filter(it -> it.log().readBarrier().join()).isPresent();
+    return supervisor.runningMember().filter(it -> it.log().readBarrier().join()).isPresent();
   }
 
   /** Surveys this member's cluster. Refuses to recover one that can still elect a leader. */
@@ -87,7 +87,9 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements InitSe
             .map(it -> client.survey(node.status(it), it.log().members()))
             .or(
                 () ->
-                    supervisor.replica().map(it -> client.survey(it.status(), it.log().members())))
+                    supervisor
+                        .runningMember()
+                        .map(it -> client.survey(it.status(), it.log().members())))
             .orElseThrow(lifecycle::refusal)
             .join()
             .requireNotRecovered();

@@ -3,7 +3,8 @@ package io.pawl.app.node;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.app.infra.DiskFaults;
+import io.pawl.app.node.directory.DataDirectory;
+import io.pawl.app.node.directory.DiskFaults;
 import io.pawl.app.node.lifecycle.Damage;
 import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.app.node.lifecycle.Platform;
@@ -81,7 +82,7 @@ record FirstMembers(NodeResources node) {
   }
 
   private MemberIdentity allocate() {
-    long random = node.environment().entropy().nextBytes(Long.BYTES).getLong();
+    long random = node.entropy().nextBytes(Long.BYTES).getLong();
     return node.directory()
         .allocateMember(ClusterId.initializedBy(node.settings().name().value(), random), true);
   }
@@ -99,7 +100,7 @@ record FirstMembers(NodeResources node) {
           offset,
           backup.size());
       backup.truncate(offset);
-      DiskSpace space = node.diskSpace();
+      DiskSpace space = node.settings().diskSpace();
       if (space.isBelowReserve()) {
         backup.truncate(0);
         throw StoreError.DISK_SPACE_LOW.fault(

@@ -104,14 +104,14 @@ record JoinClient(NodeResources node) {
   }
 
   /**
-   * Asks the leader to add a replica, or to confirm that it is a member. Any member can forward the
+   * Asks the leader to add a member, or to confirm that it is a member. Any member can forward the
    * request.
    *
-   * @return the index of the last log entry that the replica has acknowledged
+   * @return the index of the last log entry that the member has acknowledged
    * @throws Fault until it is a member
    */
-  long requestJoin(RunningMember replica, MemberIdentity identity, List<Member> formerPeers) {
-    Member self = replica.self();
+  long requestJoin(RunningMember local, MemberIdentity identity, List<Member> formerPeers) {
+    Member self = local.self();
     MemberApi.JoinRequest request =
         new MemberApi.JoinRequest(
             identity.cluster(),
@@ -122,8 +122,8 @@ record JoinClient(NodeResources node) {
             node.catalog().supportedVersion().value());
     List<Member> members = new ArrayList<>();
     // Try the leader first. If that is this node, use its current address, which may have changed.
-    replica.log().leader().ifPresent(it -> members.add(it.id().equals(self.id()) ? self : it));
-    members.addAll(replica.log().members());
+    local.log().leader().ifPresent(it -> members.add(it.id().equals(self.id()) ? self : it));
+    members.addAll(local.log().members());
     members.addAll(formerPeers);
     Set<String> addresses = node.addressesOf(members);
     Fault last = LogError.NO_LEADER.fault("No leader is reachable through %s.", addresses);
@@ -132,7 +132,7 @@ record JoinClient(NodeResources node) {
         return node.peers().join(address, request).join().acknowledged();
       } catch (CompletionException e) {
         if (Throwables.getRootCause(e) instanceof Fault refusal) {
-          if (refusal.sentinel() == LogError.MEMBER_REMOVED && !isRemoved(replica, request)) {
+          if (refusal.sentinel() == LogError.MEMBER_REMOVED && !isRemoved(local, request)) {
             last =
                 ClusterError.REMOVAL_UNCONFIRMED.fault(
                     "%s reports that this member was removed, but too few members confirm it.",
@@ -162,12 +162,12 @@ record JoinClient(NodeResources node) {
   }
 
   /**
-   * Whether so many of the replica's peers confirm its removal that the rest are no majority. The
+   * Whether so many of the member's peers confirm its removal that the rest are no majority. The
    * quorum that commits a removal is enough for that. A single report is not, because it may come
    * from a member that was rewound to an old configuration.
    */
-  private boolean isRemoved(RunningMember replica, MemberApi.JoinRequest request) {
-    List<Member> members = replica.log().members();
+  private boolean isRemoved(RunningMember local, MemberApi.JoinRequest request) {
+    List<Member> members = local.log().members();
     List<CompletableFuture<Boolean>> responses =
         members.stream()
             .filter(member -> !member.id().equals(request.id()))

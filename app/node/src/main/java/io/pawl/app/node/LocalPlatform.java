@@ -2,6 +2,8 @@
 package io.pawl.app.node;
 
 import com.google.common.base.Throwables;
+import io.pawl.app.node.directory.DataDirectory;
+import io.pawl.app.node.directory.MemberFiles;
 import io.pawl.app.node.lifecycle.Damage;
 import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.app.node.lifecycle.Platform;
@@ -30,7 +32,7 @@ final class LocalPlatform implements Platform {
   private final FirstMembers firstMembers;
   private final Function<MemberIdentity, RunningMember> launcher;
 
-  private volatile Optional<RunningMember> replica = Optional.empty();
+  private volatile Optional<RunningMember> runningMember = Optional.empty();
 
   LocalPlatform(NodeResources node, Function<MemberIdentity, RunningMember> launcher) {
     this.node = node;
@@ -40,8 +42,8 @@ final class LocalPlatform implements Platform {
   }
 
   /** The member that has started and has not been stopped. Any thread may call this. */
-  Optional<RunningMember> replica() {
-    return replica;
+  Optional<RunningMember> runningMember() {
+    return runningMember;
   }
 
   /**
@@ -79,7 +81,7 @@ final class LocalPlatform implements Platform {
     MemberFiles files = directory.filesOf(accepted);
     directory.deleteOtherMembers(accepted);
     directory.deleteSource();
-    if (files.hasQuarantinedStore() && replica.orElseThrow().log().readBarrier().join()) {
+    if (files.hasQuarantinedStore() && runningMember.orElseThrow().log().readBarrier().join()) {
       files.deleteQuarantinedStore();
     }
   }
@@ -89,13 +91,13 @@ final class LocalPlatform implements Platform {
     if (directory.logOf(member).isErased()) {
       throw LogError.LOG_DAMAGED.fault("%s is missing or empty.", directory.filesOf(member).log());
     }
-    replica = Optional.of(launcher.apply(member));
+    runningMember = Optional.of(launcher.apply(member));
   }
 
   @Override
   public void stop() {
-    Optional<RunningMember> running = replica;
-    replica = Optional.empty();
+    Optional<RunningMember> running = runningMember;
+    runningMember = Optional.empty();
     running.ifPresent(LocalPlatform::stop);
   }
 
@@ -126,7 +128,7 @@ final class LocalPlatform implements Platform {
 
   @Override
   public void quarantineStore(MemberIdentity stopped) {
-    directory.filesOf(stopped).quarantineStore(node.engine());
+    directory.filesOf(stopped).quarantineStore();
   }
 
   @Override

@@ -48,7 +48,7 @@ record MemberStore(NodeResources node, MemberIdentity member) {
    */
   @CanIgnoreReturnValue
   private boolean requireKekUnlessEmpty() {
-    KeyGenerator.check(node.kek(), node.environment().entropy());
+    KeyGenerator.check(node.kek(), node.entropy());
     try (UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(member.clusterId()))) {
       return node.directory()
           .logOf(member)

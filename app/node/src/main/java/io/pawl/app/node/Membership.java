@@ -81,11 +81,11 @@ final class Membership implements AutoCloseable {
   private Duration poll() {
     Lifecycle lifecycle = supervisor.lifecycle();
     NodeState state = lifecycle.state();
-    Optional<RunningMember> replica =
-        supervisor.replica().filter(any -> state instanceof NodeState.Running);
+    Optional<RunningMember> local =
+        supervisor.runningMember().filter(any -> state instanceof NodeState.Running);
     try {
-      if (state instanceof NodeState.Running running && replica.isPresent()) {
-        return confirmMembership(lifecycle, running, replica.get());
+      if (state instanceof NodeState.Running running && local.isPresent()) {
+        return confirmMembership(lifecycle, running, local.get());
       } else if (state instanceof NodeState.AwaitingKek) {
         supervisor.report(lifecycle, new Event.Retry());
         return KEK_RETRY_INTERVAL;
@@ -95,7 +95,7 @@ final class Membership implements AutoCloseable {
     } catch (RuntimeException e) {
       // A member that has failed or stopped can cause any exception. Its first failure counts.
       Fault fault = Interpreter.asFault(e);
-      replica.ifPresentOrElse(
+      local.ifPresentOrElse(
           it -> it.failure().complete(fault),
           () -> supervisor.report(lifecycle, new Event.Failed(fault)));
     }
@@ -139,42 +139,42 @@ final class Membership implements AutoCloseable {
 
   /** Advances the join, or confirms that this node is still a member. */
   private Duration confirmMembership(
-      Lifecycle lifecycle, NodeState.Running running, RunningMember replica) {
+      Lifecycle lifecycle, NodeState.Running running, RunningMember local) {
     long acknowledged;
     try {
-      acknowledged = client.requestJoin(replica, running.self(), formerPeers(running));
+      acknowledged = client.requestJoin(local, running.self(), formerPeers(running));
     } catch (Fault refusal) {
       boolean isOrphan =
           refusal.sentinel() == LogError.STATE_MISMATCH
-              && survey(running, replica).foreigners().stream().anyMatch(client::isServing)
-              && replica.log().status().role() == MemberRole.JOINING;
+              && survey(running, local).foreigners().stream().anyMatch(client::isServing)
+              && local.log().status().role() == MemberRole.JOINING;
       supervisor.report(lifecycle, new Event.Refused(refusal, isOrphan));
-      surveyIfDue(running, replica);
+      surveyIfDue(running, local);
       // During a membership change, the leader is waiting to hear from the others. Poll again soon.
       return running.self().accepted() && refusal.sentinel() != LogError.MEMBERS_CHANGING
           ? SETTLED_POLL_INTERVAL
           : POLL_INTERVAL;
     }
-    if (replica.log().status().last().index() < acknowledged) {
+    if (local.log().status().last().index() < acknowledged) {
       throw ClusterError.MEMBER_LOST_DATA.fault(
           "The log ends before acknowledged entry %s.", acknowledged);
     }
     supervisor.report(lifecycle, new Event.Confirmed(node.scheduler().nanos()));
-    replica.checkDivergence().ifPresent(replica.failure()::complete);
-    surveyIfDue(running, replica);
+    local.checkDivergence().ifPresent(local.failure()::complete);
+    surveyIfDue(running, local);
     return SETTLED_POLL_INTERVAL;
   }
 
-  private void surveyIfDue(NodeState.Running running, RunningMember replica) {
+  private void surveyIfDue(NodeState.Running running, RunningMember local) {
     if (node.scheduler().nanos() - nextSurveyNanos >= 0) {
-      var unused = survey(running, replica);
+      var unused = survey(running, local);
     }
   }
 
-  private Survey survey(NodeState.Running running, RunningMember replica) {
+  private Survey survey(NodeState.Running running, RunningMember local) {
     List<Member> known =
-        Stream.concat(replica.log().members().stream(), formerPeers(running).stream()).toList();
-    Survey survey = client.survey(replica.status(), known).join();
+        Stream.concat(local.log().members().stream(), formerPeers(running).stream()).toList();
+    Survey survey = client.survey(local.status(), known).join();
     nextSurveyNanos = node.scheduler().nanos() + SURVEY_INTERVAL.toNanos();
     watchLineage(survey);
     return survey;

@@ -1,34 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node;
 
-import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.app.backup.ScheduledBackups;
-import io.pawl.app.infra.AuditDestination;
-import io.pawl.app.infra.CachingKek;
-import io.pawl.app.infra.Engines;
-import io.pawl.app.infra.FileAuditLog;
-import io.pawl.app.infra.HttpPeers;
-import io.pawl.app.infra.PrometheusMetrics;
-import io.pawl.app.infra.SystemScheduler;
-import io.pawl.app.kek.KekSource;
+import static com.google.common.base.Preconditions.checkArgument;
+
+import io.pawl.app.node.backup.ScheduledBackups;
+import io.pawl.app.node.directory.DataDirectory;
+import io.pawl.app.node.frontend.Frontend;
+import io.pawl.app.node.monitor.NodeObserver;
+import io.pawl.app.node.peers.HttpPeers;
+import io.pawl.app.node.settings.NodeSettings;
 import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.protocol.tls.MemberCredentials;
 import io.pawl.app.protocol.tls.TlsFiles;
-import io.pawl.app.repair.DiagnosingEngine;
 import io.pawl.app.replica.clock.TrustedClock;
-import io.pawl.app.server.http.HttpServer;
-import io.pawl.app.server.pipeline.Authenticator;
-import io.pawl.app.server.pipeline.Environment;
-import io.pawl.app.server.ports.AuditLog;
+import io.pawl.app.replica.database.Database;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.row.OrderedBytes;
-import io.pawl.ports.kek.KekError;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.ports.log.LogError;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.SystemEntropy;
-import java.net.InetSocketAddress;
+import io.pawl.ports.support.SystemScheduler;
+import io.pawl.ports.system.Scheduler;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -37,182 +33,211 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running node. It accepts HTTP requests immediately, and becomes a member once it has joined or
- * initialized a cluster. See {@link Supervisor}.
+ * One process of an encrypted, replicated application. A node joins its peers, repairs and scrubs
+ * its files, and rotates and re-encrypts in the background. Thread-safe.
+ *
+ * <pre>{@code
+ * try (Node node =
+ *     Node.builder(catalog)
+ *         .name("n1")
+ *         .data(Path.of("n1"))
+ *         .kek(KekSource.parse("kek")::open)
+ *         .store(new RocksEngine())
+ *         .log(new RatisEngine())
+ *         .listen("127.0.0.1:7001", "127.0.0.1:8001")
+ *         .peers("127.0.0.1:8001", "127.0.0.1:8002", "127.0.0.1:8003")
+ *         .start()) {
+ *   node.initialize(Duration.ofMinutes(1));
+ *   node.database().write(cipher -> new PutNote(cipher.encrypt(NOTES, title, text))).join();
+ * }
+ * }</pre>
+ *
+ * <p>The methods of this class block, and throw a {@link Fault} that says what to do.
  */
 public final class Node implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
   private static final Duration TLS_CHECK_INTERVAL = Duration.ofSeconds(1);
-  private static final Duration AUDIT_CHECK_INTERVAL = Duration.ofMillis(250);
 
-  private final NodeSettings settings;
-  private final ResourceStack closeables = new ResourceStack();
-
+  private final ResourceStack closeables;
+  private final Supervisor supervisor;
+  private final ClusterSetup setup;
+  private final Bootstrapper bootstrapper;
+  private final Database database;
   private volatile Optional<String> shutdownNotice = Optional.empty();
-  private volatile Duration shutdownDelay = Duration.ZERO;
-
-  private Node(NodeSettings settings) {
-    this.settings = settings;
-  }
 
   /**
-   * Starts a node. If startup fails, everything opened so far is closed. Invalid settings do not
-   * leave a new data directory behind.
-   *
-   * @param halt called at most once, to exit the process if the node cannot continue
-   * @throws Fault if the node cannot start
+   * Starts to configure a node for an application's state machine, which must be the same on all
+   * nodes
    */
-  public static Node start(Build build, NodeSettings settings, Consumer<Fault> halt) {
-    return start(build, settings, halt, InstantSource.system());
+  public static NodeBuilder builder(Catalog catalog) {
+    return new NodeBuilder(catalog);
   }
 
-  /**
-   * Like {@link #start(Build, NodeSettings, Consumer)}, with another wall clock than the system's.
-   */
-  public static Node start(
-      Build build, NodeSettings settings, Consumer<Fault> halt, InstantSource wallClock) {
-    Node node = new Node(settings);
-    try {
-      node.open(build, halt, wallClock);
-      return node;
-    } catch (RuntimeException | Error e) {
-      node.closeables.closeAfter(e);
-      throw e;
-    }
+  Node(Build build, NodeSettings settings, Consumer<Fault> onHalt, ResourceStack closeables) {
+    this.closeables = closeables;
+    NodeResources node = open(build, settings);
+    supervisor = new Supervisor(node);
+    setup = new ClusterSetup(node, supervisor);
+    bootstrapper = new Bootstrapper(node, supervisor, setup);
+    Membership membership = new Membership(node, supervisor);
+    Frontend.Context context =
+        new Frontend.Context(
+            settings,
+            node.ports(),
+            node.scheduler(),
+            node.memberCredentials(),
+            setup,
+            supervisor,
+            node.directory().backup(),
+            membership::foreignPeers);
+    Frontend frontend = closeables.add(build.frontend().create(context));
+    closeables.add(supervisor).open(frontend);
+    closeables.add(membership);
+    frontend.listen(closeables);
+    // The application's code gets its own threads, so that it cannot hold up the node's work.
+    Scheduler calls = closeables.add(new SystemScheduler(build.wallClock()));
+    database = new Database(() -> serving().replica(), calls);
+    closeables.add(() -> database.abort(supervisor.stopReason()));
+    membership.start();
+    closeables.add(new NodeObserver(supervisor::observe)).start();
+    closeables.add(() -> withdraw(frontend));
+    supervisor.onHalt(reason -> halt(reason, onHalt));
   }
 
-  private void open(Build build, Consumer<Fault> halt, InstantSource wallClock) {
+  /** Opens the directory after all other checks, so that invalid settings do not create one. */
+  private NodeResources open(Build build, NodeSettings settings) {
     build.log().check();
-    var engine = new DiagnosingEngine(Engines.named(settings.engine()));
-    MemberCredentials memberCredentials = loadCredentials();
-    if (memberCredentials == null
-        && !settings.isLoopbackOnly()
-        && !settings.security().insecure()) {
-      throw RequestError.TLS_REQUIRED.fault(
-          "%s would listen on a non-loopback address without TLS.", settings.name().value());
-    }
-    if (settings.kek() instanceof KekSource.Unconfigured) {
-      throw KekError.KEK_REQUIRED.fault(
-          "No KEK is configured. For a new cluster, generate one with `pawl kek generate FILE`.");
-    }
-    PrometheusMetrics metrics = new PrometheusMetrics();
-    CachingKek kek = closeables.add(new CachingKek(metrics.meter(settings.kek().open())));
+    MemberCredentials credentials = loadCredentials(settings, build.frontend());
+    CachingKek kek = closeables.add(new CachingKek(build.kek().get()));
     DataDirectory directory =
         closeables.add(
             DataDirectory.open(settings, build.log(), build.catalog().supportedVersion()));
-    SystemScheduler scheduler = closeables.add(new SystemScheduler(wallClock));
-    Environment environment =
-        new Environment(
-            Optional.empty(),
-            build.catalog().state(OrderedBytes.EMPTY),
-            new Authenticator(memberCredentials != null, settings.security().operators()),
-            openAuditLog(scheduler, metrics),
-            metrics,
-            scheduler,
-            new TrustedClock(scheduler),
-            new SystemEntropy());
-    HttpPeers peers =
-        new HttpPeers(memberCredentials == null ? null : memberCredentials.members().context());
-    NodeResources resources =
-        new NodeResources(
-            build,
-            settings,
-            directory,
-            engine,
-            kek,
-            memberCredentials,
-            peers,
-            scheduler,
-            environment,
-            metrics,
-            Optional.ofNullable(settings.backups())
-                .map(
-                    schedule ->
-                        new ScheduledBackups(
-                            schedule,
-                            settings.name(),
-                            directory.scheduledBackup(),
-                            directory.backupLedger(),
-                            scheduler)),
-            () -> shutdownNotice);
-    Supervisor supervisor = closeables.add(new Supervisor(resources));
-    supervisor.open();
-    Membership membership = closeables.add(new Membership(resources, supervisor));
-    metrics.watchForeignPeers(membership::foreignPeers);
-    HttpServer.Tls tls = null;
-    if (memberCredentials != null) {
-      tls = new HttpServer.Tls(memberCredentials.everyone(), memberCredentials.members());
-      closeables.add(scheduler.repeat(memberCredentials::refresh, TLS_CHECK_INTERVAL));
-      metrics.watchAuthorities(memberCredentials.members(), memberCredentials.clients());
+    SystemScheduler scheduler = closeables.add(new SystemScheduler(build.wallClock()));
+    if (credentials != null) {
+      closeables.add(scheduler.repeat(credentials::refresh, TLS_CHECK_INTERVAL));
     }
-    HttpServer server =
-        closeables.add(HttpServer.start(settings.http().socket(), tls, supervisor::router));
-    listenForProxy(server, supervisor);
-    supervisor.onHalt(halt);
-    membership.start();
-    closeables.add(new NodeObserver(supervisor::observe)).start();
-    closeables.add(() -> withdraw(server, supervisor));
+    return new NodeResources(
+        build,
+        settings,
+        directory,
+        kek,
+        credentials,
+        new HttpPeers(credentials == null ? null : credentials.members().context()),
+        scheduler,
+        new TrustedClock(scheduler),
+        new SystemEntropy(),
+        Optional.ofNullable(settings.backups())
+            .map(
+                schedule ->
+                    new ScheduledBackups(
+                        schedule,
+                        settings.name(),
+                        directory.scheduledBackup(),
+                        directory.backupLedger(),
+                        scheduler)),
+        () -> shutdownNotice);
   }
 
-  private void listenForProxy(HttpServer server, Supervisor supervisor) {
-    InetSocketAddress address = settings.security().plainHttp();
-    if (address != null) {
-      server.listen(address, /* tls= */ null, () -> supervisor.router().withoutDiscovery());
-      LOG.info(
-          "Listening on port {} without TLS. Only a proxy should be able to reach it.",
-          address.getPort());
+  /** Returns null without TLS. */
+  private static @Nullable MemberCredentials loadCredentials(
+      NodeSettings settings, Frontend.Factory frontend) {
+    TlsFiles files = settings.tls();
+    if (files == null) {
+      if (!settings.isLoopbackOnly() && !frontend.isInsecure()) {
+        throw RequestError.TLS_REQUIRED.fault(
+            "%s would listen on a non-loopback address without TLS.", settings.name().value());
+      }
+      return null;
     }
+    return new MemberCredentials(
+        new TlsFiles(files.certificate(), files.key(), frontend.clientAuthorities()),
+        files.authorities().get(0),
+        settings.name(),
+        List.of(settings.listen().advertised().getHost(), settings.http().advertised().getHost()));
+  }
+
+  /** The replicated state. It stays usable while this node repairs itself or rejoins. */
+  public Database database() {
+    return database;
+  }
+
+  /**
+   * Waits until this node is ready, and starts an empty cluster if there is none. It is safe to
+   * call on every node at every start: only the peer with the lowest address starts a cluster, and
+   * only once all others have responded that they have none. A node that has lost its data
+   * therefore rejoins.
+   */
+  public void initialize(Duration timeout) {
+    bootstrapper.initialize(timeout);
+  }
+
+  /** Like {@link #initialize}, but never starts a cluster. */
+  public void awaitReady(Duration timeout) {
+    bootstrapper.awaitReady(timeout);
+  }
+
+  /** Why this node cannot serve at the moment. Empty if a quorum has just confirmed that it can. */
+  public List<String> problems() {
+    return supervisor.observe().problems();
+  }
+
+  /** Writes an encrypted backup with every acknowledged write to a new file, and verifies it. */
+  public void backUp(Path file) {
+    checkArgument(
+        Files.notExists(file, LinkOption.NOFOLLOW_LINKS), "%s exists. Choose another name.", file);
+    ScheduledBackups.Source source = serving().backupSource();
+    if (source.catchUp().isEmpty()) {
+      throw LogError.NO_LEADER.fault("This member cannot catch up with a quorum.");
+    }
+    source.write(file);
+    source.verify(file);
+  }
+
+  /**
+   * Starts a cluster from a backup, without the tables of credentials. Call this in place of {@link
+   * #initialize} on the peer with the lowest address, once all peers are running with empty data
+   * directories. The others then join.
+   */
+  public void restore(Path backup) {
+    bootstrapper.restore(backup);
+  }
+
+  /**
+   * Starts a new cluster from this node's data, after a majority has been lost for good. The other
+   * nodes then join. Refused while the old cluster can elect a leader.
+   *
+   * @param force whether to proceed even if unreachable or damaged members may have later writes.
+   *     Those members must never run again
+   */
+  public void recover(boolean force) {
+    var unused = setup.recover(force, state -> {});
+  }
+
+  private RunningMember serving() {
+    return supervisor.serving().orElseThrow(supervisor::refusal);
   }
 
   /**
    * Steers clients and leadership away from this node, which keeps serving meanwhile (ADR 0066).
    */
-  private void withdraw(HttpServer server, Supervisor supervisor) {
+  private void withdraw(Frontend frontend) {
     LOG.info("Shutting down.");
     shutdownNotice = Optional.of("This member is shutting down.");
-    supervisor.replica().ifPresent(RunningMember::transferLeadership);
-    server.disableKeepAlive();
-    Uninterruptibles.sleepUninterruptibly(shutdownDelay);
+    supervisor.runningMember().ifPresent(RunningMember::transferLeadership);
+    frontend.drain();
   }
 
-  private AuditLog openAuditLog(SystemScheduler scheduler, PrometheusMetrics metrics) {
-    AuditDestination destination = settings.auditLog();
-    if (destination == null) {
-      return AuditLog.DISABLED;
+  private void halt(Fault reason, Consumer<Fault> onHalt) {
+    try {
+      onHalt.accept(reason);
+    } finally {
+      close();
     }
-    FileAuditLog auditLog =
-        closeables.add(new FileAuditLog(destination, metrics::recordAuditFileDeletion));
-    closeables.add(
-        scheduler.repeat(() -> auditLog.maintain(scheduler.nanos()), AUDIT_CHECK_INTERVAL));
-    return auditLog;
   }
 
-  /** Returns null without TLS. */
-  private @Nullable MemberCredentials loadCredentials() {
-    TlsFiles files = settings.security().tls();
-    Path ca = settings.security().membersCa();
-    List<String> hosts =
-        List.of(settings.listen().advertised().getHost(), settings.http().advertised().getHost());
-    return files == null || ca == null
-        ? null
-        : new MemberCredentials(files, ca, settings.name(), hosts);
-  }
-
-  /**
-   * Stops the node gracefully. It fails its readiness probe, transfers leadership, and finishes the
-   * requests that it has accepted.
-   *
-   * @param delay how long to keep accepting connections, so that load balancers can notice the
-   *     probe
-   */
-  public void stop(Duration delay) {
-    shutdownDelay = delay;
-    closeables.close();
-  }
-
-  /** {@linkplain #stop Stops} the node without a delay. */
+  /** Transfers leadership, and stops the node. It remains a member of its cluster. */
   @Override
-  public void close() {
-    stop(Duration.ZERO);
+  public synchronized void close() {
+    closeables.close();
   }
 }

@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.node;
 
-import io.pawl.app.backup.ScheduledBackups;
-import io.pawl.app.infra.CachingKek;
-import io.pawl.app.infra.HttpPeers;
-import io.pawl.app.infra.PrometheusMetrics;
-import io.pawl.app.infra.SystemScheduler;
+import io.pawl.app.node.backup.ScheduledBackups;
+import io.pawl.app.node.directory.DataDirectory;
 import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.app.node.lifecycle.Suspension;
+import io.pawl.app.node.peers.HttpPeers;
+import io.pawl.app.node.repair.DiagnosingEngine;
+import io.pawl.app.node.settings.NodeSettings;
 import io.pawl.app.protocol.tls.MemberCredentials;
+import io.pawl.app.replica.Replica;
+import io.pawl.app.replica.clock.TrustedClock;
 import io.pawl.app.replica.keys.KeyGenerator;
 import io.pawl.app.replica.keys.UnwrappedKeys;
 import io.pawl.app.replica.store.EncryptedEngine;
 import io.pawl.app.replica.store.EncryptedStore;
-import io.pawl.app.server.pipeline.Environment;
-import io.pawl.app.server.service.cluster.CapacityCheck;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
@@ -22,11 +22,10 @@ import io.pawl.domain.machine.Catalog;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.ReplicatedLog;
-import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.RowCount;
-import io.pawl.ports.store.WriterRegistryStore.Engine;
-import java.io.File;
+import io.pawl.ports.support.SystemScheduler;
+import io.pawl.ports.system.Entropy;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,7 +39,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kek keeps the keys that it has unwrapped across attempts to join or to start
  * @param memberCredentials this node's certificate and CAs; null without TLS
- * @param environment the pipeline's environment, with no log and an empty state
  * @param shutdownNotice present once the node is shutting down, and so must neither be ready nor
  *     lead
  */
@@ -48,13 +46,12 @@ record NodeResources(
     Build build,
     NodeSettings settings,
     DataDirectory directory,
-    Engine engine,
     CachingKek kek,
     @Nullable MemberCredentials memberCredentials,
     HttpPeers peers,
     SystemScheduler scheduler,
-    Environment environment,
-    PrometheusMetrics metrics,
+    TrustedClock clock,
+    Entropy entropy,
     Optional<ScheduledBackups> backups,
     Supplier<Optional<String>> shutdownNotice) {
 
@@ -62,30 +59,25 @@ record NodeResources(
     return build.catalog();
   }
 
-  /** Opens a member's store, whose rows are encrypted. */
-  EncryptedStore openStore(MemberIdentity member) {
-    return new EncryptedEngine(engine, catalog(), member.clusterId(), kek, environment.entropy())
-        .open(directory.filesOf(member).storeDirectory(engine));
+  Replica.Ports ports() {
+    return new Replica.Ports(kek, peers, entropy, scheduler, clock);
   }
 
-  /** Measures the data disk. */
-  DiskSpace diskSpace() {
-    File data = settings.data().toFile();
-    long configured = settings.limits().reserve();
-    return new DiskSpace(
-        data.getUsableSpace(),
-        configured >= 0 ? configured : CapacityCheck.defaultReserve(data.getTotalSpace()));
+  /** Opens a member's store, whose rows are encrypted. */
+  EncryptedStore openStore(MemberIdentity member) {
+    return new EncryptedEngine(
+            new DiagnosingEngine(settings.engine()), catalog(), member.clusterId(), kek, entropy)
+        .open(directory.filesOf(member).storeDirectory());
   }
 
   /** Why this node's certificate cannot be used at the moment. Always empty without TLS. */
   Optional<String> certificateProblem() {
     return Optional.ofNullable(memberCredentials)
-        .flatMap(credentials -> credentials.members().problemAt(environment.clock().instant()));
+        .flatMap(credentials -> credentials.members().problemAt(clock.instant()));
   }
 
   KeyGenerator keyGenerator(UnwrappedKeys keys) {
-    return new KeyGenerator(
-        settings.name(), keys, environment.entropy(), environment.clock()::millis);
+    return new KeyGenerator(settings.name(), keys, entropy, clock::millis);
   }
 
   /** Returns the client addresses of some members, followed by the {@code --join} addresses. */
@@ -119,14 +111,14 @@ record NodeResources(
       Optional<String> writesRefused,
       ClusterVersion clusterVersion,
       Optional<String> notReadyReason) {
-    Optional<String> clockProblem = environment.clock().problem().map(Fault::detail);
+    Optional<String> clockProblem = clock.problem().map(Fault::detail);
     return new MemberStatus(
         settings.self(member.id()),
         member.clusterId(),
         log,
         leader,
         revision,
-        engine.name(),
+        settings.engine().name(),
         new MemberStatus.Versions(build.release(), catalog().supportedVersion(), clusterVersion),
         kek.kind(),
         kek.all().stream().map(Kek::id).toList(),
@@ -136,7 +128,7 @@ record NodeResources(
         Optional.of(
             new MemberStatus.Clock(
                 Instant.ofEpochMilli(scheduler.millis()), clockProblem.isEmpty())),
-        diskSpace(),
+        settings.diskSpace(),
         rows,
         writesRefused,
         member.origin(),

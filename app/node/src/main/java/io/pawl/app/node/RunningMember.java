@@ -4,30 +4,25 @@ package io.pawl.app.node;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Suppliers;
-import com.google.common.collect.Iterables;
-import io.pawl.app.backup.ScheduledBackups;
-import io.pawl.app.console.ConsoleFiles;
-import io.pawl.app.infra.BackupSpool;
+import io.pawl.app.node.backup.ScheduledBackups;
+import io.pawl.app.node.capacity.CapacityCheck;
+import io.pawl.app.node.frontend.Frontend;
 import io.pawl.app.node.lifecycle.Lifecycle;
 import io.pawl.app.node.lifecycle.MemberIdentity;
-import io.pawl.app.repair.Scrubber;
+import io.pawl.app.node.monitor.ClockMonitor;
+import io.pawl.app.node.monitor.ClusterObservation;
+import io.pawl.app.node.monitor.NodeObserver;
+import io.pawl.app.node.monitor.PeriodicSurvey;
+import io.pawl.app.node.monitor.Readiness;
+import io.pawl.app.node.repair.Scrubber;
 import io.pawl.app.replica.Replica;
-import io.pawl.app.replica.jobs.Task;
 import io.pawl.app.replica.snapshot.SnapshotFile;
 import io.pawl.app.replica.store.CachedStore;
 import io.pawl.app.replica.store.EncryptedStore;
 import io.pawl.app.replica.store.MonitoredStore;
-import io.pawl.app.server.Server;
-import io.pawl.app.server.http.Router;
-import io.pawl.app.server.ports.Metrics;
-import io.pawl.app.server.service.cluster.CapacityCheck;
-import io.pawl.app.server.service.cluster.InitService;
-import io.pawl.app.server.service.cluster.PeriodicSurvey;
-import io.pawl.app.server.service.cluster.StatusService;
-import io.pawl.app.server.state.restore.RestoreTable;
-import io.pawl.app.server.state.succession.SuccessionSlice;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.machine.Restorer;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.ports.log.LogEngine;
@@ -47,14 +42,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * A member of a cluster in this process: a {@link Replica} and its {@link Server}, on the real
- * adapters.
+ * A member of a cluster in this process: a {@link Replica} on the real adapters, with its timers.
  */
 final class RunningMember implements AutoCloseable {
   private static final Duration DISK_CHECK_INTERVAL = Duration.ofMillis(100);
-  private static final Duration SPOOL_CHECK_INTERVAL = Duration.ofMinutes(1);
+
   private static final Duration KEK_CACHE_INTERVAL = Duration.ofSeconds(1);
-  private static final Duration ADDRESS_CHECK_INTERVAL = Duration.ofSeconds(1);
 
   private final MemberIdentity identity;
   private final NodeResources node;
@@ -67,9 +60,8 @@ final class RunningMember implements AutoCloseable {
   private final CapacityCheck capacity;
   private final Replica replica;
   private final RunningLog log;
-  private final Server server;
-  private final Router router;
-  private volatile Optional<ClusterId> originalCluster = Optional.empty();
+  private final Readiness readiness;
+  private final PeriodicSurvey survey;
 
   /**
    * Starts the member stored in the data directory. If that fails, everything opened so far is
@@ -81,11 +73,11 @@ final class RunningMember implements AutoCloseable {
   static RunningMember open(
       MemberIdentity identity,
       NodeResources node,
-      InitService init,
+      Frontend frontend,
       Supplier<Lifecycle> lifecycle) {
     ResourceStack closeables = new ResourceStack();
     try {
-      return new RunningMember(identity, node, init, lifecycle, closeables);
+      return new RunningMember(identity, node, frontend, lifecycle, closeables);
     } catch (RuntimeException | Error e) {
       closeables.closeAfter(e);
       throw e;
@@ -95,7 +87,7 @@ final class RunningMember implements AutoCloseable {
   private RunningMember(
       MemberIdentity identity,
       NodeResources node,
-      InitService init,
+      Frontend frontend,
       Supplier<Lifecycle> lifecycle,
       ResourceStack closeables) {
     this.identity = identity;
@@ -103,33 +95,45 @@ final class RunningMember implements AutoCloseable {
     this.lifecycle = lifecycle;
     this.closeables = closeables;
     self = node.settings().self(identity.id());
-    Replica.Settings settings = replicaSettings();
+    Replica.Settings settings = replicaSettings(frontend);
     store = new MemberStore(node, identity).open();
     capacity =
         new CapacityCheck(
             self.node(),
-            Suppliers.memoizeWithExpiration(node::diskSpace, DISK_CHECK_INTERVAL),
+            Suppliers.memoizeWithExpiration(node.settings()::diskSpace, DISK_CHECK_INTERVAL),
             this::rows);
     monitored = new MonitoredStore(store, failure::complete, node.scheduler()::nanos);
     replica = closeables.add(Replica.open(settings, new CachedStore(monitored), this::startLog));
     log = replica.log();
-    node.directory().filesOf(identity).deleteOtherStores(node.engine());
+    node.directory().filesOf(identity).deleteOtherStores();
 
-    Server.Platform platform =
-        new Server.Platform(self, capacity, node::certificateProblem, openSpool(), init);
-
-    server =
-        closeables.add(new Server(node.build().features(), replica, node.environment(), platform));
-    router = createRouter();
-    closeables.add(node.scheduler().repeat(replica::maintainKeys, Replica.KEY_CHECK_INTERVAL));
-    closeables.add(node.scheduler().repeat(this::clearKekCache, KEK_CACHE_INTERVAL));
-    for (Task task : Iterables.concat(replica.jobs(), server.monitors(), server.jobs())) {
-      closeables.add(node.scheduler().repeat(task.action(), task.interval()));
-    }
+    readiness = new Readiness(replica, node::certificateProblem, frontend::problem);
+    survey = startSurveys();
+    frontend.attach(replica, readiness, closeables);
+    repeat(replica::maintainKeys, Replica.KEY_CHECK_INTERVAL);
+    repeat(this::clearKekCache, KEK_CACHE_INTERVAL);
+    replica.jobs().forEach(job -> repeat(job.action(), job.interval()));
     node.backups().ifPresent(this::schedule);
     closeables
-        .add(new Scrubber(store, log, node.metrics()::recordScrub, failure::complete))
+        .add(new Scrubber(store, log, frontend::onScrub, failure::complete))
         .start(node.settings().limits().scrubInterval());
+  }
+
+  private void repeat(Runnable task, Duration interval) {
+    closeables.add(node.scheduler().repeat(task, interval));
+  }
+
+  /** Watches the other members' clocks and disks. */
+  private PeriodicSurvey startSurveys() {
+    ClockMonitor clocks = new ClockMonitor(self, node.clock(), node.scheduler(), replica.cluster());
+    PeriodicSurvey periodic =
+        new PeriodicSurvey(
+            replica.cluster()::memberStatuses,
+            log::status,
+            List.of(capacity::observe, clocks::observe));
+    repeat(clocks::surveyIfUnchecked, ClockMonitor.STARTUP_INTERVAL);
+    repeat(periodic, PeriodicSurvey.INTERVAL);
+    return periodic;
   }
 
   /**
@@ -151,12 +155,10 @@ final class RunningMember implements AutoCloseable {
 
   private void schedule(ScheduledBackups backups) {
     backups.recheck();
-    closeables.add(
-        node.scheduler()
-            .repeat(() -> backups.tick(new BackupSource()), ScheduledBackups.TICK_INTERVAL));
+    repeat(() -> backups.tick(backupSource()), ScheduledBackups.TICK_INTERVAL);
   }
 
-  private Replica.Settings replicaSettings() {
+  private Replica.Settings replicaSettings(Frontend frontend) {
     // Check the flag against the cluster id, because the manifest is not authenticated.
     boolean isFirstMember =
         identity.bootstrapper()
@@ -166,16 +168,11 @@ final class RunningMember implements AutoCloseable {
         identity.clusterId(),
         self.name(),
         isFirstMember,
-        new Replica.Ports(
-            node.kek(),
-            node.peers(),
-            node.environment().entropy(),
-            node.scheduler(),
-            node.environment().clock()),
-        node.diskSpace().floor(),
+        node.ports(),
+        node.settings().diskSpace().floor(),
         node.directory().version()::raiseTo,
         this::status,
-        () -> node.metrics().recordDecryptionFailure(Metrics.CiphertextSource.STORE));
+        frontend::onDecryptionFailure);
   }
 
   private RunningLog startLog(Replica.LogContext context) {
@@ -189,59 +186,10 @@ final class RunningMember implements AutoCloseable {
             () -> node.shutdownNotice().get().or(context.notReadyReason()),
             node.memberCredentials() == null ? null : node.memberCredentials().members().context(),
             proposal -> capacity.admit(proposal, context.stored()),
-            node.environment().clock()::instant);
+            node.clock()::instant);
     return node.build()
         .log()
         .start(settings, context.applier(), context.cipher(), failure::complete);
-  }
-
-  /** Returns the routes that this member serves. */
-  Router router() {
-    return router;
-  }
-
-  private Router createRouter() {
-    Supplier<String> addresses =
-        Suppliers.memoizeWithExpiration(this::addresses, ADDRESS_CHECK_INTERVAL);
-    return new Router(
-        server.pipeline(),
-        List.of(ConsoleFiles.routes(), server.vaultRoutes(), server.nativeRoutes()),
-        node.settings().originCheck(),
-        response -> {
-          long revision = replica.applier().revision();
-          response.with("Pawl-Revision", revision);
-          // Omit the header while the state is empty, because the original cluster id is unknown.
-          if (revision > 0) {
-            response.with(Router.CLUSTER_HEADER, addresses.get());
-          }
-        });
-  }
-
-  private BackupSpool openSpool() {
-    BackupSpool spool =
-        new BackupSpool(node.directory().backup(), replica.applier(), node::diskSpace);
-    closeables.add(
-        node.scheduler()
-            .repeat(() -> spool.discardIfAbandoned(System.nanoTime()), SPOOL_CHECK_INTERVAL));
-    return spool;
-  }
-
-  /**
-   * Returns the id that the cluster had before any restore by Pawl 1.1. Clients reject responses
-   * from another cluster, so the id that they see must never change.
-   */
-  private ClusterId originalCluster() {
-    try {
-      originalCluster = SuccessionSlice.originalCluster(replica.state());
-    } catch (Fault unreadable) {
-      // Use the last known id while a snapshot is being installed, or after the store has closed.
-    }
-    return originalCluster.orElse(identity.clusterId());
-  }
-
-  private String addresses() {
-    return originalCluster()
-        + log.members().stream().map(node.peers()::url).collect(joining(",", " ", ""));
   }
 
   MemberStatus status() {
@@ -278,20 +226,25 @@ final class RunningMember implements AutoCloseable {
 
   /** Observes this member. Blocks for as long as a readiness probe does. */
   NodeObserver.Observation observe() {
-    List<String> problems = server.require(StatusService.class).problems().join();
+    List<String> problems = readiness.confirmed().join();
     return new NodeObserver.Observation(
         problems,
         Optional.of(
             new ClusterObservation(
-                status(),
-                log.members(),
-                server.require(PeriodicSurvey.class).latest(),
-                KeyTable.ring(replica.storedState()))));
+                status(), log.members(), survey.latest(), KeyTable.ring(replica.storedState()))));
   }
 
   /** Completes with the first reason why this member cannot continue. Callbacks must not block. */
   CompletableFuture<Fault> failure() {
     return failure;
+  }
+
+  Replica replica() {
+    return replica;
+  }
+
+  ScheduledBackups.Source backupSource() {
+    return new BackupSource();
   }
 
   Member self() {
@@ -300,11 +253,6 @@ final class RunningMember implements AutoCloseable {
 
   RunningLog log() {
     return log;
-  }
-
-  /** The stored state, which may lack rows while a snapshot is being installed. */
-  State state() {
-    return replica.storedState();
   }
 
   /** Blocks until another member has taken over as the leader, or none can. */
@@ -325,16 +273,20 @@ final class RunningMember implements AutoCloseable {
   private final class BackupSource implements ScheduledBackups.Source {
     @Override
     public Optional<ClusterId> catchUp() {
+      State state = replica.storedState();
+      Restorer restorer = Restorer.of(state);
       boolean isServing =
           log.readBarrier().join()
-              && KeyTable.ring(state()).isPresent()
-              && RestoreTable.outage(state()).isEmpty();
-      return isServing ? Optional.of(originalCluster()) : Optional.empty();
+              && KeyTable.ring(state).isPresent()
+              && restorer.outage(state).isEmpty();
+      return isServing
+          ? Optional.of(restorer.originalCluster(state).orElse(identity.clusterId()))
+          : Optional.empty();
     }
 
     @Override
     public long marginBytes() {
-      return node.diskSpace().margin();
+      return node.settings().diskSpace().margin();
     }
 
     @Override

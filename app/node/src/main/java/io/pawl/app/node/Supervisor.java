@@ -7,7 +7,9 @@ import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.app.console.ConsoleFiles;
+import io.pawl.app.node.directory.DataDirectory;
+import io.pawl.app.node.frontend.Frontend;
+import io.pawl.app.node.frontend.Standby;
 import io.pawl.app.node.lifecycle.Event;
 import io.pawl.app.node.lifecycle.Interpreter;
 import io.pawl.app.node.lifecycle.Lifecycle;
@@ -15,12 +17,8 @@ import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.app.node.lifecycle.NodeState;
 import io.pawl.app.node.lifecycle.Survey;
 import io.pawl.app.node.lifecycle.Suspension;
-import io.pawl.app.server.http.Router;
-import io.pawl.app.server.http.v1.NativeApi;
-import io.pawl.app.server.http.vault.VaultApi;
-import io.pawl.app.server.pipeline.Pipeline;
-import io.pawl.app.server.service.cluster.InitService;
-import io.pawl.app.server.service.cluster.StandbyService;
+import io.pawl.app.node.monitor.NodeObserver;
+import io.pawl.app.node.settings.NodeSettings;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.peers.ClusterError;
 import io.pawl.ports.peers.MemberStatus;
@@ -35,15 +33,15 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the node's {@link Lifecycle} on one thread, and selects the routes that the node serves.
- * Queries only read the latest state, so probes respond while an event is being handled.
+ * Runs the node's {@link Lifecycle} on one thread. Queries only read the latest state, so probes
+ * respond while an event is being handled.
  */
-final class Supervisor implements AutoCloseable {
+final class Supervisor implements Standby, AutoCloseable {
   private final NodeResources node;
-  private final InitService init;
-  private final Router standbyRouter;
+
   private final LocalPlatform platform;
   private final Interpreter interpreter;
   private final CompletableFuture<Fault> halted = new CompletableFuture<>();
@@ -53,10 +51,13 @@ final class Supervisor implements AutoCloseable {
 
   private volatile boolean isClosed;
 
+  /** Null until {@link #open}, because creating a frontend takes this object. */
+  private volatile @Nullable Frontend frontend;
+
   Supervisor(NodeResources node) {
     NodeSettings settings = node.settings();
     this.node = node;
-    this.init = new InitService(new ClusterSetup(node, this));
+
     this.platform = new LocalPlatform(node, this::launch);
     this.interpreter =
         new Interpreter(
@@ -66,16 +67,6 @@ final class Supervisor implements AutoCloseable {
                     !settings.otherNodes().isEmpty(),
                     settings.limits().probation())),
             platform);
-    StandbyService standby = new StandbyService(() -> lifecycle().refusal(), this::storedMember);
-    this.standbyRouter =
-        new Router(
-            new Pipeline(node.environment()),
-            List.of(
-                ConsoleFiles.routes(),
-                VaultApi.ofStandby(standby),
-                NativeApi.ofStandby(standby, init)),
-            settings.originCheck(),
-            response -> {});
   }
 
   /**
@@ -83,7 +74,8 @@ final class Supervisor implements AutoCloseable {
    *
    * @throws Fault if the node cannot continue
    */
-  void open() {
+  void open(Frontend served) {
+    frontend = served;
     DataDirectory directory = node.directory();
     directory.identity().ifPresent(self -> request(new Event.Opened(self, directory.isCopy())));
   }
@@ -93,22 +85,39 @@ final class Supervisor implements AutoCloseable {
     var unused = halted.thenAcceptAsync(halt, task -> new Thread(task, "pawl-halt").start());
   }
 
+  /** Why a node that is stopping does so. */
+  Fault stopReason() {
+    return halted.getNow(shuttingDown());
+  }
+
+  /** Throws if the node has halted or has been closed. */
+  void requireRunning() {
+    if (isClosed || halted.isDone()) {
+      throw stopReason();
+    }
+  }
+
   Lifecycle lifecycle() {
     return interpreter.lifecycle();
   }
 
-  Optional<RunningMember> replica() {
-    return platform.replica();
+  Optional<RunningMember> runningMember() {
+    return platform.runningMember();
   }
 
-  /** Returns the current routes. A failed replica's are withdrawn even before it has stopped. */
-  Router router() {
-    return servingReplica().map(RunningMember::router).orElse(standbyRouter);
+  @Override
+  public boolean isServing() {
+    return serving().isPresent();
   }
 
-  /** Observes whatever {@link #router} serves. */
+  @Override
+  public Fault refusal() {
+    return isClosed ? shuttingDown() : lifecycle().refusal();
+  }
+
+  /** Observes the serving member, or why there is none. */
   NodeObserver.Observation observe() {
-    return servingReplica()
+    return serving()
         .map(RunningMember::observe)
         .orElseGet(
             () ->
@@ -116,14 +125,18 @@ final class Supervisor implements AutoCloseable {
                     List.of(String.valueOf(lifecycle().refusal().getMessage())), Optional.empty()));
   }
 
-  private Optional<RunningMember> servingReplica() {
+  /**
+   * The member that may serve requests. One that has failed may not, even before it has stopped.
+   */
+  Optional<RunningMember> serving() {
     return lifecycle().isServing()
-        ? replica().filter(it -> !it.failure().isDone())
+        ? runningMember().filter(it -> !it.failure().isDone())
         : Optional.empty();
   }
 
-  private Optional<StandbyService.StoredMember> storedMember() {
-    return lifecycle().state().suspended().map(member -> new StoredMember(node, member));
+  @Override
+  public Optional<StoredMember> storedMember() {
+    return lifecycle().state().suspended().map(member -> new SuspendedMember(node, member));
   }
 
   /**
@@ -199,13 +212,16 @@ final class Supervisor implements AutoCloseable {
   }
 
   private RunningMember launch(MemberIdentity self) {
-    RunningMember started = RunningMember.open(self, node, init, this::lifecycle);
+    RunningMember started =
+        RunningMember.open(self, node, requireNonNull(frontend), this::lifecycle);
     var unused = started.failure().thenApply(fault -> submit(() -> onFailure(started, fault)));
     return started;
   }
 
   private Lifecycle onFailure(RunningMember failed, Fault fault) {
-    return replica().equals(Optional.of(failed)) ? handle(new Event.Failed(fault)) : lifecycle();
+    return runningMember().equals(Optional.of(failed))
+        ? handle(new Event.Failed(fault))
+        : lifecycle();
   }
 
   /** Waits for the current event, and then stops the running member. */
@@ -217,8 +233,7 @@ final class Supervisor implements AutoCloseable {
     await(stopped);
   }
 
-  private record StoredMember(NodeResources node, Suspension member)
-      implements StandbyService.StoredMember {
+  private record SuspendedMember(NodeResources node, Suspension member) implements StoredMember {
     @Override
     public MemberStatus status() {
       return node.status(member);

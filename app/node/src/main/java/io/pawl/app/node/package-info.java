@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/**
- * Wires up and starts a node, and manages its data directory. Start with {@link
- * io.pawl.app.node.Node}.
- */
+/** Runs an application on the core. Start with {@link io.pawl.app.node.Node}. */
 @NullMarked
 package io.pawl.app.node;
 

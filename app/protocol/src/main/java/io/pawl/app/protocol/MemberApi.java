@@ -11,6 +11,7 @@ import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.log.ReplicatedLog;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Report;
 import io.pawl.ports.peers.RowCount;
 import java.time.Instant;
 import java.util.List;
@@ -26,6 +27,12 @@ public final class MemberApi {
 
   /** The members, as each one sees itself. */
   public record MemberList(List<Member> members) {
+    public static MemberList of(List<Report> reports) {
+      return new MemberList(
+          reports.stream()
+              .map(it -> it.status().map(Member::of).orElseGet(() -> Member.down(it.member())))
+              .toList());
+    }
 
     /** Returns the name of the leader, if a majority of the members agrees on one. */
     public Optional<String> leader() {

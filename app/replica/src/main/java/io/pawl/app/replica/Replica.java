@@ -76,6 +76,7 @@ public final class Replica implements AutoCloseable {
 
   private static final Duration JOB_INTERVAL = Duration.ofSeconds(1);
 
+  private final Catalog catalog;
   private final Ports ports;
   private final ResourceStack closeables;
   private final State stored;
@@ -150,6 +151,7 @@ public final class Replica implements AutoCloseable {
       Function<LogContext, RunningLog> startLog,
       ResourceStack closeables) {
     this.closeables = closeables;
+    catalog = settings.catalog();
     ports = settings.ports();
     stored = settings.catalog().state(store);
     keys = closeables.add(new UnwrappedKeys(ports.kek(), new Keystore(settings.cluster())));
@@ -279,6 +281,20 @@ public final class Replica implements AutoCloseable {
             ::start);
   }
 
+  /**
+   * Completes once this member has applied every acknowledged write, or fails with {@code
+   * NO_LEADER}.
+   */
+  public CompletableFuture<Void> catchUp() {
+    return log.readBarrier()
+        .thenAccept(
+            isCurrent -> {
+              if (!isCurrent) {
+                throw LogError.NO_LEADER.fault("This member cannot catch up with a quorum.");
+              }
+            });
+  }
+
   private boolean isLeader() {
     return log.status().role() == MemberRole.LEADER;
   }
@@ -297,6 +313,10 @@ public final class Replica implements AutoCloseable {
 
   public Retirement retirement() {
     return new Retirement(cluster, raftCipher::sealsUnder);
+  }
+
+  public Catalog catalog() {
+    return catalog;
   }
 
   public Ports ports() {

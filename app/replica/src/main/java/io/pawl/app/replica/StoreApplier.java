@@ -34,6 +34,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -57,6 +59,10 @@ public final class StoreApplier implements Applier {
 
   private final AtomicReference<CompletableFuture<Void>> nextCommit =
       new AtomicReference<>(new CompletableFuture<>());
+
+  /** Held exclusively to change the state, and shared by {@link #withoutChanges}. */
+  private final ReadWriteLock changes = new ReentrantReadWriteLock();
+
   private volatile long revision;
   private volatile ClusterVersion clusterVersion = ClusterVersion.INITIAL;
 
@@ -107,6 +113,28 @@ public final class StoreApplier implements Applier {
 
   public LogPosition applied() {
     return stored.applied();
+  }
+
+  /**
+   * Runs a query that sees one revision of the {@link #readableState}. No entry is applied
+   * meanwhile.
+   */
+  public <T> T withoutChanges(Supplier<T> query) {
+    changes.readLock().lock();
+    try {
+      return query.get();
+    } finally {
+      changes.readLock().unlock();
+    }
+  }
+
+  private void changing(Runnable change) {
+    changes.writeLock().lock();
+    try {
+      change.run();
+    } finally {
+      changes.writeLock().unlock();
+    }
   }
 
   /** The last applied revision. */
@@ -167,7 +195,7 @@ public final class StoreApplier implements Applier {
     if (machine.pendingWrites().containsKey(State.CLUSTER_VERSION)) {
       adopt(machine.state().clusterVersion());
     }
-    store.commit(machine.pendingWrites());
+    changing(() -> store.commit(machine.pendingWrites()));
     publish(machine.state());
     return results;
   }
@@ -256,7 +284,7 @@ public final class StoreApplier implements Applier {
   private void install(SnapshotFile snapshot) {
     adopt(snapshot.clusterVersion());
     // Make the count odd. It already is if the previous installation failed.
-    installations.updateAndGet(count -> count | 1);
+    changing(() -> installations.updateAndGet(count -> count | 1));
     BatchWriter install = new BatchWriter(store);
     store.scan(
         Bytes.EMPTY,

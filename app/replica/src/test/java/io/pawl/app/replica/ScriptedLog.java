@@ -59,7 +59,7 @@ public class ScriptedLog implements RunningLog {
   }
 
   /** Attaches the follower's state machine. Until then, only the leader has one. */
-  protected final RunningLog deliverTo(Applier follower) {
+  public final RunningLog deliverTo(Applier follower) {
     applier = follower;
     return this;
   }

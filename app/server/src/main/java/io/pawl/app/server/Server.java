@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.collect.ClassToInstanceMap;
 import com.google.common.collect.MutableClassToInstanceMap;
+import io.pawl.app.node.monitor.Readiness;
 import io.pawl.app.replica.Replica;
 import io.pawl.app.replica.cluster.ClusterView;
 import io.pawl.app.replica.jobs.Job;
@@ -23,20 +24,17 @@ import io.pawl.app.server.http.vault.PolicyRoutes;
 import io.pawl.app.server.http.vault.SysRoutes;
 import io.pawl.app.server.http.vault.TokenRoutes;
 import io.pawl.app.server.http.vault.VaultApi;
+import io.pawl.app.server.metrics.Metrics;
 import io.pawl.app.server.pipeline.Environment;
 import io.pawl.app.server.pipeline.Pipeline;
-import io.pawl.app.server.ports.Metrics;
 import io.pawl.app.server.service.Sweeper;
 import io.pawl.app.server.service.access.AccessService;
 import io.pawl.app.server.service.access.MountService;
 import io.pawl.app.server.service.access.PolicyService;
 import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.service.cluster.BackupService;
-import io.pawl.app.server.service.cluster.CapacityCheck;
-import io.pawl.app.server.service.cluster.ClockMonitor;
 import io.pawl.app.server.service.cluster.ClusterService;
 import io.pawl.app.server.service.cluster.InitService;
-import io.pawl.app.server.service.cluster.PeriodicSurvey;
 import io.pawl.app.server.service.cluster.StatusService;
 import io.pawl.app.server.service.keys.KeyMetrics;
 import io.pawl.app.server.service.keys.KeyService;
@@ -53,7 +51,6 @@ import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.RegistrySlice;
-import io.pawl.ports.log.Member;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.system.Entropy;
 import io.pawl.ports.system.Scheduler;
@@ -62,7 +59,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /**
  * Assembles what a member serves on top of its replica: the pipeline, both APIs, the features and
@@ -80,21 +76,11 @@ public final class Server implements Host, AutoCloseable {
   private final Routes nativeRoutes = NativeApi.ofMember();
   private final ClassToInstanceMap<Object> services = MutableClassToInstanceMap.create();
   private final List<Task> jobs = new ArrayList<>();
-  private final List<Task> monitors = new ArrayList<>();
+
   private final ResourceStack closeables = new ResourceStack();
 
-  /**
-   * What the server needs from the process around it.
-   *
-   * @param capacity the admission control of the replica's log
-   * @param certificateProblem why the node's certificate cannot be used at the moment
-   */
-  public record Platform(
-      Member self,
-      CapacityCheck capacity,
-      Supplier<Optional<String>> certificateProblem,
-      BackupService.Spool backups,
-      InitService init) {}
+  /** What the server needs from the node around it. */
+  public record Platform(Readiness readiness, BackupService.Spool backups, InitService init) {}
 
   /** The state machine of a server with these features. */
   public static Catalog catalogOf(List<Feature> features) {
@@ -118,7 +104,7 @@ public final class Server implements Host, AutoCloseable {
     this.pipeline = new Pipeline(environment);
     ClusterView cluster = replica.cluster();
     installCluster(cluster, platform);
-    installMonitors(cluster, platform);
+
     installAccess();
     new KeyRoutes(new KeyService(replica.keyLifecycle(), replica.retirement()), new WriterService())
         .addTo(nativeRoutes);
@@ -132,20 +118,16 @@ public final class Server implements Host, AutoCloseable {
   }
 
   private void installCluster(ClusterView cluster, Platform platform) {
-    // Use the stored state, because probes must respond while a snapshot is being installed.
+
     StatusService status =
         new StatusService(
-            replica.log(),
+            platform.readiness(),
             cluster,
             new SingleFlight<>(),
-            replica.storedState(),
             () -> replica.keys().problem().isEmpty(),
-            replica.raftCipher()::canSeal,
-            platform.certificateProblem(),
-            environment.auditLog(),
             new KeyMetrics(replica.storedState(), replica.sessions())::samples,
             environment.metrics());
-    provide(StatusService.class, status);
+
     new SysRoutes(status, cluster.peers()::url).addTo(vaultRoutes);
     new ClusterRoutes(
             status,
@@ -153,18 +135,6 @@ public final class Server implements Host, AutoCloseable {
             new BackupService(replica.log(), platform.backups()))
         .addTo(nativeRoutes);
     new InitRoutes(platform.init()).addTo(nativeRoutes);
-  }
-
-  private void installMonitors(ClusterView cluster, Platform platform) {
-    ClockMonitor clocks =
-        new ClockMonitor(platform.self(), environment.clock(), environment.scheduler(), cluster);
-    PeriodicSurvey survey =
-        new PeriodicSurvey(
-            cluster::memberStatuses,
-            replica.log()::status,
-            List.of(platform.capacity()::observe, clocks::observe));
-    monitors.add(new Task(ClockMonitor.STARTUP_INTERVAL, clocks::surveyIfUnchecked));
-    monitors.add(new Task(PeriodicSurvey.INTERVAL, provide(PeriodicSurvey.class, survey)));
   }
 
   private void installAccess() {
@@ -179,9 +149,9 @@ public final class Server implements Host, AutoCloseable {
 
   private void installRestores(ClusterView cluster) {
     RestoreService restores =
-        closeables.add(new RestoreService(cluster, this::readBarrier, replica.cipher()));
+        closeables.add(new RestoreService(cluster, replica::catchUp, replica.cipher()));
     new RestoreRoutes(restores).addTo(nativeRoutes);
-    monitors.add(new Task(JOB_INTERVAL, () -> restores.releaseEndedUpload(replica.storedState())));
+    jobs.add(new Task(JOB_INTERVAL, () -> restores.releaseEndedUpload(replica.storedState())));
     onLeader(JOB_INTERVAL, new RestoreJob(environment.scheduler()::nanos));
   }
 
@@ -189,14 +159,9 @@ public final class Server implements Host, AutoCloseable {
     return pipeline;
   }
 
-  /** The tasks that act only while this member is the leader. */
+  /** The work that the caller must run periodically. */
   public List<Task> jobs() {
     return List.copyOf(jobs);
-  }
-
-  /** The tasks of every member, such as watching the others' clocks and disks. */
-  public List<Task> monitors() {
-    return List.copyOf(monitors);
   }
 
   @Override

@@ -2,12 +2,16 @@
 package io.pawl.app.server;
 
 import com.google.common.reflect.Reflection;
+import io.pawl.app.node.frontend.Initializer;
+import io.pawl.app.node.monitor.Readiness;
 import io.pawl.app.replica.Replica;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.replica.TestStates;
 import io.pawl.app.replica.clock.ClockComparison;
 import io.pawl.app.replica.clock.TrustedClock;
 import io.pawl.app.replica.jobs.Task;
+import io.pawl.app.server.audit.AuditRecord;
+import io.pawl.app.server.metrics.Metrics;
 import io.pawl.app.server.pipeline.Authenticator;
 import io.pawl.app.server.pipeline.Caller;
 import io.pawl.app.server.pipeline.Environment;
@@ -17,12 +21,9 @@ import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.pipeline.Outcome;
 import io.pawl.app.server.pipeline.Pipeline;
 import io.pawl.app.server.pipeline.Request;
-import io.pawl.app.server.ports.AuditRecord;
-import io.pawl.app.server.ports.Metrics;
 import io.pawl.app.server.service.access.AccessService;
 import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.service.cluster.BackupService;
-import io.pawl.app.server.service.cluster.CapacityCheck;
 import io.pawl.app.server.service.cluster.InitService;
 import io.pawl.app.server.service.keys.KeyService;
 import io.pawl.app.server.spi.Feature;
@@ -114,12 +115,9 @@ public final class InMemoryMember {
             entropy);
     Server.Platform platform =
         new Server.Platform(
-            self,
-            new CapacityCheck(
-                self.node(), () -> new DiskSpace(Long.MAX_VALUE, 0), () -> RowCount.of(0, 1, 0)),
-            Optional::empty,
+            new Readiness(replica, Optional::empty, Optional::empty),
             unavailable(BackupService.Spool.class),
-            new InitService(unavailable(InitService.Initializer.class)));
+            new InitService(unavailable(Initializer.class)));
     server = new Server(features, replica, node, platform);
     keys = new KeyService(replica.keyLifecycle(), replica.retirement());
     jobs = Stream.concat(replica.jobs().stream(), server.jobs().stream()).toList();

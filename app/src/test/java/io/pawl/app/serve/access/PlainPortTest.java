@@ -4,10 +4,10 @@ package io.pawl.app.serve.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.app.Security;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.node.NodeSettings.Security;
 import io.pawl.app.protocol.tls.Credentials;
 import io.pawl.app.protocol.tls.TestCa;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package io.pawl.app.serve.access;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
+import io.pawl.app.Security;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
-import io.pawl.app.node.NodeSettings.Security;
 import io.pawl.app.protocol.tls.Credentials;
 import io.pawl.app.protocol.tls.TestCa;
 import io.pawl.ports.testkit.Deadline;

@@ -4,9 +4,9 @@ package io.pawl.app.serve.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.app.Security;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.node.NodeSettings.Security;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import com.google.common.io.MoreFiles;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestCluster.Kind;
-import io.pawl.app.node.NodeSettings.Limits;
+import io.pawl.app.node.settings.NodeSettings.Limits;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.node.NodeSettings.Limits;
+import io.pawl.app.node.settings.NodeSettings.Limits;
 import io.pawl.app.replica.FileDamage;
 import io.pawl.app.replica.TestDirectories;
 import java.io.IOException;

@@ -7,13 +7,13 @@ import static io.pawl.app.serve.http.ClientHello.TLS_RSA_WITH_AES_128_GCM_SHA256
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.app.Security;
 import io.pawl.app.api.Level;
 import io.pawl.app.cli.Output;
 import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.node.NodeSettings.Security;
 import io.pawl.app.protocol.tls.Credentials;
 import io.pawl.app.protocol.tls.TestCa;
 import io.pawl.app.protocol.tls.TlsFiles;

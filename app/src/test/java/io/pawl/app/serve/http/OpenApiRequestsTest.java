@@ -11,6 +11,8 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.pawl.app.Features;
+import io.pawl.app.harness.UninitializedNode;
+import io.pawl.app.node.frontend.Initializer;
 import io.pawl.app.serve.http.OpenApi.Endpoint;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.http.InMemoryApi;
@@ -20,7 +22,6 @@ import io.pawl.app.server.http.v1.NativeApi;
 import io.pawl.app.server.service.cluster.InitService;
 import io.pawl.app.server.service.cluster.StandbyService;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.peers.ClusterError;
 import io.swagger.v3.parser.OpenAPIV3Parser;
 import io.swagger.v3.parser.core.models.ParseOptions;
 import java.io.IOException;
@@ -46,8 +47,8 @@ final class OpenApiRequestsTest {
   private final Routes member = api.nativeRoutes();
   private final Routes standby =
       NativeApi.ofStandby(
-          new StandbyService(() -> new Fault(ClusterError.NOT_INITIALIZED, ""), Optional::empty),
-          new InitService(InMemoryMember.unavailable(InitService.Initializer.class)));
+          new StandbyService(new UninitializedNode()),
+          new InitService(InMemoryMember.unavailable(Initializer.class)));
 
   OpenApiRequestsTest() throws IOException {}
 

@@ -21,20 +21,20 @@ import io.pawl.app.api.Level;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.console.ConsoleFiles;
 import io.pawl.app.harness.TestCluster;
+import io.pawl.app.harness.UninitializedNode;
+import io.pawl.app.node.frontend.Initializer;
 import io.pawl.app.protocol.json.Json;
 import io.pawl.app.protocol.tls.TestCa;
 import io.pawl.app.protocol.tls.TlsFiles;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.ScriptedFollower;
 import io.pawl.app.server.Server;
+import io.pawl.app.server.audit.AuditRecord;
 import io.pawl.app.server.http.v1.NativeApi;
 import io.pawl.app.server.http.vault.VaultApi;
-import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.app.server.service.access.ReservedPaths;
 import io.pawl.app.server.service.cluster.InitService;
 import io.pawl.app.server.service.cluster.StandbyService;
-import io.pawl.domain.fault.Fault;
-import io.pawl.ports.peers.ClusterError;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -171,9 +171,8 @@ final class RouteAccessTest {
   @Test
   void every_route_has_an_expectation_and_the_native_paths_are_reserved() throws IOException {
     Server server = new ScriptedFollower(Features.ALL).member.server;
-    InitService init = new InitService(InMemoryMember.unavailable(InitService.Initializer.class));
-    StandbyService standby =
-        new StandbyService(() -> new Fault(ClusterError.NOT_INITIALIZED, ""), Optional::empty);
+    InitService init = new InitService(InMemoryMember.unavailable(Initializer.class));
+    StandbyService standby = new StandbyService(new UninitializedNode());
     Set<String> declared = new HashSet<>();
     declared.addAll(ConsoleFiles.routes().declared());
     declared.addAll(server.nativeRoutes().declared());

@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.app.Security;
 import io.pawl.app.api.Level;
 import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.node.NodeSettings.Security;
 import io.pawl.app.protocol.tls.Credentials;
 import io.pawl.app.protocol.tls.TestCa;
 import io.pawl.ports.testkit.Deadline;

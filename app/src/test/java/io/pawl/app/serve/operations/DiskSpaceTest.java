@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.condition.OS.LINUX;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.node.NodeSettings.Limits;
+import io.pawl.app.node.settings.NodeSettings.Limits;
 import io.pawl.app.protocol.json.Json;
 import io.pawl.ports.peers.RowCount;
 import io.pawl.ports.testkit.Deadline;

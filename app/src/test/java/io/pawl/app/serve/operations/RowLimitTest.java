@@ -9,7 +9,7 @@ import io.pawl.app.cli.Output;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.node.NodeSettings.Limits;
+import io.pawl.app.node.settings.NodeSettings.Limits;
 import io.pawl.app.protocol.json.Json;
 import io.pawl.ports.peers.RowCount;
 import io.pawl.ports.testkit.Deadline;

@@ -10,7 +10,7 @@ import io.pawl.app.Features;
 import io.pawl.app.features.kv.state.ValueChange;
 import io.pawl.app.features.kv.state.ValueName;
 import io.pawl.app.features.kv.state.Write;
-import io.pawl.app.infra.Engines;
+import io.pawl.app.node.directory.Engines;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.replica.keys.KeyGenerator;
 import io.pawl.app.replica.keys.UnwrappedKeys;

@@ -9,7 +9,7 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.protocol.json.Json;
-import io.pawl.app.server.ports.AuditRecord;
+import io.pawl.app.server.audit.AuditRecord;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;

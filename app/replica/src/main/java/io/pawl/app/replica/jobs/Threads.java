@@ -2,6 +2,7 @@
 package io.pawl.app.replica.jobs;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /** Where the steps of an asynchronous call run. */
@@ -25,4 +26,11 @@ public interface Threads {
 
   /** Returns to the caller's threads once the future completes. */
   <T> CompletableFuture<T> resume(CompletableFuture<T> future);
+
+  /** The exception with which a step has failed, without the wrapper that a future adds. */
+  static Throwable causeOf(Throwable thrown) {
+    return thrown instanceof CompletionException && thrown.getCause() != null
+        ? causeOf(thrown.getCause())
+        : thrown;
+  }
 }

@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.replica.jobs.Job;
 import io.pawl.app.replica.jobs.Threads;
-import io.pawl.app.replica.keys.StorageCipher;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;

@@ -70,10 +70,15 @@ public record StorageCipher(
   public CompletableFuture<?> loadAll(Threads threads) {
     return threads.blocking(
         () -> {
-          KeyRing ring = KeyTable.ring(state).orElseThrow(StorageCipher::noKeys);
+          KeyRing ring = ring();
           keys.load(ring);
           return ring;
         });
+  }
+
+  /** Throws {@code NO_LEADER} until the first leader has committed the keys. */
+  public KeyRing ring() {
+    return KeyTable.ring(state).orElseThrow(StorageCipher::noKeys);
   }
 
   private static Fault noKeys() {

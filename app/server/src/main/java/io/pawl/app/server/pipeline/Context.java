@@ -4,7 +4,7 @@ package io.pawl.app.server.pipeline;
 import io.pawl.app.replica.clock.ClockReading;
 import io.pawl.app.replica.jobs.Proposer;
 import io.pawl.app.replica.jobs.Threads;
-import io.pawl.app.server.ports.AuditRecord;
+import io.pawl.app.server.audit.AuditRecord;
 import io.pawl.app.server.state.access.Premise;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountTable;

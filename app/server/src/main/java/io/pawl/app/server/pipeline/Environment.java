@@ -3,8 +3,8 @@ package io.pawl.app.server.pipeline;
 
 import io.pawl.app.replica.Replica;
 import io.pawl.app.replica.clock.TrustedClock;
-import io.pawl.app.server.ports.AuditLog;
-import io.pawl.app.server.ports.Metrics;
+import io.pawl.app.server.audit.AuditLog;
+import io.pawl.app.server.metrics.Metrics;
 import io.pawl.domain.machine.State;
 import io.pawl.ports.system.Entropy;
 import io.pawl.ports.system.Scheduler;

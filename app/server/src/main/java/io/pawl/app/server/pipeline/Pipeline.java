@@ -8,9 +8,10 @@ import com.github.benmanes.caffeine.cache.Cache;
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.replica.clock.ClockReading;
+import io.pawl.app.replica.jobs.Threads;
 import io.pawl.app.replica.store.Caches;
+import io.pawl.app.server.audit.AuditRecord;
 import io.pawl.app.server.pipeline.OperationSpec.Trait;
-import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.Principal;
 import io.pawl.app.server.state.token.TokenChange;
@@ -30,7 +31,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -338,10 +338,7 @@ public final class Pipeline {
 
   /** The fault that a client is told about. Anything unexpected is logged as a bug. */
   public static Fault faultOf(Throwable thrown) {
-    Throwable cause = thrown;
-    while (cause instanceof CompletionException && cause.getCause() != null) {
-      cause = cause.getCause();
-    }
+    Throwable cause = Threads.causeOf(thrown);
     if (cause instanceof Fault fault) {
       return fault;
     }

@@ -5,9 +5,9 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.pawl.app.protocol.error.RequestError;
+import io.pawl.app.server.audit.AuditMarkers;
+import io.pawl.app.server.audit.AuditRecord;
 import io.pawl.app.server.pipeline.OperationSpec.Trait;
-import io.pawl.app.server.ports.AuditMarkers;
-import io.pawl.app.server.ports.AuditRecord;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.Person;
 import io.pawl.app.server.state.token.Token;

@@ -6,7 +6,7 @@ import static com.google.common.base.Preconditions.checkState;
 import io.pawl.app.replica.jobs.Job;
 import io.pawl.app.replica.keys.StorageCipher;
 import io.pawl.app.server.http.Routes;
-import io.pawl.app.server.ports.Metrics;
+import io.pawl.app.server.metrics.Metrics;
 import io.pawl.domain.machine.State;
 import io.pawl.ports.system.Entropy;
 import io.pawl.ports.system.Scheduler;

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.http.v1;
 
+import io.pawl.app.harness.UninitializedNode;
 import io.pawl.app.server.http.vault.VaultApi;
 import io.pawl.app.server.service.cluster.StandbyService;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.State;
-import io.pawl.ports.peers.ClusterError;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Violates six rules: it reads the state, and uses the other API, Ratis, Tink, Nimbus and the AWS
@@ -19,8 +17,7 @@ public final class RouteViolations {
   static List<Object> leak(State state, org.apache.ratis.server.leader.LogAppender appender) {
     return List.of(
         state.revision(),
-        VaultApi.ofStandby(
-            new StandbyService(() -> new Fault(ClusterError.NOT_INITIALIZED, ""), Optional::empty)),
+        VaultApi.ofStandby(new StandbyService(new UninitializedNode())),
         appender.getCallId(),
         com.google.crypto.tink.Version.class,
         com.nimbusds.jwt.SignedJWT.class,

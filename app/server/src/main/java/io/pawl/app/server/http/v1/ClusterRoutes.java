@@ -3,7 +3,6 @@ package io.pawl.app.server.http.v1;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import com.google.common.collect.Lists;
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.protocol.MemberApi;
 import io.pawl.app.server.http.Call;
@@ -88,14 +87,7 @@ public record ClusterRoutes(StatusService status, ClusterService cluster, Backup
   }
 
   static Response members(List<Report> reports) {
-    return Response.json(new MemberApi.MemberList(Lists.transform(reports, ClusterRoutes::member)));
-  }
-
-  private static MemberApi.Member member(Report report) {
-    return report
-        .status()
-        .map(MemberApi.Member::of)
-        .orElseGet(() -> MemberApi.Member.down(report.member()));
+    return Response.json(MemberApi.MemberList.of(reports));
   }
 
   private Operation<Response> join(Call call) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.service.cluster;
 
+import io.pawl.app.node.frontend.Initializer;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.AccessService;
@@ -8,12 +9,10 @@ import io.pawl.app.server.service.access.NamedPrincipal;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.peers.Promise;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -22,34 +21,6 @@ import java.util.stream.Stream;
  * these operations require a certificate.
  */
 public record InitService(Initializer node) {
-
-  /** What turns this node into the first member of a cluster. Its methods block. */
-  public interface Initializer {
-    /** Starts an empty cluster. */
-    ClusterId initialize();
-
-    /** Stores a part of the backup for {@link #restore}. */
-    void receiveBackup(long offset, Bytes part);
-
-    /**
-     * Starts a cluster from the backup that was received, with or without its tokens.
-     *
-     * @param amendments take effect before the cluster serves
-     * @param check must accept the restored state
-     */
-    ClusterId restore(boolean keepTokens, List<Command> amendments, Consumer<State> check);
-
-    /**
-     * Starts a cluster from this node's own data, unless its cluster can still elect a leader.
-     *
-     * @param force whether to proceed even if unreachable or damaged members may have later writes
-     * @param authorization must accept the state that would be recovered
-     */
-    ClusterId recover(boolean force, Consumer<State> authorization);
-
-    /** Stops this node's member for good, unless its cluster has a quorum. */
-    Promise leave(ClusterId cluster, NodeName recoverer);
-  }
 
   public Operation<ClusterId> initialize() {
     return operation("cluster.init", context -> node.initialize());

@@ -3,6 +3,7 @@ package io.pawl.app.server.service.cluster;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.pawl.app.node.frontend.Standby;
 import io.pawl.app.replica.jobs.SingleFlight;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.policy.Permission;
@@ -11,8 +12,6 @@ import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Report;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
@@ -20,33 +19,15 @@ import java.util.function.Supplier;
  * Without state it cannot verify a token, so only the client certificate counts.
  */
 public final class StandbyService {
-  private final Supplier<Fault> reason;
-  private final Supplier<Optional<StoredMember>> stored;
+  private final Standby node;
   private final SingleFlight<List<Report>> surveys = new SingleFlight<>();
 
-  /** A member that is not running, as found in the data directory. */
-  public interface StoredMember {
-    MemberStatus status();
-
-    /**
-     * Asks the other members for their status. Fails with {@code ALREADY_RECOVERED} if they have
-     * moved on to a new cluster, because they would otherwise appear to be down.
-     */
-    CompletableFuture<List<Report>> survey();
-  }
-
-  /**
-   * Creates the service.
-   *
-   * @param reason why the node refuses requests. Anyone may read it
-   */
-  public StandbyService(Supplier<Fault> reason, Supplier<Optional<StoredMember>> stored) {
-    this.reason = reason;
-    this.stored = stored;
+  public StandbyService(Standby node) {
+    this.node = node;
   }
 
   public Supplier<Fault> reason() {
-    return reason;
+    return node::refusal;
   }
 
   /** This node's time, which is all that a health check can learn from it. */
@@ -65,10 +46,10 @@ public final class StandbyService {
 
   /** Refuses a request regardless of its credentials. */
   public <T> Operation<T> refuse() {
-    return Operation.<T>refused(Permission.PUBLIC, reason.get()).auditOnlyIfDenied();
+    return Operation.<T>refused(Permission.PUBLIC, node.refusal()).auditOnlyIfDenied();
   }
 
-  private StoredMember member() {
-    return stored.get().orElseThrow(reason);
+  private Standby.StoredMember member() {
+    return node.storedMember().orElseThrow(node::refusal);
   }
 }

@@ -3,19 +3,16 @@ package io.pawl.app.server.service.cluster;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.pawl.app.node.monitor.Readiness;
 import io.pawl.app.replica.cluster.ClusterView;
 import io.pawl.app.replica.jobs.SingleFlight;
+import io.pawl.app.server.metrics.Metrics;
+import io.pawl.app.server.metrics.Metrics.Gauge;
+import io.pawl.app.server.metrics.Metrics.Sample;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
-import io.pawl.app.server.ports.AuditLog;
-import io.pawl.app.server.ports.Metrics;
-import io.pawl.app.server.ports.Metrics.Gauge;
-import io.pawl.app.server.ports.Metrics.Sample;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.Principal;
-import io.pawl.app.server.state.restore.RestoreTable;
-import io.pawl.domain.machine.State;
-import io.pawl.domain.registry.KeyTable;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.ReplicatedLog;
 import io.pawl.ports.peers.DiskSpace;
@@ -33,21 +30,12 @@ import java.util.function.Supplier;
 
 /** Reports on this member and the cluster. Everything but {@link #revision} needs no quorum. */
 public record StatusService(
-    ReplicatedLog log,
+    Readiness problems,
     ClusterView cluster,
     SingleFlight<List<Report>> surveys,
-    State state,
     BooleanSupplier canUnwrapKeys,
-    BooleanSupplier canEncryptLog,
-    Supplier<Optional<String>> certificateProblem,
-    AuditLog auditLog,
     Supplier<List<Sample>> keyMetrics,
     Metrics metrics) {
-
-  /** How many committed entries a member may have left to apply, and still be ready. */
-  private static final long MAX_LAG = 1000;
-
-  private static final String NO_QUORUM = "This member cannot catch up with a quorum.";
 
   /**
    * What anyone may know about this member.
@@ -65,20 +53,9 @@ public record StatusService(
     return probe(context -> completedFuture(check()));
   }
 
-  /**
-   * Why this member cannot serve requests, or nothing if it can. If no problem is known, a read
-   * barrier confirms that the member can reach a quorum and keeps up with it.
-   */
+  /** Why this member cannot serve requests, or nothing if it can. */
   public Operation<List<String>> readiness() {
-    return probe(context -> context.resume(problems()));
-  }
-
-  /** The result of {@link #readiness}, for this node's own use. */
-  public CompletableFuture<List<String>> problems() {
-    List<String> problems = check().problems();
-    return problems.isEmpty()
-        ? log.readBarrier().thenApply(isCurrent -> isCurrent ? problems : List.of(NO_QUORUM))
-        : completedFuture(problems);
+    return probe(context -> context.resume(problems.confirmed()));
   }
 
   public Operation<MemberStatus> status() {
@@ -109,7 +86,7 @@ public record StatusService(
         "metrics",
         context ->
             context
-                .resume(problems())
+                .resume(problems.confirmed())
                 .thenApply(List::isEmpty)
                 .thenCompose(isReady -> context.blocking(() -> metrics.export(samples(isReady)))));
   }
@@ -140,39 +117,11 @@ public record StatusService(
   }
 
   private Health check() {
-    MemberStatus status = cluster.self().get();
-    ReplicatedLog.Status log = status.log();
-    List<String> problems = new ArrayList<>();
-    certificateProblem.get().ifPresent(problems::add);
-    status.notReadyReason().ifPresent(problems::add);
-    RestoreTable.outage(state).ifPresent(outage -> problems.add(outage.detail()));
-    // Omit the fault's detail, because health checks are unauthenticated.
-    auditLog.problem().ifPresent(fault -> problems.add(fault.sentinel().description()));
-    if (status.leader().isEmpty()) {
-      problems.add("No leader is known: see `pawl members list`.");
-    }
-    if (status.notReadyReason().isEmpty()) {
-      // Report a missing key only if no other problem, such as loading a snapshot, may explain it.
-      missingKey().ifPresent(problems::add);
-    }
-    if (log.applied() + MAX_LAG < log.committed()) {
-      problems.add("Applied %s of %s log entries.".formatted(log.applied(), log.committed()));
-    }
-    if (!problems.isEmpty()) {
-      // A warning does not make a member unready, but it may be why the member is.
-      status.certificate().flatMap(MemberStatus.Certificate::warning).ifPresent(problems::add);
-    }
     return new Health(
-        status, cluster.membership().leader(), canUnwrapKeys.getAsBoolean(), problems);
-  }
-
-  private Optional<String> missingKey() {
-    if (KeyTable.activeStorageKey(state).isEmpty()) {
-      return Optional.of("The cluster has no keys yet.");
-    }
-    return canEncryptLog.getAsBoolean()
-        ? Optional.empty()
-        : Optional.of("This member cannot encrypt log entries yet.");
+        cluster.self().get(),
+        cluster.membership().leader(),
+        canUnwrapKeys.getAsBoolean(),
+        problems.known());
   }
 
   private List<Sample> samples(boolean isReady) {

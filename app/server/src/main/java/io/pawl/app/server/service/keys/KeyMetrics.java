@@ -3,9 +3,9 @@ package io.pawl.app.server.service.keys;
 
 import com.google.common.base.Ascii;
 import io.pawl.app.replica.keys.WriterSessions;
-import io.pawl.app.server.ports.Metrics.Gauge;
-import io.pawl.app.server.ports.Metrics.Sample;
-import io.pawl.app.server.ports.Metrics.Total;
+import io.pawl.app.server.metrics.Metrics.Gauge;
+import io.pawl.app.server.metrics.Metrics.Sample;
+import io.pawl.app.server.metrics.Metrics.Total;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyState;

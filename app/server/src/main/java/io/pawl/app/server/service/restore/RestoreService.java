@@ -21,7 +21,6 @@ import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.log.LogError;
 import io.pawl.ports.peers.ClusterError;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.MemberStatus;
@@ -46,12 +45,12 @@ public final class RestoreService implements AutoCloseable {
   private static final int DISK_SPACE_FACTOR = 4;
 
   private final ClusterView cluster;
-  private final Supplier<CompletableFuture<Boolean>> readBarrier;
+  private final Supplier<CompletableFuture<Void>> readBarrier;
   private final StorageCipher cipher;
   private final AtomicReference<@Nullable Upload> upload = new AtomicReference<>();
 
   public RestoreService(
-      ClusterView cluster, Supplier<CompletableFuture<Boolean>> readBarrier, StorageCipher cipher) {
+      ClusterView cluster, Supplier<CompletableFuture<Void>> readBarrier, StorageCipher cipher) {
     this.cluster = cluster;
     this.readBarrier = readBarrier;
     this.cipher = cipher;
@@ -205,14 +204,7 @@ public final class RestoreService implements AutoCloseable {
             context ->
                 context
                     .resume(readBarrier.get())
-                    .thenApply(
-                        isCurrent -> {
-                          if (!isCurrent) {
-                            throw LogError.NO_LEADER.fault(
-                                "This member cannot catch up with a quorum.");
-                          }
-                          return statusOf(id, context.state());
-                        }))
+                    .thenApply(current -> statusOf(id, context.state())))
         .auditOnlyIfDenied()
         .certificateOnly();
   }

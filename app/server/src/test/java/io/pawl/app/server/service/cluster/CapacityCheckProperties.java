@@ -3,6 +3,7 @@ package io.pawl.app.server.service.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.app.node.capacity.CapacityCheck;
 import io.pawl.app.server.AccessFixtures;
 import io.pawl.app.server.Notes;
 import io.pawl.app.server.NotesSlice;

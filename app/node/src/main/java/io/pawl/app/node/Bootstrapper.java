@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.node;
+
+import com.google.common.base.Stopwatch;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.app.node.frontend.Initializer;
+import io.pawl.app.node.lifecycle.NodeState;
+import io.pawl.app.protocol.error.RequestError;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.LogError;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Starts a cluster without an operator, who would know whether one exists. Nodes with the same list
+ * of peers start at most one between them, and none while any of them has a member.
+ */
+record Bootstrapper(NodeResources node, Supervisor supervisor, Initializer setup) {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+  private static final int CHUNK_BYTES = 1 << 20;
+
+  void initialize(Duration timeout) {
+    await(
+        timeout,
+        () ->
+            supervisor.lifecycle().state() instanceof NodeState.Empty
+                ? tryToInitialize()
+                : Optional.empty());
+  }
+
+  void awaitReady(Duration timeout) {
+    await(timeout, Optional::empty);
+  }
+
+  private Optional<String> tryToInitialize() {
+    Optional<String> obstacle = obstacle();
+    if (obstacle.isEmpty()) {
+      var unused = setup.initialize();
+    }
+    return obstacle;
+  }
+
+  /** Repeats a step, which returns what it is waiting for, until the node is ready. */
+  private void await(Duration timeout, Supplier<Optional<String>> step) {
+    Stopwatch elapsed = Stopwatch.createStarted();
+    while (true) {
+      supervisor.requireRunning();
+      List<String> problems =
+          Stream.concat(step.get().stream(), supervisor.observe().problems().stream()).toList();
+      if (problems.isEmpty()) {
+        return;
+      }
+      if (elapsed.elapsed().compareTo(timeout) >= 0) {
+        throw LogError.NO_LEADER.fault(
+            "This node is not ready after %s. %s", elapsed, String.join(" ", problems));
+      }
+      Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
+    }
+  }
+
+  void restore(Path backup) {
+    Optional<String> obstacle = obstacle();
+    if (obstacle.isPresent()) {
+      throw CoreError.INPUT_MALFORMED.fault("Cannot restore on this node. %s", obstacle.get());
+    }
+    try (InputStream in = Files.newInputStream(backup)) {
+      for (long offset = 0; offset <= Files.size(backup); offset += CHUNK_BYTES) {
+        setup.receiveBackup(offset, Bytes.wrap(in.readNBytes(CHUNK_BYTES)));
+      }
+    } catch (IOException e) {
+      throw RequestError.FILE_UNREADABLE.fault(e, "%s: %s.", backup, e);
+    }
+    var unused = setup.restore(/* keepTokens= */ false, List.of(), state -> {});
+  }
+
+  /** Why this node must not start a cluster now. */
+  private Optional<String> obstacle() {
+    List<String> others = node.settings().otherNodes();
+    String self = node.settings().http().advertised().toString();
+    Optional<String> lowest =
+        others.stream().filter(it -> it.compareTo(self) < 0).sorted().findFirst();
+    if (lowest.isPresent()) {
+      return Optional.of("Only %s may start a cluster.".formatted(lowest.get()));
+    }
+    List<String> undecided =
+        others.stream().filter(it -> !node.peers().isUninitialized(it).join()).toList();
+    return undecided.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "The peers %s have a cluster, or are unreachable and may have one."
+                .formatted(undecided));
+  }
+}

@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.node;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static com.google.common.base.Preconditions.checkState;
+
+import com.google.common.net.HostAndPort;
+import io.pawl.app.node.backup.BackupSchedule;
+import io.pawl.app.node.frontend.Frontend;
+import io.pawl.app.node.peers.PeerFrontend;
+import io.pawl.app.node.settings.Address;
+import io.pawl.app.node.settings.NodeSettings;
+import io.pawl.app.node.settings.NodeSettings.Limits;
+import io.pawl.app.protocol.tls.TlsFiles;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.registry.RegistrySlice;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.log.LogEngine;
+import io.pawl.ports.store.WriterRegistryStore.Engine;
+import io.pawl.ports.support.ResourceStack;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Configures and starts a {@link Node}, whose documentation has an example. Not thread-safe. */
+public final class NodeBuilder {
+  private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+
+  private final Catalog catalog;
+  private @Nullable NodeName name;
+  private @Nullable Path data;
+  private @Nullable Supplier<? extends Kek> kek;
+  private @Nullable Engine store;
+  private @Nullable LogEngine log;
+  private @Nullable Address raft;
+  private @Nullable Address http;
+  private @Nullable List<HostAndPort> peers;
+  private @Nullable TlsFiles tls;
+  private @Nullable BackupSchedule backups;
+  private Limits limits = Limits.DEFAULT;
+  private String release = "unversioned";
+  private InstantSource wallClock = InstantSource.system();
+  private Consumer<Fault> onHalt = reason -> LOG.error("This node cannot continue.", reason);
+  private Frontend.Factory frontend = PeerFrontend::new;
+
+  NodeBuilder(Catalog catalog) {
+    checkArgument(
+        !catalog.slices().implementing(RegistrySlice.class).isEmpty(),
+        "The catalog has no writer registry. Add a RegistrySlice.");
+    this.catalog = catalog;
+  }
+
+  /** Required. Unique within the cluster, and with TLS, the common name of the certificate. */
+  public NodeBuilder name(String name) {
+    this.name = new NodeName(name);
+    return this;
+  }
+
+  /** Required. A directory on a local disk for this node alone, which is created if necessary. */
+  public NodeBuilder data(Path directory) {
+    this.data = directory;
+    return this;
+  }
+
+  /** Required. Opens the key encryption key that all nodes share. The node closes the result. */
+  public NodeBuilder kek(Supplier<? extends Kek> opener) {
+    this.kek = opener;
+    return this;
+  }
+
+  /** Required. Nodes may use different storage engines, and may switch at a restart. */
+  public NodeBuilder store(Engine engine) {
+    this.store = engine;
+    return this;
+  }
+
+  /** Required. The implementation of consensus. */
+  public NodeBuilder log(LogEngine engine) {
+    this.log = engine;
+    return this;
+  }
+
+  /**
+   * Required. The addresses for Raft and for other requests between members, as {@code HOST:PORT}.
+   * Without {@link #tls}, both must be loopback addresses.
+   */
+  public NodeBuilder listen(String raft, String http) {
+    return listen(Address.of(parse(raft)), Address.of(parse(http)));
+  }
+
+  /**
+   * Like {@link #listen(String, String)}, for addresses that are bound and advertised differently.
+   */
+  public NodeBuilder listen(Address raft, Address http) {
+    this.raft = raft;
+    this.http = http;
+    return this;
+  }
+
+  /**
+   * Required. The advertised HTTP addresses of all nodes, including this one. Give every node the
+   * same list.
+   */
+  public NodeBuilder peers(String... addresses) {
+    this.peers = Stream.of(addresses).map(NodeBuilder::parse).toList();
+    return this;
+  }
+
+  /**
+   * Enables mutual TLS, with PEM files that are reloaded when they change. Anyone with a
+   * certificate from this CA can join the cluster.
+   */
+  public NodeBuilder tls(Path certificate, Path key, Path membersCa) {
+    this.tls = new TlsFiles(certificate, key, List.of(membersCa));
+    return this;
+  }
+
+  /** Schedules backups. By default, or with null, there are none. */
+  public NodeBuilder backups(@Nullable BackupSchedule schedule) {
+    this.backups = schedule;
+    return this;
+  }
+
+  /** Replaces the defaults for snapshots, scrubs and the disk reserve. */
+  public NodeBuilder limits(Limits limits) {
+    this.limits = limits;
+    return this;
+  }
+
+  /** Names the application's release in status reports. */
+  public NodeBuilder release(String release) {
+    this.release = release;
+    return this;
+  }
+
+  /** Replaces the system's wall clock. */
+  public NodeBuilder wallClock(InstantSource clock) {
+    this.wallClock = clock;
+    return this;
+  }
+
+  /**
+   * Receives the reason if the node cannot continue, for example because it was removed. The node
+   * then closes itself. By default, the reason is logged.
+   */
+  public NodeBuilder onHalt(Consumer<Fault> listener) {
+    this.onHalt = listener;
+    return this;
+  }
+
+  /** Lets the application serve the HTTP address itself. */
+  public NodeBuilder frontend(Frontend.Factory factory) {
+    this.frontend = factory;
+    return this;
+  }
+
+  /** Validates and returns the configuration, without starting anything. */
+  public NodeSettings settings() {
+    return new NodeSettings(
+        required(name, "name"),
+        required(data, "data"),
+        required(store, "store"),
+        required(raft, "listen"),
+        required(http, "listen"),
+        required(peers, "peers"),
+        tls,
+        limits,
+        backups);
+  }
+
+  /**
+   * Starts the node, which resumes as a member or looks for a cluster to join.
+   *
+   * @throws Fault if it cannot start. Everything that it has opened is closed
+   */
+  public Node start() {
+    Build build =
+        new Build(
+            release, catalog, required(log, "log"), required(kek, "kek"), frontend, wallClock);
+    ResourceStack closeables = new ResourceStack();
+    try {
+      return new Node(build, settings(), onHalt, closeables);
+    } catch (RuntimeException | Error e) {
+      closeables.closeAfter(e);
+      throw e;
+    }
+  }
+
+  private static <T> T required(@Nullable T value, String method) {
+    checkState(value != null, "Call %s(...) on the builder before starting the node.", method);
+    return value;
+  }
+
+  private static HostAndPort parse(String text) {
+    HostAndPort address = HostAndPort.fromString(text);
+    checkArgument(address.hasPort(), "'%s' has no port. Use HOST:PORT.", text);
+    return address;
+  }
+}

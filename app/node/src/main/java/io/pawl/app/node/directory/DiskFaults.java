@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.node.directory;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.ports.store.StoreError;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Translates I/O errors in the data directory into faults. */
+public final class DiskFaults {
+  private DiskFaults() {}
+
+  public static Fault unavailable(Path file, IOException cause) {
+    return StoreError.STORE_UNAVAILABLE.fault(cause, "%s: %s.", file, cause);
+  }
+}

@@ -1,0 +1,264 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.replica.database;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.fail;
+
+import com.google.common.reflect.Reflection;
+import io.pawl.app.replica.Ledger;
+import io.pawl.app.replica.Replica;
+import io.pawl.app.replica.ScriptedLog;
+import io.pawl.app.replica.TestStates;
+import io.pawl.app.replica.clock.TrustedClock;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.registry.Ciphertext;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.registry.SealedTable;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.peers.Peers;
+import io.pawl.ports.store.StoreError;
+import io.pawl.ports.support.SystemEntropy;
+import io.pawl.ports.testkit.Deadline;
+import io.pawl.ports.testkit.InMemoryKek;
+import io.pawl.ports.testkit.InMemoryStore;
+import io.pawl.ports.testkit.VirtualTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.Size;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** An application's calls on one thread, in virtual time. */
+final class DatabaseTest {
+  private static final Bytes KEY = Bytes.utf8("key");
+  private static final Bytes DRAFTS = Bytes.utf8("draft|");
+  private static final Catalog CATALOG =
+      Ledger.catalogWith(
+          schema -> {
+            schema.command(0x81, in -> new Ledger.Remove(in.blob("key")));
+            schema.command(
+                0x82,
+                in -> new Careless(Mistake.valueOf(in.string("mistake")), Ciphertext.read(in)));
+            schema.tables(List.of(Table.index(DRAFTS)));
+          });
+
+  private final Fixture member = new Fixture();
+
+  /** What happens to one attempt at a write. */
+  enum Mishap {
+    LOST_REQUEST,
+    LOST_RESPONSE,
+    DELAYED_REQUEST,
+    NO_LEADER,
+    ROTATION,
+    FULL_DISK
+  }
+
+  @Property
+  void a_write_takes_effect_once_if_acknowledged_and_never_if_refused(
+      @ForAll @Size(max = 6) List<Mishap> mishaps) {
+    Fixture run = new Fixture();
+    List<Proposal> delayed = new ArrayList<>();
+    mishaps.forEach(
+        mishap -> run.log.script.add(proposal -> run.suffer(mishap, proposal, delayed)));
+
+    Throwable failure = catchThrowable(() -> run.await(Ledger.put(run.database, "key", "new")));
+    delayed.forEach(run.log::commit);
+
+    long effects = run.log.leader.readableState().counter(Ledger.WRITES) - 1;
+    if (failure == null) {
+      assertThat(effects).isOne();
+      assertThat(run.await(Ledger.get(run.database, "key"))).contains("new");
+    } else {
+      assertThat(mishaps).contains(Mishap.FULL_DISK);
+      boolean isUnknown =
+          failure.getCause() instanceof Fault fault
+              && fault.sentinel() == CoreError.OUTCOME_UNKNOWN;
+      assertThat(effects).isLessThanOrEqualTo(isUnknown ? 1 : 0);
+    }
+  }
+
+  @Test
+  void a_read_sees_a_write_that_this_member_has_not_applied_and_fails_without_a_quorum() {
+    member.await(Ledger.put(member.database, "key", "new"));
+    assertThat(member.await(Ledger.get(member.database, "key"))).contains("new");
+
+    member.log.hasQuorum = false;
+    assertThatThrownBy(() -> member.await(Ledger.get(member.database, "key")))
+        .hasMessageContaining("NO_LEADER");
+  }
+
+  @Test
+  void a_query_sees_one_revision() throws InterruptedException {
+    Thread applier = new Thread(member.log::catchUp);
+
+    long revisions =
+        member.await(
+            member.database.read(
+                view -> {
+                  long first = view.state().revision();
+                  member.log.commitElsewhere(new Command.Noop());
+                  applier.start();
+                  Deadline.await(
+                      () -> applier.getState() == Thread.State.WAITING || !applier.isAlive());
+                  return view.state().revision() - first;
+                }));
+
+    applier.join();
+    assertThat(revisions).isZero();
+  }
+
+  @Test
+  void a_node_that_stops_ends_its_calls_and_says_which_may_have_taken_effect() {
+    member.log.loseNextResponse(
+        () -> member.database.abort(StoreError.STORE_CLOSED.fault("Stopped.")));
+
+    assertThatThrownBy(() -> member.await(Ledger.put(member.database, "key", "new")))
+        .hasMessageContaining("OUTCOME_UNKNOWN");
+    assertThatThrownBy(() -> member.await(Ledger.put(member.database, "key", "newer")))
+        .hasMessageContaining("STORE_CLOSED");
+  }
+
+  enum Mistake {
+    THROWS,
+    UNDECLARED_OPCODE,
+    UNREAD_FIELD,
+    UNDECLARED_TABLE,
+    CIPHERTEXT_IN_PLAIN_TABLE
+  }
+
+  private record Careless(Mistake mistake, Ciphertext entry) implements Command {
+    @Override
+    public StoredResult decide(Transaction tx) {
+      checkArgument(mistake != Mistake.THROWS, "A bug.");
+      tx.put(
+          mistake == Mistake.UNDECLARED_TABLE ? KEY : DRAFTS,
+          mistake == Mistake.CIPHERTEXT_IN_PLAIN_TABLE ? encode() : KEY);
+      return tx.done();
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) {
+      entry.writeTo(
+          out.u8(mistake == Mistake.UNDECLARED_OPCODE ? 0x90 : 0x82).string(mistake.name()));
+      out.bytes(mistake == Mistake.UNREAD_FIELD ? KEY : Bytes.EMPTY);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "THROWS, A bug",
+    "UNDECLARED_OPCODE, Declare it in a slice",
+    "UNREAD_FIELD, mirrors writeTo",
+    "UNDECLARED_TABLE, unknown table",
+    "CIPHERTEXT_IN_PLAIN_TABLE, Use SealedTable.put"
+  })
+  void a_faulty_command_never_reaches_the_log(Mistake mistake, String advice) {
+    assertRejected(
+        cipher -> new Careless(mistake, cipher.encrypt(Ledger.ENTRIES, KEY, KEY)), advice);
+  }
+
+  @Test
+  void a_table_that_retirement_does_not_know_of_gets_no_ciphertext() {
+    assertRejected(
+        cipher -> new Ledger.Put(cipher.encrypt(SealedTable.named("forgotten"), KEY, KEY)),
+        "List it in the catalog");
+  }
+
+  @Test
+  void a_write_can_neither_retire_a_key_nor_exceed_the_catalogs_version() {
+    assertRejected(cipher -> new KeyChange.Retire(new DekId(1)), "Use keys()");
+    assertRejected(
+        cipher -> new Command.Upgrade(new ClusterVersion(9), List.of("n1-1")), "upgrade()");
+    assertRejected(cipher -> new Ledger.Remove(KEY), "withApplicationVersion");
+  }
+
+  private void assertRejected(Function<Database.Encryptor, Command> command, String advice) {
+    LogPosition before = member.log.leader.applied();
+    assertThatThrownBy(() -> member.await(member.database.write(command)))
+        .hasCauseInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining(advice);
+    assertThat(member.log.leader.applied()).isEqualTo(before);
+  }
+
+  /** A follower that has written one entry. */
+  private static final class Fixture {
+    final VirtualTime time = new VirtualTime();
+    final ScriptedLog log = new ScriptedLog(CATALOG);
+    final Replica replica = open();
+    final Database database = new Database(() -> replica, time);
+
+    Fixture() {
+      log.commitElsewhere(replica.generator().bootstrap(replica.state()));
+      await(Ledger.put(database, "key", "old"));
+    }
+
+    private Replica open() {
+      Peers peers =
+          Reflection.newProxy(Peers.class, (proxy, method, arguments) -> fail("No peers."));
+      Replica.Ports ports =
+          new Replica.Ports(
+              new InMemoryKek(1), peers, new SystemEntropy(), time, new TrustedClock(time));
+      return Replica.open(
+          new Replica.Settings(
+              CATALOG,
+              TestStates.CLUSTER,
+              new NodeName("n1"),
+              false,
+              ports,
+              0,
+              version -> {},
+              () -> fail("No status."),
+              () -> {}),
+          new InMemoryStore(),
+          context -> log.deliverTo(context.applier()));
+    }
+
+    <T> T await(CompletableFuture<T> future) {
+      return time.await(future);
+    }
+
+    Result suffer(Mishap mishap, Proposal proposal, List<Proposal> delayed) {
+      return switch (mishap) {
+        case LOST_REQUEST -> new Result.Unknown();
+        case LOST_RESPONSE -> {
+          log.commit(proposal);
+          yield new Result.Unknown();
+        }
+        case DELAYED_REQUEST -> {
+          delayed.add(proposal);
+          yield new Result.Unknown();
+        }
+        case NO_LEADER -> new Result.Refused(LogError.NO_LEADER, "");
+        case FULL_DISK -> new Result.Refused(StoreError.DISK_SPACE_LOW, "");
+        case ROTATION -> {
+          log.commitElsewhere(replica.generator().rotate(Purpose.STORAGE, replica.state()));
+          yield log.commit(proposal);
+        }
+      };
+    }
+  }
+}

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app;
+
+import static java.util.Objects.requireNonNull;
+
+import io.pawl.app.kek.KekSource;
+import io.pawl.app.node.Node;
+import io.pawl.app.node.NodeBuilder;
+import io.pawl.app.node.frontend.Frontend;
+import io.pawl.app.protocol.tls.TlsFiles;
+import io.pawl.app.server.audit.file.AuditDestination;
+import io.pawl.app.server.metrics.PrometheusMetrics;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.kek.KekError;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The secret store, as an application on a {@link Node}.
+ *
+ * @param auditLog null to disable auditing
+ * @param shutdownDelay how long a node that is stopping keeps accepting connections, so that load
+ *     balancers can notice its readiness probe
+ */
+public record SecretStore(
+    KekSource kek, Security security, @Nullable AuditDestination auditLog, Duration shutdownDelay) {
+  /** Completes a builder from {@link Release#node}, and starts the node. */
+  public Node start(NodeBuilder node) {
+    PrometheusMetrics metrics = new PrometheusMetrics();
+    TlsFiles tls = security.tls();
+    if (tls != null) {
+      node.tls(tls.certificate(), tls.key(), requireNonNull(security.membersCa()));
+    }
+    Frontend.Factory frontend =
+        new Frontend.Factory() {
+          @Override
+          public Frontend create(Frontend.Context context) {
+            return new SecretStoreFrontend(SecretStore.this, context, metrics);
+          }
+
+          @Override
+          public List<Path> clientAuthorities() {
+            return requireNonNull(tls).authorities();
+          }
+
+          @Override
+          public boolean isInsecure() {
+            return security.insecure();
+          }
+        };
+    return node.kek(() -> metrics.meter(openKek())).frontend(frontend).start();
+  }
+
+  private Kek openKek() {
+    if (kek instanceof KekSource.Unconfigured) {
+      throw KekError.KEK_REQUIRED.fault(
+          "No KEK is configured. For a new cluster, generate one with `pawl kek generate FILE`.");
+    }
+    return kek.open();
+  }
+}

@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app;
+
+import static java.util.stream.Collectors.joining;
+
+import com.google.common.base.Suppliers;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.app.console.ConsoleFiles;
+import io.pawl.app.node.frontend.Frontend;
+import io.pawl.app.node.monitor.Readiness;
+import io.pawl.app.node.repair.Scrubber;
+import io.pawl.app.node.settings.Address;
+import io.pawl.app.protocol.tls.MemberCredentials;
+import io.pawl.app.replica.Replica;
+import io.pawl.app.server.BackupSpool;
+import io.pawl.app.server.Server;
+import io.pawl.app.server.audit.AuditLog;
+import io.pawl.app.server.audit.file.AuditDestination;
+import io.pawl.app.server.audit.file.FileAuditLog;
+import io.pawl.app.server.http.HttpServer;
+import io.pawl.app.server.http.OriginCheck;
+import io.pawl.app.server.http.Response;
+import io.pawl.app.server.http.Router;
+import io.pawl.app.server.http.v1.NativeApi;
+import io.pawl.app.server.http.vault.VaultApi;
+import io.pawl.app.server.metrics.Metrics;
+import io.pawl.app.server.metrics.PrometheusMetrics;
+import io.pawl.app.server.pipeline.Authenticator;
+import io.pawl.app.server.pipeline.Context;
+import io.pawl.app.server.pipeline.Environment;
+import io.pawl.app.server.pipeline.Pipeline;
+import io.pawl.app.server.service.cluster.InitService;
+import io.pawl.app.server.service.cluster.StandbyService;
+import io.pawl.app.server.state.succession.SuccessionSlice;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.row.OrderedBytes;
+import io.pawl.ports.support.ResourceStack;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Serves both APIs and the console on a node's HTTP address. */
+final class SecretStoreFrontend implements Frontend {
+  private static final Logger LOG = LoggerFactory.getLogger(SecretStoreFrontend.class);
+  private static final Duration AUDIT_CHECK_INTERVAL = Duration.ofMillis(250);
+  private static final Duration SPOOL_CHECK_INTERVAL = Duration.ofMinutes(1);
+
+  private final SecretStore settings;
+  private final Context node;
+  private final PrometheusMetrics metrics;
+  private final ResourceStack closeables = new ResourceStack();
+  private final Environment environment;
+  private final InitService init;
+  private final Router standbyRouter;
+  private volatile Router memberRouter;
+  private volatile Optional<HttpServer> http = Optional.empty();
+
+  SecretStoreFrontend(SecretStore settings, Context node, PrometheusMetrics metrics) {
+    this.settings = settings;
+    this.node = node;
+    this.metrics = metrics;
+    metrics.watchForeignPeers(node.foreignPeers());
+    environment =
+        new Environment(
+            Optional.empty(),
+            Features.CATALOG.state(OrderedBytes.EMPTY),
+            new Authenticator(node.credentials() != null, settings.security().operators()),
+            openAuditLog(),
+            metrics,
+            node.scheduler(),
+            node.ports().clock(),
+            node.ports().entropy());
+    init = new InitService(node.initializer());
+    StandbyService standby = new StandbyService(node.standby());
+    standbyRouter =
+        new Router(
+            new Pipeline(environment),
+            List.of(
+                ConsoleFiles.routes(),
+                VaultApi.ofStandby(standby),
+                NativeApi.ofStandby(standby, init)),
+            originCheck(),
+            response -> {});
+    memberRouter = standbyRouter;
+  }
+
+  private AuditLog openAuditLog() {
+    AuditDestination destination = settings.auditLog();
+    if (destination == null) {
+      return AuditLog.DISABLED;
+    }
+    FileAuditLog log =
+        closeables.add(new FileAuditLog(destination, metrics::recordAuditFileDeletion));
+    closeables.add(
+        node.scheduler()
+            .repeat(() -> log.maintain(node.scheduler().nanos()), AUDIT_CHECK_INTERVAL));
+    return log;
+  }
+
+  /**
+   * Only plain HTTP on loopback needs the defense against DNS rebinding. With TLS, the certificate
+   * already binds the node to its hostnames, and the port for a proxy grants nothing without a
+   * token.
+   */
+  private OriginCheck originCheck() {
+    Address address = node.settings().http();
+    boolean isPlainLoopback = node.credentials() == null && address.bindsLoopback();
+    return new OriginCheck(
+        isPlainLoopback ? Optional.of(address.advertised().getHost()) : Optional.empty());
+  }
+
+  @Override
+  public void listen(ResourceStack resources) {
+    MemberCredentials credentials = node.credentials();
+    HttpServer.Tls tls = null;
+    if (credentials != null) {
+      tls = new HttpServer.Tls(credentials.everyone(), credentials.members());
+      metrics.watchAuthorities(credentials.members(), credentials.clients());
+    }
+    HttpServer server =
+        resources.add(HttpServer.start(node.settings().http().socket(), tls, this::router));
+    http = Optional.of(server);
+    InetSocketAddress plain = settings.security().plainHttp();
+    if (plain != null) {
+      server.listen(plain, /* tls= */ null, () -> router().withoutDiscovery());
+      LOG.info(
+          "Listening on port {} without TLS. Only a proxy should be able to reach it.",
+          plain.getPort());
+    }
+  }
+
+  private Router router() {
+    // Read it first, because a member that is attached after the check may not serve yet.
+    Router attached = memberRouter;
+    return node.standby().isServing() ? attached : standbyRouter;
+  }
+
+  @Override
+  public void attach(Replica member, Readiness readiness, ResourceStack resources) {
+    BackupSpool spool = new BackupSpool(node.spool(), member.applier(), node.settings()::diskSpace);
+    resources.add(
+        node.scheduler()
+            .repeat(() -> spool.discardIfAbandoned(System.nanoTime()), SPOOL_CHECK_INTERVAL));
+    Server server =
+        resources.add(
+            new Server(
+                Features.ALL, member, environment, new Server.Platform(readiness, spool, init)));
+    server.jobs().forEach(it -> resources.add(node.scheduler().repeat(it.action(), it.interval())));
+    memberRouter =
+        new Router(
+            server.pipeline(),
+            List.of(ConsoleFiles.routes(), server.vaultRoutes(), server.nativeRoutes()),
+            originCheck(),
+            new ClusterHeaders(member)::addTo);
+  }
+
+  /** Omits the fault's detail, because health checks are unauthenticated. */
+  @Override
+  public Optional<String> problem() {
+    return environment.auditLog().problem().map(fault -> fault.sentinel().description());
+  }
+
+  @Override
+  public void onScrub(Scrubber.Outcome outcome) {
+    metrics.recordScrub(outcome);
+  }
+
+  @Override
+  public void onDecryptionFailure() {
+    metrics.recordDecryptionFailure(Metrics.CiphertextSource.STORE);
+  }
+
+  @Override
+  public void drain() {
+    http.ifPresent(HttpServer::disableKeepAlive);
+    Uninterruptibles.sleepUninterruptibly(settings.shutdownDelay());
+  }
+
+  @Override
+  public void close() {
+    closeables.close();
+  }
+
+  /** Tells clients the revision, the cluster and its members with every response. */
+  private static final class ClusterHeaders {
+    private final Replica member;
+    private final Supplier<String> cluster =
+        Suppliers.memoizeWithExpiration(this::describeCluster, Duration.ofSeconds(1));
+
+    /**
+     * The id from before any restore by Pawl 1.1. Clients reject responses from another cluster, so
+     * the id that they see must never change.
+     */
+    private volatile ClusterId originalId;
+
+    ClusterHeaders(Replica member) {
+      this.member = member;
+      this.originalId = member.keys().keystore().cluster();
+    }
+
+    void addTo(Response response) {
+      long revision = member.applier().revision();
+      response.with("Pawl-Revision", revision);
+      // Omit the header while the state is empty, because the original cluster id is unknown.
+      if (revision > 0) {
+        response.with(Router.CLUSTER_HEADER, cluster.get());
+      }
+    }
+
+    private String describeCluster() {
+      try {
+        SuccessionSlice.originalCluster(member.state()).ifPresent(id -> originalId = id);
+      } catch (Fault unreadable) {
+        // Use the last known id while a snapshot is being installed, or after the store has closed.
+      }
+      return originalId
+          + member.log().members().stream()
+              .map(member.ports().peers()::url)
+              .collect(joining(",", " ", ""));
+    }
+  }
+}

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.harness;
+
+import io.pawl.app.node.frontend.Standby;
+import io.pawl.domain.fault.Fault;
+import io.pawl.ports.peers.ClusterError;
+import java.util.Optional;
+
+/** A node that has no member. */
+public final class UninitializedNode implements Standby {
+  @Override
+  public boolean isServing() {
+    return false;
+  }
+
+  @Override
+  public Fault refusal() {
+    return new Fault(ClusterError.NOT_INITIALIZED, "");
+  }
+
+  @Override
+  public Optional<StoredMember> storedMember() {
+    return Optional.empty();
+  }
+}

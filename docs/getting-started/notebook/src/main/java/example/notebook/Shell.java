@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package example.notebook;
+
+import io.pawl.adapters.ratis.RatisEngine;
+import io.pawl.app.kek.KekSource;
+import io.pawl.app.node.Node;
+import io.pawl.app.node.directory.Engines;
+import io.pawl.app.replica.database.Keys;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.Purpose;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Scanner;
+
+/** One member as a process with mutual TLS, which takes commands on standard input. */
+public final class Shell {
+  private Shell() {}
+
+  public static void main(String[] args) {
+    if (args.length != 8) {
+      throw new IllegalArgumentException("Usage: NAME ENGINE RAFT HTTP PEER,... CERT KEY CA");
+    }
+    try (Node node =
+        Node.builder(Notebook.CATALOG)
+            .name(args[0])
+            .data(Path.of(args[0]))
+            .kek(KekSource.parse("kek")::open)
+            .store(Engines.named(args[1]))
+            .log(new RatisEngine())
+            .listen(args[2], args[3])
+            .peers(args[4].split(","))
+            .tls(Path.of(args[5]), Path.of(args[6]), Path.of(args[7]))
+            .start()) {
+      node.initialize(Duration.ofMinutes(2));
+      System.out.println("ready");
+      Scanner input = new Scanner(System.in);
+      while (input.hasNext() && !input.hasNext("quit")) {
+        try {
+          System.out.println(run(new Notebook(node.database()), input));
+        } catch (RuntimeException e) {
+          System.out.println(e.getMessage());
+        }
+      }
+    }
+  }
+
+  private static String run(Notebook notebook, Scanner input) {
+    return switch (input.next()) {
+      case "put" ->
+          notebook.write(input.next(), input.nextLine().strip()).thenApply(done -> "stored").join();
+      case "get" -> notebook.read(input.next()).join().orElse("no such note");
+      case "replace" -> replace(notebook.database().keys(), Purpose.valueOf(input.next()));
+      default -> "Commands: put TITLE TEXT, get TITLE, replace STORAGE, replace RAFT, quit";
+    };
+  }
+
+  private static String replace(Keys keys, Purpose purpose) {
+    DekId old = keys.active(purpose).join();
+    keys.rotate(purpose).join();
+    keys.retire(old).join();
+    return "retired key " + old;
+  }
+}

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.support;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.ports.system.Scheduler;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+
+/** The system's clocks, and a small pool for tasks that block. */
+public final class SystemScheduler implements Scheduler, AutoCloseable {
+  private static final System.Logger LOG = System.getLogger(SystemScheduler.class.getName());
+  private static final int THREADS = 4;
+  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
+
+  private final ScheduledExecutorService pool =
+      Executors.newScheduledThreadPool(THREADS, task -> new Thread(task, "pawl-background"));
+
+  private final InstantSource wallClock;
+
+  public SystemScheduler(InstantSource wallClock) {
+    this.wallClock = wallClock;
+  }
+
+  @Override
+  public long millis() {
+    return wallClock.millis();
+  }
+
+  @Override
+  public long nanos() {
+    return System.nanoTime();
+  }
+
+  /** Uses the JDK's timer thread, so that a timer fires even while the whole pool is blocked. */
+  @Override
+  public CompletableFuture<Void> after(Duration delay) {
+    return new CompletableFuture<Void>()
+        .completeOnTimeout(null, delay.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  @Override
+  public <T> CompletableFuture<T> blocking(Supplier<T> task) {
+    return CompletableFuture.supplyAsync(task, pool);
+  }
+
+  /**
+   * Runs a task that may block, now and then periodically, until the result is closed. A failure is
+   * logged, and does not prevent the next run.
+   */
+  public AutoCloseable repeat(Runnable task, Duration delay) {
+    AtomicBoolean isClosed = new AtomicBoolean();
+    Runnable guarded =
+        () -> {
+          try {
+            task.run();
+          } catch (RuntimeException e) {
+            // The last run may find its resources closed.
+            if (!isClosed.get()) {
+              LOG.log(
+                  System.Logger.Level.ERROR, "A background task failed, and will run again.", e);
+            }
+          }
+        };
+    ScheduledFuture<?> scheduled =
+        pool.scheduleWithFixedDelay(guarded, 0, delay.toNanos(), TimeUnit.NANOSECONDS);
+    return () -> {
+      isClosed.set(true);
+      scheduled.cancel(false);
+    };
+  }
+
+  @Override
+  public void close() {
+    pool.shutdownNow();
+    var unused = Uninterruptibles.awaitTerminationUninterruptibly(pool, SHUTDOWN_TIMEOUT);
+  }
+}
