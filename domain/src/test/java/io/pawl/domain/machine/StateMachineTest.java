@@ -10,6 +10,7 @@ import static io.pawl.domain.machine.ResultTable.MAX_REVISIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.domain.arbitrary.Edit;
 import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.Purpose;

@@ -4,6 +4,7 @@ package io.pawl.domain.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
+import io.pawl.domain.arbitrary.Edit;
 import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;

@@ -7,13 +7,13 @@ import static io.pawl.domain.arbitrary.KeyFixtures.bootstrap;
 import static io.pawl.domain.arbitrary.KeyFixtures.rotation;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.domain.arbitrary.Edit;
 import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.log.Result.Refused;
-import io.pawl.domain.machine.Edit;
 import io.pawl.domain.machine.EmptySlice;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
