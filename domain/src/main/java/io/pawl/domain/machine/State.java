@@ -17,6 +17,7 @@ import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A read-only view of the replicated state, which is an ordered map of bytes. Each slice reads its
@@ -166,10 +167,23 @@ public sealed class State implements OrderedBytes permits Transaction {
     return new Page<>(visitor.items, visitor.hasMore);
   }
 
-  /** Lists the names that follow {@code after}, in a table whose keys are a prefix and a name. */
-  public Page<String> names(Bytes prefix, String after) {
-    Bytes from = Rows.successor(prefix.concat(Bytes.utf8(after)));
-    return page(prefix, from, Page.MAX_ITEMS, (name, row) -> Rows.string(name));
+  /**
+   * Decodes all rows with a key prefix. It reads one page at a time, as the stream is consumed.
+   *
+   * @param decoder receives the key without the prefix, and the row
+   */
+  public <T> Stream<T> all(Bytes prefix, BiFunction<Bytes, Bytes, T> decoder) {
+    record Row(Bytes suffix, Bytes value) {}
+    Function<Row, Bytes> next = row -> Rows.successor(prefix.concat(row.suffix()));
+    return Page.<Row>all(
+            last -> page(prefix, last.map(next).orElse(prefix), Page.MAX_ITEMS, Row::new))
+        .flatMap(List::stream)
+        .map(row -> decoder.apply(row.suffix(), row.value()));
+  }
+
+  /** Lists {@linkplain #all all} names in a table whose keys are a prefix and a name. */
+  public Stream<String> names(Bytes prefix) {
+    return all(prefix, (name, row) -> Rows.string(name));
   }
 
   /** A view that reports each lookup, whether or not the row exists. Scans are not reported. */

@@ -43,6 +43,15 @@ class StateTest {
         .isEqualTo(names.size() > limit ? Optional.of(sorted.get(limit - 1)) : Optional.empty());
   }
 
+  @Property
+  void a_stream_has_each_row_of_a_table_once_and_in_order(
+      @ForAll @Size(max = 8) Set<@AlphaChars @StringLength(max = 2) String> names) {
+    State state = withRows(names, Bytes.wrap(new byte[Page.MAX_BYTES / 2])).view();
+
+    assertThat(state.names(TABLE).limit(names.size() + 1L))
+        .isEqualTo(names.stream().sorted().toList());
+  }
+
   @Test
   void a_page_ends_with_the_row_that_fills_it() {
     Bytes half = Bytes.wrap(new byte[Page.MAX_BYTES / 2 - keyOf("a").length()]);

@@ -22,7 +22,6 @@ import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.Registration;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Automatic rotation and re-encryption on three members, in virtual time. */
@@ -45,15 +44,12 @@ final class BackgroundKeyJobsTest {
     String ciphertext = encrypt("hourly");
     api.advance(HOUR);
     register(
-        requireNonNull(
-                Iterables.getLast(TransitTable.allVersions(state(), Optional.empty()).items()))
-            .id(),
-        0xff00);
+        requireNonNull(Iterables.getLast(TransitTable.allVersions(state()).toList())).id(), 0xff00);
 
     api.runJobsOnRivalLeaders();
     api.runJobs();
 
-    assertThat(TransitTable.allKeys(state(), Optional.empty()).items())
+    assertThat(TransitTable.allKeys(state()).toList())
         .extracting(key -> key.name().value() + ":" + key.latestVersion())
         .containsExactly("daily:1", "hourly:2", "manual:1", "worn:2");
     assertDecrypts("hourly", ciphertext);

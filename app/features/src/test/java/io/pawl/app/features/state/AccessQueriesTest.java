@@ -142,7 +142,7 @@ class AccessQueriesTest {
 
   @Test
   void a_role_acts_for_its_own_principal_with_the_default_policy() {
-    assertThat(LoginTable.roleNames(view, MOUNT.id(), "").items()).containsExactly("web");
+    assertThat(LoginTable.roleNames(view, MOUNT.id())).containsExactly("web");
     assertThat(RoleOwner.find(view, new TokenSpec.Login(MOUNT.path(), MOUNT.id(), "web")))
         .contains(new Identity("auth/approle/web", ImmutableSortedSet.of(PolicyName.DEFAULT)));
     assertThat(RoleOwner.find(view, new TokenSpec.Login(MOUNT.path(), MOUNT.id(), "api")))

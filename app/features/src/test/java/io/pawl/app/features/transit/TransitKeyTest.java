@@ -12,7 +12,6 @@ import io.pawl.app.server.http.InMemoryApi.Client;
 import io.pawl.app.server.http.InMemoryApi.Reply;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The lifecycle of transit keys and their mounts, on three members. */
@@ -140,8 +139,7 @@ final class TransitKeyTest {
     operator.post("sys/mounts/transit", "type", "transit").expect(204);
     decrypt(ofVersion1).expect(400, "encryption key not found");
     api.runJobs();
-    assertThat(api.states())
-        .allMatch(state -> TransitTable.allVersions(state, Optional.empty()).items().isEmpty());
+    assertThat(api.states()).allMatch(state -> TransitTable.allVersions(state).toList().isEmpty());
   }
 
   @Test

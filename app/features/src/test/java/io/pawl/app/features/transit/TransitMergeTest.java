@@ -24,7 +24,6 @@ import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.wire.Bytes;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -122,7 +121,7 @@ final class TransitMergeTest {
     finish(restore.commitDestroyingKeys());
 
     assertThat(MountTable.all(state())).isEqualTo(mounts);
-    assertThat(TransitTable.allVersions(state(), Optional.empty()).items()).isEmpty();
+    assertThat(TransitTable.allVersions(state()).toList()).isEmpty();
   }
 
   @Test
@@ -205,7 +204,7 @@ final class TransitMergeTest {
     restore(undo);
     assertDecrypts(first);
     deleteKey();
-    assertThat(TransitTable.allVersions(state(), Optional.empty()).items()).isEmpty();
+    assertThat(TransitTable.allVersions(state()).toList()).isEmpty();
   }
 
   @Test

@@ -34,7 +34,6 @@ import io.pawl.ports.testkit.InMemoryKek;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -180,8 +179,7 @@ class TransitRestoreTest {
     DekId id = keyOf(original);
     operator.post("transit/keys/k/config", "deletion_allowed", true).expect(200);
     Bytes backup = InMemoryRestore.backUp(api);
-    TransitVersion old =
-        TransitTable.allVersions(api.states().get(0), Optional.empty()).items().get(0);
+    TransitVersion old = TransitTable.allVersions(api.states().get(0)).toList().get(0);
     operator.send("DELETE", "transit/keys/k", "").expect(204);
     TransitName live = new TransitName(old.name().mount(), "live");
     api.commit(List.of(new TransitChange.Create(live, 0, old.material())));

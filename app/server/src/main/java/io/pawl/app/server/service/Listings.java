@@ -2,35 +2,35 @@
 package io.pawl.app.server.service;
 
 import io.pawl.app.server.pipeline.Context;
-import io.pawl.domain.row.Page;
+import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Permission;
+import io.pawl.domain.machine.State;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Builds unpaginated listings for Vault's API, which hold all their names in memory. */
 public final class Listings {
   private Listings() {}
 
-  /**
-   * Collects every page, and charges the request for it.
-   *
-   * @param pageAfter the page that follows a name, or the first page for the empty string
-   */
-  public static CompletableFuture<List<String>> all(
-      Context context, Function<String, Page<String>> pageAfter) {
-    return context.blocking(
-        () -> {
-          List<String> names = new ArrayList<>();
-          Optional<String> after = Optional.of("");
-          while (after.isPresent()) {
-            Page<String> page = pageAfter.apply(after.get());
-            context.reserve(page.items().stream().mapToLong(name -> 64 + 4L * name.length()).sum());
-            names.addAll(page.items());
-            after = page.next(name -> name);
-          }
-          return names;
+  /** A read that requires {@code list} on a directory, and charges the request for each name. */
+  public static Operation<List<String>> of(
+      String operation, String directory, Function<State, Stream<String>> names) {
+    return Operation.read(
+        operation,
+        Permission.on(directory, Capability.LIST),
+        context -> context.blocking(() -> collect(names.apply(context.state()), context)));
+  }
+
+  private static List<String> collect(Stream<String> names, Context context) {
+    List<String> collected = new ArrayList<>();
+    names.forEachOrdered(
+        name -> {
+          context.reserve(64 + 4L * name.length());
+          collected.add(name);
         });
+    return collected;
   }
 }

@@ -182,13 +182,10 @@ public record AppRoleService(LoginService logins, Entropy entropy) {
 
   /** Lists the accessors of a role's secret IDs, including expired ones that await a sweep. */
   public Operation<List<String>> listSecretIds(Mount mount, RoleName name) {
-    return Operation.read(
+    return Listings.of(
             "secret-id.list",
-            permission(mount, name, SECRET_ID + "/", Capability.LIST),
-            context ->
-                Listings.all(
-                    context,
-                    after -> SecretIdTable.accessors(context.state(), mount.id(), name, after)))
+            path(mount, name) + "/" + SECRET_ID + "/",
+            state -> SecretIdTable.accessors(state, mount.id(), name))
         .withResources(path(mount, name));
   }
 

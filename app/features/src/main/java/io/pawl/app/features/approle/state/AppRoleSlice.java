@@ -13,10 +13,8 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
-import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteReader;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -55,8 +53,7 @@ public final class AppRoleSlice extends LoginMethod implements Sweepable, Creden
   }
 
   private static Stream<String> createdBy(State state, String principal, long now, Mount mount) {
-    return Page.<String>all(last -> LoginTable.roleNames(state, mount.id(), last.orElse("")))
-        .flatMap(List::stream)
+    return LoginTable.roleNames(state, mount.id())
         .flatMap(
             role ->
                 SecretIdTable.all(state, mount.id(), new RoleName(role))

@@ -75,33 +75,19 @@ public final class SecretIdTable {
         .flatMap(it -> stored(state, it));
   }
 
-  /** Lists the accessors of a role's secret IDs that follow {@code after}, expired or not. */
-  public static Page<String> accessors(State state, long mountId, RoleName role, String after) {
-    // The padding skips the digest that the previous page ended with.
-    Bytes from = Bytes.ofHex(after.isEmpty() ? "" : after + "ff".repeat(Token.DIGEST_LENGTH));
-    Page<StorageKey> page =
-        group(state, mountId, role)
-            .map(group -> keysFrom(state, group, from, Page.MAX_ITEMS))
-            .orElse(new Page<>(List.of(), false));
-    return new Page<>(
-        page.items().stream().map(key -> Token.accessorOf(key.digest())).toList(), page.hasMore());
+  /** Lists the accessors of a role's secret IDs, expired or not. Scans the store. */
+  public static Stream<String> accessors(State state, long mountId, RoleName role) {
+    return keys(state, mountId, role).map(key -> Token.accessorOf(key.digest()));
   }
 
   /** All secret IDs of a role, expired or not. Scans the store. */
   static Stream<SecretId> all(State state, long mountId, RoleName role) {
-    return group(state, mountId, role).stream().flatMap(group -> all(state, group));
+    return keys(state, mountId, role).flatMap(key -> stored(state, key).stream());
   }
 
-  private static Stream<SecretId> all(State state, long group) {
-    return Page.<StorageKey>all(
-            last ->
-                keysFrom(
-                    state,
-                    group,
-                    last.map(key -> Rows.successor(key.digest())).orElse(Bytes.EMPTY),
-                    Page.MAX_ITEMS))
-        .flatMap(List::stream)
-        .flatMap(key -> stored(state, key).stream());
+  private static Stream<StorageKey> keys(State state, long mountId, RoleName role) {
+    return group(state, mountId, role).stream()
+        .flatMap(id -> state.all(key(SECRET_IDS, id), (digest, row) -> new StorageKey(id, digest)));
   }
 
   private static Page<StorageKey> keysFrom(State state, long group, Bytes from, int limit) {

@@ -84,11 +84,10 @@ public record GroupService(Entropy entropy) {
   }
 
   public Operation<List<String>> list(GroupTable.Selector selector) {
-    return Operation.read(
+    return Listings.of(
         "group.list",
-        Permission.on(GroupRef.directoryOf(selector) + "/", Capability.LIST),
-        context ->
-            Listings.all(context, after -> GroupTable.list(context.state(), selector, after)));
+        GroupRef.directoryOf(selector) + "/",
+        state -> GroupTable.list(state, selector));
   }
 
   /**

@@ -4,7 +4,6 @@ package io.pawl.app.features.groups.state;
 import io.pawl.app.server.state.Rules;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
-import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteWriter;
@@ -12,6 +11,7 @@ import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The groups, and their indexes.
@@ -106,9 +106,9 @@ public final class GroupTable {
         .filter(group -> indexKeys(group).contains(indexKey));
   }
 
-  /** Lists the values of a selector that follow {@code after}. */
-  public static Page<String> list(State state, Selector selector, String after) {
-    return state.names(selector.of(""), after);
+  /** Lists the values of a selector. Scans the store. */
+  public static Stream<String> list(State state, Selector selector) {
+    return state.names(selector.of(""));
   }
 
   static long bytes(State state) {

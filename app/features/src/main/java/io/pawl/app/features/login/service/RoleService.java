@@ -47,12 +47,8 @@ public final class RoleService {
 
   /** Lists the names of a mount's roles. */
   public static Operation<List<String>> list(Mount mount) {
-    return Operation.read(
-            "role.list",
-            Permission.on(mount.path() + ROLES, Capability.LIST),
-            context ->
-                Listings.all(
-                    context, after -> LoginTable.roleNames(context.state(), mount.id(), after)))
+    return Listings.of(
+            "role.list", mount.path() + ROLES, state -> LoginTable.roleNames(state, mount.id()))
         .withResources(mount.path());
   }
 

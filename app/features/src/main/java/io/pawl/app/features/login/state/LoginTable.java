@@ -4,13 +4,13 @@ package io.pawl.app.features.login.state;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
-import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The roles and configurations of login methods, encoded by {@link LoginCodec}.
@@ -53,9 +53,9 @@ public final class LoginTable {
         .flatMap(name -> role(state, mountId, new RoleName(Rows.string(name))));
   }
 
-  /** Lists the names of the roles that follow {@code after}. */
-  public static Page<String> roleNames(State state, long mountId, String after) {
-    return state.names(key(ROLES, mountId, ""), after);
+  /** Lists the names of the roles. Scans the store. */
+  public static Stream<String> roleNames(State state, long mountId) {
+    return state.names(key(ROLES, mountId, ""));
   }
 
   public static Optional<LoginConfig> config(State state, long mountId) {

@@ -11,9 +11,7 @@ import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountTable;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.Page;
 import java.util.Comparator;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -68,17 +66,10 @@ final class RedirectOwners {
   }
 
   private static boolean allows(Mount method, String receiver, State state) {
-    for (Optional<String> after = Optional.of(""); after.isPresent(); ) {
-      Page<String> names = LoginTable.roleNames(state, method.id(), after.get());
-      if (names.items().stream()
-          .flatMap(name -> LoginTable.role(state, method.id(), new RoleName(name)).stream())
-          .flatMap(role -> ((OidcBinding) role.binding()).redirectUris().stream())
-          .anyMatch(uri -> receiverOf(uri).equals(receiver))) {
-        return true;
-      }
-      after = names.next(name -> name);
-    }
-    return false;
+    return LoginTable.roleNames(state, method.id())
+        .flatMap(name -> LoginTable.role(state, method.id(), new RoleName(name)).stream())
+        .flatMap(role -> ((OidcBinding) role.binding()).redirectUris().stream())
+        .anyMatch(uri -> receiverOf(uri).equals(receiver));
   }
 
   /** Identifies what receives a redirect. A CLI listens on its port at every loopback address. */

@@ -15,7 +15,6 @@ import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.Listings;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.policy.Capability;
-import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.Result;
 import java.util.List;
@@ -47,12 +46,10 @@ public record TransitKeyService(TransitCipher cipher) {
   }
 
   public Operation<List<String>> list(Mount mount) {
-    return Operation.read(
+    return Listings.of(
             "transit-key.list",
-            Permission.on(mount.path() + "keys/", Capability.LIST),
-            context ->
-                Listings.all(
-                    context, after -> TransitTable.names(context.state(), mount.id(), after)))
+            mount.path() + "keys/",
+            state -> TransitTable.names(state, mount.id()))
         .withResources(mount.path());
   }
 

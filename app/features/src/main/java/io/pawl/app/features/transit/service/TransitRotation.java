@@ -16,9 +16,7 @@ import io.pawl.app.replica.keys.StorageCipher;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.Page;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -35,8 +33,7 @@ public record TransitRotation(StorageCipher storage, TransitCipher transit) impl
   @Override
   public Stream<Step> plan(State state, long now) {
     Set<Long> fullMounts = new HashSet<>();
-    return Page.<TransitKey>all(last -> TransitTable.allKeys(state, last.map(TransitKey::name)))
-        .flatMap(List::stream)
+    return TransitTable.allKeys(state)
         .flatMap(key -> versionToReplace(key, state, now).stream())
         .map(latest -> rotate(latest, fullMounts, state, now));
   }

@@ -15,7 +15,6 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.registry.EnvelopeOwner;
 import io.pawl.domain.registry.KeyOwner;
-import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
@@ -124,8 +123,7 @@ public final class TransitSlice
 
   @Override
   public Stream<Batch> outdated(State state, Predicate<DekId> isOld, long now) {
-    return Page.<TransitVersion>all(last -> TransitTable.allVersions(state, last))
-        .flatMap(List::stream)
+    return TransitTable.allVersions(state)
         .filter(version -> isOld.test(version.material().storageKey()))
         .map(TransitSlice::reencryption);
   }

@@ -7,7 +7,6 @@ import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.registry.EnvelopeCounts;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.registry.WriterTable;
-import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteWriter;
@@ -16,6 +15,7 @@ import io.pawl.domain.writer.NodeSlot;
 import io.pawl.domain.writer.WriterKey;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Transit keys and their versions, encoded by {@link TransitCodec}.
@@ -63,24 +63,19 @@ public final class TransitTable {
     return state.get(versionKey(name, number), TransitCodec::readVersion);
   }
 
-  /** Lists the names of a mount's keys that follow {@code after}. */
-  public static Page<String> names(State state, long mount, String after) {
-    return state.names(KEYS.concat(Rows.u64(mount)), after);
+  /** Lists the names of a mount's keys. Scans the store. */
+  public static Stream<String> names(State state, long mount) {
+    return state.names(KEYS.concat(Rows.u64(mount)));
   }
 
   /** Lists the keys of all mounts, by mount and then by name. */
-  public static Page<TransitKey> allKeys(State state, Optional<TransitName> after) {
-    Bytes from = after.map(name -> Rows.successor(KEYS.concat(name.toBytes()))).orElse(KEYS);
-    return state.page(
-        KEYS, from, Page.MAX_ITEMS, (key, row) -> Rows.parse(row, TransitCodec::readKey));
+  public static Stream<TransitKey> allKeys(State state) {
+    return state.all(KEYS, (key, row) -> Rows.parse(row, TransitCodec::readKey));
   }
 
   /** Lists the versions of all keys, by key and then by number. */
-  public static Page<TransitVersion> allVersions(State state, Optional<TransitVersion> after) {
-    Bytes from =
-        after.map(last -> Rows.successor(versionKey(last.name(), last.number()))).orElse(VERSIONS);
-    return state.page(
-        VERSIONS, from, Page.MAX_ITEMS, (key, row) -> Rows.parse(row, TransitCodec::readVersion));
+  public static Stream<TransitVersion> allVersions(State state) {
+    return state.all(VERSIONS, (key, row) -> Rows.parse(row, TransitCodec::readVersion));
   }
 
   /** Whether a version has this id. */

@@ -13,7 +13,6 @@ import static io.pawl.app.features.state.LoginFixtures.createSecretId;
 import static io.pawl.app.features.state.LoginFixtures.putRole;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.Iterables;
 import io.pawl.app.features.approle.state.SecretIdChange;
 import io.pawl.app.features.approle.state.SecretIdTable;
 import io.pawl.app.server.Server;
@@ -54,12 +53,7 @@ class LoginTableTest {
 
   @Test
   void a_listing_has_each_accessor_once() {
-    Page<String> first = SecretIdTable.accessors(state.view(), MOUNT.id(), WEB, "");
-    Page<String> second =
-        SecretIdTable.accessors(state.view(), MOUNT.id(), WEB, first.next(it -> it).orElseThrow());
-
-    assertThat(second.hasMore()).isFalse();
-    assertThat(Iterables.concat(first.items(), second.items()))
+    assertThat(SecretIdTable.accessors(state.view(), MOUNT.id(), WEB))
         .hasSize(SECRET_IDS)
         .doesNotHaveDuplicates();
   }

@@ -215,10 +215,10 @@ final class TransitModel {
   }
 
   void verify(OrderedBytes rows) {
-    assertThat(TransitTable.allKeys(CATALOG.state(rows), Optional.empty()).items())
+    assertThat(TransitTable.allKeys(CATALOG.state(rows)).toList())
         .as("transit keys")
         .isEqualTo(List.copyOf(keys.values()));
-    assertThat(TransitTable.allVersions(CATALOG.state(rows), Optional.empty()).items())
+    assertThat(TransitTable.allVersions(CATALOG.state(rows)).toList())
         .as("transit versions")
         .isEqualTo(versions.stream().sorted(Comparator.comparing(TransitModel::rowKey)).toList());
     assertThat(Tables.rows(rows, "!transit-id|")).as("transit ids").hasSameSizeAs(versions);

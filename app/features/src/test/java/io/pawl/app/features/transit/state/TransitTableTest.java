@@ -15,7 +15,6 @@ import static io.pawl.domain.arbitrary.KeyFixtures.registration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.common.collect.Iterables;
 import io.pawl.app.api.error.TransitError;
 import io.pawl.app.server.Server;
 import io.pawl.app.server.state.TestState;
@@ -35,7 +34,6 @@ import io.pawl.domain.registry.Register;
 import io.pawl.domain.row.Page;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -125,20 +123,9 @@ class TransitTableTest {
   void a_listing_has_each_item_once() {
     createManyKeys();
 
-    assertTwoPages((Optional<TransitVersion> last) -> TransitTable.allVersions(state.view(), last));
-    assertTwoPages(
-        (Optional<TransitKey> last) ->
-            TransitTable.allKeys(state.view(), last.map(TransitKey::name)));
-    assertTwoPages(
-        (Optional<String> last) -> TransitTable.names(state.view(), MOUNT_ID, last.orElse("")));
-  }
-
-  private static <T> void assertTwoPages(Function<Optional<T>, Page<T>> after) {
-    Page<T> first = after.apply(Optional.empty());
-    Page<T> second = after.apply(first.next(last -> last));
-
-    assertThat(second.hasMore()).isFalse();
-    assertThat(Iterables.concat(first.items(), second.items()))
+    assertThat(TransitTable.allVersions(state.view())).hasSize(MANY_KEYS).doesNotHaveDuplicates();
+    assertThat(TransitTable.allKeys(state.view())).hasSize(MANY_KEYS).doesNotHaveDuplicates();
+    assertThat(TransitTable.names(state.view(), MOUNT_ID))
         .hasSize(MANY_KEYS)
         .doesNotHaveDuplicates();
   }

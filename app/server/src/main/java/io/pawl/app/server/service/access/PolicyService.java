@@ -64,12 +64,8 @@ public final class PolicyService {
 
   /** Lists the names of all policies. */
   public Operation<Set<String>> list(Endpoint endpoint) {
-    return Operation.read(
-        "policy.list",
-        Permission.on(endpoint.path, Capability.LIST),
-        context ->
-            Listings.all(context, after -> PolicyTable.names(context.state(), after))
-                .thenApply(PolicyService::withBuiltIn));
+    return Listings.of("policy.list", endpoint.path, PolicyTable::names)
+        .map(PolicyService::withBuiltIn);
   }
 
   private static Set<String> withBuiltIn(List<String> stored) {

@@ -16,8 +16,6 @@ import io.pawl.app.server.state.restore.RestoreChange;
 import io.pawl.app.server.state.restore.Row;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.Page;
-import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.peers.ClusterError;
 import java.util.List;
@@ -81,8 +79,8 @@ final class KeyComparison {
   private void findLost(ClientKeyOwner owner, LostKeys lost) {
     Bytes table = owner.versionTable();
     PeekingIterator<Row> staged = Iterators.peekingIterator(backup.table(table).iterator());
-    Page.<Row>all(last -> livePage(table, last))
-        .flatMap(List::stream)
+    state
+        .all(table, (rest, row) -> new Row(table.concat(rest), row))
         .forEachOrdered(
             row -> {
               KeyVersion live = owner.versionIn(row.value());
@@ -96,11 +94,6 @@ final class KeyComparison {
 
   private boolean survives(KeyVersion live, Optional<KeyVersion> staged) {
     return compatibleMounts.contains(live.mount()) && staged.map(live::equals).orElse(canMerge);
-  }
-
-  private Page<Row> livePage(Bytes table, Optional<Row> after) {
-    Bytes from = after.map(row -> Rows.successor(row.key())).orElse(table);
-    return state.page(table, from, Page.MAX_ITEMS, (rest, row) -> new Row(table.concat(rest), row));
   }
 
   /** Consumes the rows up to a key, and returns the one with that key. */

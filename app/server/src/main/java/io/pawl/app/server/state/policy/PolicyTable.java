@@ -56,9 +56,7 @@ public final class PolicyTable {
   /** The principals' own policies, for the names that start with a prefix. Scans the store. */
   public static Stream<Policy> owned(State state, String prefix) {
     String names = PolicyName.ownedBy(prefix).value();
-    return Page.<Policy>all(
-            last -> list(state, names, last.map(it -> it.name().value()).orElse("")))
-        .flatMap(List::stream);
+    return state.all(key(names), (name, row) -> Rows.parse(row, PolicyCodec::read));
   }
 
   /** Lists the stored policies whose names start with a prefix and follow {@code after}. */
@@ -70,9 +68,9 @@ public final class PolicyTable {
         (name, row) -> Rows.parse(row, PolicyCodec::read));
   }
 
-  /** Lists the names of the stored policies that follow {@code after}. */
-  public static Page<String> names(State state, String after) {
-    return state.names(POLICIES, after);
+  /** Lists the names of the stored policies. Scans the store. */
+  public static Stream<String> names(State state) {
+    return state.names(POLICIES);
   }
 
   static long bytes(State state) {

@@ -85,9 +85,7 @@ public final class TokenTable {
 
   /** All tokens, valid or not. Scans the store. */
   public static Stream<Token> all(State state) {
-    return Page.<Token>all(
-            last -> list(state, last.map(Token::digest).orElse(Bytes.EMPTY), Page.MAX_ITEMS))
-        .flatMap(List::stream);
+    return state.all(TOKENS, TokenTable::decode);
   }
 
   /** The digests of expired or revoked tokens and their descendants, children first. */

@@ -31,7 +31,7 @@ class PolicyTableTest {
   void policies_are_listed_by_prefix_and_after_a_name() {
     Stream.of("a", "b", "b1", "b2", "c").forEach(name -> put(name, ""));
 
-    assertThat(PolicyTable.names(state.view(), "b1").items()).containsExactly("b2", "c");
+    assertThat(PolicyTable.names(state.view())).containsExactly("a", "b", "b1", "b2", "c");
     assertThat(PolicyTable.list(state.view(), "b", "").items())
         .map(Policy::name)
         .hasToString("[b, b1, b2]");
