@@ -199,6 +199,11 @@ public abstract class Context implements Threads {
       return execution.propose(command, 0);
     }
 
+    /** Like {@link #propose}, but fails if the command is refused or its outcome is unknown. */
+    public CompletableFuture<Result.Done> proposeOrFail(Command command) {
+      return propose(command).thenApply(Result::orThrow);
+    }
+
     /**
      * Waits until this member has applied every acknowledged write, then authorizes the request
      * again. Fails with {@code NO_LEADER} if that takes too long.

@@ -92,7 +92,7 @@ public final class Operation<T> {
 
   /** A write that only proposes a command, and fails if that is refused. */
   public static Operation<Done> proposing(String name, Permission permission, Command command) {
-    return write(name, permission, context -> context.propose(command).thenApply(Result::orThrow));
+    return write(name, permission, context -> context.proposeOrFail(command));
   }
 
   /**

@@ -29,7 +29,6 @@ import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.token.Token;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.system.Entropy;
@@ -162,8 +161,7 @@ public record AppRoleService(LoginService logins, Entropy entropy) {
                       request.metadata(),
                       context.creators());
               return context
-                  .propose(new SecretIdChange.Create(mount.id(), name, secretId))
-                  .thenApply(Result::orThrow)
+                  .proposeOrFail(new SecretIdChange.Create(mount.id(), name, secretId))
                   .thenApply(done -> new Created(secret, secretId));
             })
         .withResources(path(mount, name), Token.accessorOf(digest))

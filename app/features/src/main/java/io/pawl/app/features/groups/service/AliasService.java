@@ -15,7 +15,6 @@ import io.pawl.app.server.state.mount.MountTable;
 import io.pawl.app.server.state.mount.MountType;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import java.util.List;
 import java.util.Optional;
@@ -78,10 +77,7 @@ public record AliasService(GroupService groups) {
     List<Group> changed =
         from.map(it -> List.of(requireControlOf(it, context).withoutAlias(), owner))
             .orElse(List.of(owner));
-    return context
-        .propose(new GroupChange.Put(changed))
-        .thenApply(Result::orThrow)
-        .thenApply(done -> owner);
+    return context.proposeOrFail(new GroupChange.Put(changed)).thenApply(done -> owner);
   }
 
   private static CompletableFuture<Mount> loginMethod(String accessor, Context context) {

@@ -20,6 +20,7 @@ import io.pawl.app.server.state.policy.Person;
 import io.pawl.app.server.state.policy.PolicyTable;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
+import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +29,7 @@ import java.util.function.Function;
 /** The JWT login method. */
 public record JwtLogin(LoginService logins, JwtVerifier verifier) {
   /** Replaces the configuration, provided that its keys can be obtained. */
-  public Operation<Void> configure(Mount mount, JwtConfig config) {
+  public Operation<Done> configure(Mount mount, JwtConfig config) {
     return RoleService.configure(
         mount,
         context ->

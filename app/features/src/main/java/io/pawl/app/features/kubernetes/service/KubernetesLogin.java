@@ -20,6 +20,7 @@ import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.mount.Mount;
+import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +35,7 @@ public record KubernetesLogin(LoginService logins, ConfigSecrets secrets, TokenR
    *
    * @param reviewerJwt may be empty
    */
-  public Operation<Void> configure(
+  public Operation<Done> configure(
       Mount mount,
       Endpoint server,
       String reviewerJwt,

@@ -128,7 +128,7 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
   }
 
   /** Changes the metadata of a value, which need not have a version yet. */
-  public Operation<Void> configure(ValuePath path, ValueMetadata.Update update) {
+  public Operation<Done> configure(ValuePath path, ValueMetadata.Update update) {
     return Operation.write(
             "value.configure",
             update.isPatch()
@@ -138,24 +138,20 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
               Permitted permitted =
                   update.isPatch() ? Permitted.BOTH : permitted(path, Section.METADATA, context);
               Configure change = new Configure(path.name(), permitted, update);
-              return context
-                  .propose(new Write(context.now(), List.of(change)))
-                  .thenAccept(Result::orThrow);
+              return context.proposeOrFail(new Write(context.now(), List.of(change)));
             })
         .withResources(path.toString());
   }
 
   /** Changes the defaults for the values of a mount. */
-  public Operation<Void> configureDefaults(Mount mount, ValueSettings.Update update) {
+  public Operation<Done> configureDefaults(Mount mount, ValueSettings.Update update) {
     return Operation.write(
             "mount.configure",
             Permission.on(mount.path() + "config", UPDATE),
             context -> {
               Mount.Settings old = context.lookUpMount(mount).settings();
               Mount.Settings changed = old.with(update.applyTo(old.values()));
-              return context
-                  .propose(new MountChange.Tune(mount.with(changed)))
-                  .thenAccept(Result::orThrow);
+              return context.proposeOrFail(new MountChange.Tune(mount.with(changed)));
             })
         .withResources(mount.path());
   }

@@ -23,7 +23,6 @@ import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.app.server.state.token.TokenTable;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
@@ -208,8 +207,7 @@ public final class LoginService {
     Token token = Token.issue(digest, spec, Optional.empty(), context.now());
     return context
         .loggedIn(spec.identity())
-        .thenCompose(writer -> writer.propose(verified.issuance().apply(token)))
-        .thenApply(Result::orThrow)
+        .thenCompose(writer -> writer.proposeOrFail(verified.issuance().apply(token)))
         .thenApply(done -> token);
   }
 

@@ -20,7 +20,6 @@ import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.token.Lifetime;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.State;
 import java.util.List;
@@ -134,14 +133,14 @@ public final class RoleService {
    * @param prepare validates the configuration and encrypts its secrets, once the caller has been
    *     authorized
    */
-  public static Operation<Void> configure(
+  public static Operation<Done> configure(
       Mount mount, Operation.Body<Context, LoginChange.Configure> prepare) {
     return Operation.readThenWrite(
             "login.config.put",
             Permission.on(mount.path() + CONFIG, Capability.UPDATE),
             context -> {
               context.requireControlOf(mount);
-              return prepare.run(context).thenCompose(context::propose).thenAccept(Result::orThrow);
+              return prepare.run(context).thenCompose(context::proposeOrFail);
             })
         .withResources(mount.path());
   }

@@ -24,6 +24,7 @@ import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.policy.Permission;
+import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.system.Entropy;
 import java.time.Duration;
@@ -59,7 +60,7 @@ public record OidcLogin(
   /**
    * Replaces the configuration, provided that the provider's endpoints and keys can be obtained.
    */
-  public Operation<Void> configure(Mount mount, OidcConfig config, String clientSecret) {
+  public Operation<Done> configure(Mount mount, OidcConfig config, String clientSecret) {
     checkArgument(
         clientSecret.length() <= MAX_CLIENT_SECRET_LENGTH,
         "oidc_client_secret must not exceed %s characters.",

@@ -112,8 +112,7 @@ public record TransitKeyService(TransitCipher cipher) {
             context ->
                 change
                     .run(context)
-                    .thenCompose(context::propose)
-                    .thenApply(Result::orThrow)
+                    .thenCompose(context::proposeOrFail)
                     .thenCompose(done -> context.barrier())
                     .thenCompose(applied -> describeIfPresent(path, context)))
         .withResources(path.toString());

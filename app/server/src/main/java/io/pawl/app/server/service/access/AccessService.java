@@ -29,7 +29,6 @@ import io.pawl.app.server.state.token.RoleOwner;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.app.server.state.token.TokenTable;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
@@ -106,8 +105,7 @@ public final class AccessService {
     }
     // The barrier lets the search see every token that was created before the denial.
     return context
-        .propose(replace(principal, List.of(Policy.DENY_ALL)))
-        .thenApply(Result::orThrow)
+        .proposeOrFail(replace(principal, List.of(Policy.DENY_ALL)))
         .thenCompose(
             done ->
                 context.barrier().thenCompose(current -> findGaps(done, name, principal, context)));

@@ -21,7 +21,6 @@ import io.pawl.app.server.state.policy.Person;
 import io.pawl.app.server.state.policy.Policy;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.policy.PolicyTable;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.State;
 import java.util.List;
@@ -213,7 +212,7 @@ public final class MountService {
         .withResources(path);
   }
 
-  public Operation<Void> add(Target target, MountType type, Mount.Settings settings) {
+  public Operation<Done> add(Target target, MountType type, Mount.Settings settings) {
     target.checkEndpoint();
     // Reject this suffix, or the permission to tune one mount would allow adding another.
     checkArgument(!target.name().endsWith("/tune"), "A mount path must not end with /tune.");
@@ -226,8 +225,7 @@ public final class MountService {
             target.permission("", Capability.UPDATE),
             context ->
                 requireNoGrants(mount, context)
-                    .thenCompose(none -> context.propose(new MountChange.Add(mount)))
-                    .thenAccept(Result::orThrow)));
+                    .thenCompose(none -> context.proposeOrFail(new MountChange.Add(mount)))));
   }
 
   /**

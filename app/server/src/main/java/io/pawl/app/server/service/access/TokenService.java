@@ -19,7 +19,6 @@ import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.app.server.state.token.TokenTable;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
@@ -227,8 +226,7 @@ public record TokenService(Entropy entropy) {
     TokenSpec attributed = spec.createdBy(creatorsOf(spec, context));
     Token token = Token.issue(Token.digestOf(secret), attributed, parent, context.now());
     return context
-        .propose(new TokenChange.Create(token))
-        .thenApply(Result::orThrow)
+        .proposeOrFail(new TokenChange.Create(token))
         .thenApply(done -> Issued.of(secret, token, context));
   }
 
@@ -299,8 +297,7 @@ public record TokenService(Entropy entropy) {
         new Warnings()
             .ifCapped("TTL", requested, renewed.expiry().map(at -> at - now).orElse(requested));
     return context
-        .propose(new TokenChange.Renew(token.digest(), now, increment))
-        .thenApply(Result::orThrow)
+        .proposeOrFail(new TokenChange.Renew(token.digest(), now, increment))
         .thenApply(done -> Lease.of(renewed, now, context).with(warnings));
   }
 
@@ -342,7 +339,7 @@ public record TokenService(Entropy entropy) {
 
   private static CompletableFuture<Optional<Done>> revokeSelf(Context.Write context) {
     return revocation(context.token())
-        .map(command -> context.propose(command).thenApply(result -> Optional.of(result.orThrow())))
+        .map(command -> context.proposeOrFail(command).thenApply(Optional::of))
         .orElse(completedFuture(Optional.empty()));
   }
 

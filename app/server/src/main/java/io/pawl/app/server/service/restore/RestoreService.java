@@ -16,7 +16,6 @@ import io.pawl.app.server.state.restore.Restore;
 import io.pawl.app.server.state.restore.RestoreChange;
 import io.pawl.app.server.state.restore.RestoreChange.Action;
 import io.pawl.app.server.state.restore.RestoreTable;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
@@ -79,8 +78,7 @@ public final class RestoreService implements AutoCloseable {
     Upload.Terms terms =
         new Upload.Terms(length, roomForRows(members), keepTokens, context.principal().name());
     return context
-        .propose(new RestoreChange.Begin())
-        .thenApply(Result::orThrow)
+        .proposeOrFail(new RestoreChange.Begin())
         .thenCompose(done -> context.blocking(() -> expect(done, terms)));
   }
 
@@ -133,8 +131,7 @@ public final class RestoreService implements AutoCloseable {
                   .sealer(context)
                   .thenCompose(
                       sealer -> context.blocking(() -> current.stage(offset, part, sealer)))
-                  .thenCompose(context::propose)
-                  .thenApply(Result::orThrow);
+                  .thenCompose(context::proposeOrFail);
             })
         .withResources(Long.toString(id))
         .ignoringIdempotencyKey()
@@ -184,8 +181,7 @@ public final class RestoreService implements AutoCloseable {
             context ->
                 context
                     .blocking(() -> prepare.apply(context.unguardedState()))
-                    .thenCompose(context::propose)
-                    .thenApply(Result::orThrow))
+                    .thenCompose(context::proposeOrFail))
         .certificateOnly();
   }
 
