@@ -110,7 +110,8 @@ class CodecsTest {
   private static List<Proposal> proposals(List<Command> commands) {
     List<Guard> guards =
         List.of(
-            new AccessGuard.ByToken(3, Bytes.ofHex("ab".repeat(32)), 4),
+            new AccessGuard.ByRules(
+                3, Optional.of(new AccessGuard.Bearer(Bytes.ofHex("ab".repeat(32)), 4))),
             new AccessGuard.ByPremises(
                 6,
                 List.of(
@@ -118,7 +119,7 @@ class CodecsTest {
                     Premise.Row.of(Bytes.utf8("!policy|b"), Optional.empty()),
                     Premise.Mounted.of(KvMounts.DEFAULT)),
                 Optional.of(new AccessGuard.Bearer(Bytes.ofHex("cd".repeat(32)), 7))),
-            new AccessGuard.ByRules(5),
+            new AccessGuard.ByRules(5, Optional.empty()),
             Guard.NONE);
     return IntStream.range(0, commands.size())
         .mapToObj(

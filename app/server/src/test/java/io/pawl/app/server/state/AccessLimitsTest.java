@@ -68,7 +68,6 @@ class AccessLimitsTest {
         new Limit("use", 32, 32, n -> new TokenChange.Use(bytes(n), 0)),
         new Limit("revocation", 32, 32, n -> new TokenChange.Revoke(bytes(n))),
         new Limit("sweep", 32, 32, n -> new TokenChange.Sweep(0, List.of(bytes(n)))),
-        new Limit("guard", 32, 32, n -> new AccessGuard.ByToken(0, bytes(n), 0)),
         new Limit("bearer", 32, 32, n -> new AccessGuard.Bearer(bytes(n), 0)),
         new Limit("premise", 16, 16, n -> new Premise.Row(Bytes.EMPTY, Optional.of(bytes(n)))));
   }

@@ -159,9 +159,12 @@ final class Model {
     if (guard instanceof Guard.None) {
       return true;
     } else if (guard instanceof AccessGuard.ByRules rules) {
-      return trusts(rules.rulesVersion());
-    } else if (guard instanceof AccessGuard.ByToken bearer) {
-      return trusts(bearer.rulesVersion()) && tokens.isValid(bearer.digest(), bearer.at());
+      Coverage.record(
+          rules.bearer().isPresent()
+              ? Scenario.RULES_GUARD_WITH_TOKEN
+              : Scenario.RULES_GUARD_WITHOUT_TOKEN);
+      return trusts(rules.rulesVersion())
+          && rules.bearer().stream().allMatch(token -> tokens.isValid(token.digest(), token.at()));
     } else if (guard instanceof AccessGuard.ByPremises relied) {
       return relied.bearer().stream().allMatch(token -> tokens.isValid(token.digest(), token.at()))
           && (trusts(relied.rulesVersion()) || Premises.allHold(relied.premises(), this));

@@ -13,6 +13,7 @@ import io.pawl.domain.machine.ExpireResults;
 import io.pawl.domain.machine.Guard;
 import io.pawl.domain.machine.Proposal;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -138,14 +139,16 @@ final class Proposals {
         frequency(Tuple.of(6, 0), Tuple.of(1, -1), Tuple.of(1, 1))
             .map(offset -> model -> model.rulesVersion() + offset);
     Arbitrary<Template<Guard>> byRules =
-        versions.map(version -> model -> new AccessGuard.ByRules(version.resolve(model)));
+        versions.map(
+            version -> model -> new AccessGuard.ByRules(version.resolve(model), Optional.empty()));
     Arbitrary<Template<Guard>> byToken =
         combine(versions, TokenCommands.targets(), TokenCommands.times())
             .as(
                 (version, token, time) ->
                     model ->
-                        new AccessGuard.ByToken(
-                            version.resolve(model), token.resolve(model), time));
+                        new AccessGuard.ByRules(
+                            version.resolve(model),
+                            Optional.of(new AccessGuard.Bearer(token.resolve(model), time))));
     Arbitrary<Template<AccessGuard.Bearer>> bearers =
         combine(TokenCommands.targets(), TokenCommands.times())
             .as((token, time) -> model -> new AccessGuard.Bearer(token.resolve(model), time));

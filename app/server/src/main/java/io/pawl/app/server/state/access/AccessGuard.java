@@ -4,7 +4,6 @@ package io.pawl.app.server.state.access;
 import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.restore.RestoreTable;
 import io.pawl.app.server.state.token.Token;
-import io.pawl.app.server.state.token.TokenCodec;
 import io.pawl.app.server.state.token.TokenTable;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Guard;
@@ -32,46 +31,19 @@ import java.util.Optional;
  */
 public sealed interface AccessGuard extends Guard {
 
-  /**
-   * For a request without a token, in entries of cluster version 1. Any change to a rule
-   * invalidates it.
-   */
-  record ByRules(long rulesVersion) implements AccessGuard {
-    @Override
-    public boolean holdsIn(State state) {
-      return acceptsRulesVersion(state, rulesVersion);
-    }
-
-    @Override
-    public ByteWriter writeTo(ByteWriter out) {
-      return out.u8(1).u64(rulesVersion);
-    }
-
-    @Override
-    public ClusterVersion since() {
-      return ClusterVersion.INITIAL;
-    }
-  }
-
-  /**
-   * For the holder of a token, in entries of cluster version 1.
-   *
-   * @param at the serving member's clock when it authorized the request, in Unix milliseconds
-   */
-  record ByToken(long rulesVersion, Bytes digest, long at) implements AccessGuard {
-    public ByToken {
-      Token.requireDigest(digest);
-    }
-
+  /** For a request in entries of cluster version 1. Any change to a rule invalidates it. */
+  record ByRules(long rulesVersion, Optional<Bearer> bearer) implements AccessGuard {
     @Override
     public boolean holdsIn(State state) {
       return acceptsRulesVersion(state, rulesVersion)
-          && TokenTable.valid(state, digest, at).isPresent();
+          && bearer.stream().allMatch(token -> token.isValidIn(state));
     }
 
     @Override
     public ByteWriter writeTo(ByteWriter out) {
-      return out.u8(2).u64(rulesVersion).bytes(digest).u64(at);
+      out.u8(bearer.isEmpty() ? 1 : 2).u64(rulesVersion);
+      bearer.ifPresent(token -> out.bytes(token.digest()).u64(token.at()));
+      return out;
     }
 
     @Override
@@ -155,9 +127,8 @@ public sealed interface AccessGuard extends Guard {
   }
 
   static void declare(Schema schema) {
-    schema.guard(1, in -> new ByRules(in.u64("rules_version")));
-    schema.guard(
-        2, in -> new ByToken(in.u64("rules_version"), TokenCodec.readDigest(in), in.u64("at_ms")));
+    schema.guard(1, in -> new ByRules(in.u64("rules_version"), Optional.empty()));
+    schema.guard(2, in -> new ByRules(in.u64("rules_version"), Optional.of(Bearer.read(in))));
     schema.guard(3, in -> ByPremises.read(in, schema.slices()));
   }
 }
