@@ -9,6 +9,7 @@ import io.pawl.app.features.jwt.service.JwtVerifier;
 import io.pawl.app.features.jwt.state.JwtBinding;
 import io.pawl.app.features.jwt.state.JwtConfig;
 import io.pawl.app.features.login.io.ProviderClient;
+import io.pawl.app.features.login.service.ConfigService;
 import io.pawl.app.features.login.service.LoginService;
 import io.pawl.app.features.login.state.LoginMethod;
 import io.pawl.app.server.spi.Feature;
@@ -31,7 +32,8 @@ public final class JwtFeature implements Feature {
             .orElseGet(
                 () ->
                     new NimbusJwtVerifier(providers, providers.executor(), Ticker.systemTicker()));
-    JwtLogin login = new JwtLogin(host.require(LoginService.class), verifier);
+    JwtLogin login =
+        new JwtLogin(host.require(LoginService.class), host.require(ConfigService.class), verifier);
     new JwtRoutes(host.provide(JwtLogin.class, login)).addTo(host.vaultRoutes());
   }
 }

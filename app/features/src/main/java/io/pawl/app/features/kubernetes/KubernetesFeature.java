@@ -9,7 +9,7 @@ import io.pawl.app.features.kubernetes.service.TokenReviewer;
 import io.pawl.app.features.kubernetes.state.KubernetesBinding;
 import io.pawl.app.features.kubernetes.state.KubernetesConfig;
 import io.pawl.app.features.login.io.ProviderClient;
-import io.pawl.app.features.login.service.ConfigSecrets;
+import io.pawl.app.features.login.service.ConfigService;
 import io.pawl.app.features.login.service.LoginService;
 import io.pawl.app.features.login.state.LoginMethod;
 import io.pawl.app.server.spi.Feature;
@@ -36,7 +36,7 @@ public final class KubernetesFeature implements Feature {
                         providers, providers.executor(), LocalPod.of(System.getenv())));
     KubernetesLogin login =
         new KubernetesLogin(
-            host.require(LoginService.class), host.require(ConfigSecrets.class), reviewer);
+            host.require(LoginService.class), host.require(ConfigService.class), reviewer);
     new KubernetesRoutes(login).addTo(host.vaultRoutes());
   }
 }

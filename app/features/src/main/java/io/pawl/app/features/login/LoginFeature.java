@@ -3,7 +3,7 @@ package io.pawl.app.features.login;
 
 import io.pawl.app.features.kv.service.ValueReads;
 import io.pawl.app.features.login.io.ProviderClient;
-import io.pawl.app.features.login.service.ConfigSecrets;
+import io.pawl.app.features.login.service.ConfigService;
 import io.pawl.app.features.login.service.LoginService;
 import io.pawl.app.features.login.state.LoginSlice;
 import io.pawl.app.server.service.access.TokenService;
@@ -27,7 +27,7 @@ public final class LoginFeature implements Feature {
     host.provide(
         LoginService.class,
         new LoginService(host.require(TokenService.class), host.scheduler()::nanos));
-    host.provide(ConfigSecrets.class, new ConfigSecrets(host.require(ValueReads.class)));
+    host.provide(ConfigService.class, new ConfigService(host.require(ValueReads.class)));
     // Use a separate pool, because anonymous clients can keep these threads busy.
     ExecutorService threads =
         Executors.newFixedThreadPool(THREADS, task -> new Thread(task, "pawl-login"));

@@ -4,7 +4,7 @@ package io.pawl.app.features.oidc;
 import com.google.common.base.Ticker;
 import io.pawl.app.features.jwt.service.JwtLogin;
 import io.pawl.app.features.login.io.ProviderClient;
-import io.pawl.app.features.login.service.ConfigSecrets;
+import io.pawl.app.features.login.service.ConfigService;
 import io.pawl.app.features.oidc.http.OidcRoutes;
 import io.pawl.app.features.oidc.io.NimbusOidcProvider;
 import io.pawl.app.features.oidc.service.OidcLogin;
@@ -33,7 +33,7 @@ public final class OidcFeature implements Feature {
     OidcLogin login =
         new OidcLogin(
             host.require(JwtLogin.class),
-            host.require(ConfigSecrets.class),
+            host.require(ConfigService.class),
             provider,
             new RedemptionLimiter(),
             host.entropy());

@@ -7,8 +7,8 @@ import io.pawl.app.features.jwt.service.JwtLogin;
 import io.pawl.app.features.jwt.state.JwtBinding;
 import io.pawl.app.features.jwt.state.JwtConfig;
 import io.pawl.app.features.login.http.RoleRoutes;
+import io.pawl.app.features.login.service.ConfigService;
 import io.pawl.app.features.login.service.LoginService.Attempt;
-import io.pawl.app.features.login.service.RoleService;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
@@ -26,7 +26,7 @@ public record JwtRoutes(JwtLogin jwt) implements RoleRoutes.Format<JwtBinding> {
     routes.get(
         "{jwt}/config",
         call ->
-            RoleService.config(call.mount())
+            ConfigService.get(call.mount())
                 .map(config -> JwtFields.describe((JwtConfig) config))
                 .map(VaultResponse::data));
     routes.post(

@@ -5,11 +5,10 @@ import io.pawl.app.api.error.LoginError;
 import io.pawl.app.features.jwt.state.ClaimBinding;
 import io.pawl.app.features.jwt.state.Claims;
 import io.pawl.app.features.jwt.state.JwtConfig;
+import io.pawl.app.features.login.service.ConfigService;
 import io.pawl.app.features.login.service.LoginService;
 import io.pawl.app.features.login.service.LoginService.Attempt;
 import io.pawl.app.features.login.service.LoginService.Verified;
-import io.pawl.app.features.login.service.RoleService;
-import io.pawl.app.features.login.state.LoginChange;
 import io.pawl.app.features.login.state.Role;
 import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.server.pipeline.Context;
@@ -22,21 +21,16 @@ import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** The JWT login method. */
-public record JwtLogin(LoginService logins, JwtVerifier verifier) {
+public record JwtLogin(LoginService logins, ConfigService configs, JwtVerifier verifier) {
   /** Replaces the configuration, provided that its keys can be obtained. */
   public Operation<Done> configure(Mount mount, JwtConfig config) {
-    return RoleService.configure(
-        mount,
-        context ->
-            context
-                .resume(verifier.check(config.keys()))
-                .thenApply(
-                    usable -> new LoginChange.Configure(mount.id(), config, Optional.empty())));
+    return configs.put(mount, config, Bytes.EMPTY, () -> verifier.check(config.keys()));
   }
 
   public Operation<TokenService.Issued> login(Attempt attempt) {

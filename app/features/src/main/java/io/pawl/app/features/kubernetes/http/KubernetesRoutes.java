@@ -7,8 +7,8 @@ import io.pawl.app.features.kubernetes.service.KubernetesLogin;
 import io.pawl.app.features.kubernetes.state.KubernetesBinding;
 import io.pawl.app.features.kubernetes.state.KubernetesConfig;
 import io.pawl.app.features.login.http.RoleRoutes;
+import io.pawl.app.features.login.service.ConfigService;
 import io.pawl.app.features.login.service.LoginService.Attempt;
-import io.pawl.app.features.login.service.RoleService;
 import io.pawl.app.features.login.state.Endpoint;
 import io.pawl.app.server.http.Call;
 import io.pawl.app.server.http.Response;
@@ -35,8 +35,7 @@ public record KubernetesRoutes(KubernetesLogin kubernetes)
     routes.post("{kubernetes}/login", this::login);
     routes.get(
         "{kubernetes}/config",
-        call ->
-            RoleService.config(call.mount()).map(config -> describe((KubernetesConfig) config)));
+        call -> ConfigService.get(call.mount()).map(config -> describe((KubernetesConfig) config)));
     routes.post(
         "{kubernetes}/config",
         call -> Fields.read(call, fields -> configure(call.mount(), fields)));

@@ -8,11 +8,10 @@ import io.pawl.app.api.error.LoginError;
 import io.pawl.app.features.kubernetes.state.KubernetesBinding;
 import io.pawl.app.features.kubernetes.state.KubernetesConfig;
 import io.pawl.app.features.kubernetes.state.ServiceAccount;
-import io.pawl.app.features.login.service.ConfigSecrets;
+import io.pawl.app.features.login.service.ConfigService;
 import io.pawl.app.features.login.service.LoginService;
 import io.pawl.app.features.login.service.LoginService.Attempt;
 import io.pawl.app.features.login.service.LoginService.Verified;
-import io.pawl.app.features.login.service.RoleService;
 import io.pawl.app.features.login.state.Endpoint;
 import io.pawl.app.features.login.state.Role;
 import io.pawl.app.server.pipeline.Context;
@@ -27,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
 /** The Kubernetes login method. Only the cluster's response identifies a service account. */
-public record KubernetesLogin(LoginService logins, ConfigSecrets secrets, TokenReviewer reviewer) {
+public record KubernetesLogin(LoginService logins, ConfigService configs, TokenReviewer reviewer) {
   private static final Pattern BEARER_TOKEN = Pattern.compile("[!-~]{0,16384}");
 
   /**
@@ -46,14 +45,7 @@ public record KubernetesLogin(LoginService logins, ConfigSecrets secrets, TokenR
         "token_reviewer_jwt must be a bearer token of at most 16 KiB.");
     KubernetesConfig config =
         new KubernetesConfig(server, !reviewerJwt.isEmpty(), ignoresLocalPod, annotations);
-    return RoleService.configure(
-        mount,
-        context ->
-            context
-                .resume(reviewer.check(config))
-                .thenCompose(
-                    wellFormed ->
-                        secrets.encrypt(mount, config, Bytes.utf8(reviewerJwt), context)));
+    return configs.put(mount, config, Bytes.utf8(reviewerJwt), () -> reviewer.check(config));
   }
 
   public Operation<TokenService.Issued> login(Attempt attempt) {
@@ -65,7 +57,7 @@ public record KubernetesLogin(LoginService logins, ConfigSecrets secrets, TokenR
     Role role = attempt.roleNamed(attempt.role(), context);
     KubernetesConfig config = (KubernetesConfig) attempt.config(context);
     String audience = ((KubernetesBinding) role.binding()).audience();
-    return secrets
+    return configs
         .decrypt(attempt.mount(), config, context)
         .thenApply(secret -> secret.flatMap(Bytes::decodeUtf8))
         .thenCompose(

@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.api.error.LoginError;
 import io.pawl.app.features.login.state.LoginChange;
-import io.pawl.app.features.login.state.LoginConfig;
 import io.pawl.app.features.login.state.LoginTable;
 import io.pawl.app.features.login.state.Role;
 import io.pawl.app.features.login.state.RoleName;
@@ -27,12 +26,11 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Manages the roles and the configuration of every login method. A write reads, edits and proposes.
- * No concurrent change is lost, because it would invalidate the proposal's guard.
+ * Manages the roles of every login method. A write reads, edits and proposes. No concurrent change
+ * is lost, because it would invalidate the proposal's guard.
  */
 public final class RoleService {
   private static final String ROLES = "role/";
-  private static final String CONFIG = "config";
 
   private RoleService() {}
 
@@ -111,38 +109,6 @@ public final class RoleService {
             })
         .withResources(path(mount, name))
         .evenIfAuditFails();
-  }
-
-  public static Operation<LoginConfig> config(Mount mount) {
-    return Operation.read(
-            "login.config.get",
-            Permission.on(mount.path() + CONFIG, Capability.READ),
-            context ->
-                completedFuture(
-                    LoginTable.config(context.state(), mount.id())
-                        .orElseThrow(
-                            () ->
-                                LoginError.ROLE_UNKNOWN.fault(
-                                    "%s is not configured.", mount.path()))))
-        .withResources(mount.path());
-  }
-
-  /**
-   * Replaces a mount's configuration.
-   *
-   * @param prepare validates the configuration and encrypts its secrets, once the caller has been
-   *     authorized
-   */
-  public static Operation<Done> configure(
-      Mount mount, Operation.Body<Context, LoginChange.Configure> prepare) {
-    return Operation.readThenWrite(
-            "login.config.put",
-            Permission.on(mount.path() + CONFIG, Capability.UPDATE),
-            context -> {
-              context.requireControlOf(mount);
-              return prepare.run(context).thenCompose(context::proposeOrFail);
-            })
-        .withResources(mount.path());
   }
 
   /** The path of a role in policies. */

@@ -5,7 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.app.features.jwt.http.JwtFields;
 import io.pawl.app.features.login.http.RoleRoutes;
-import io.pawl.app.features.login.service.RoleService;
+import io.pawl.app.features.login.service.ConfigService;
 import io.pawl.app.features.oidc.service.OidcLogin;
 import io.pawl.app.features.oidc.state.OidcBinding;
 import io.pawl.app.features.oidc.state.OidcConfig;
@@ -31,8 +31,7 @@ public record OidcRoutes(OidcLogin oidc) implements RoleRoutes.Format<OidcBindin
     routes.get("{oidc}/oidc/callback", this::finish);
     routes.get(
         "{oidc}/config",
-        call ->
-            RoleService.config(call.mount()).map(config -> describeConfig((OidcConfig) config)));
+        call -> ConfigService.get(call.mount()).map(config -> describeConfig((OidcConfig) config)));
     routes.post("{oidc}/config", call -> Fields.read(call, fields -> configure(call, fields)));
     new RoleRoutes<>(OidcBinding.METHOD, OidcBinding.class, this).addTo(routes);
   }

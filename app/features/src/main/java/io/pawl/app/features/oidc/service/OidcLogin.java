@@ -2,16 +2,16 @@
 package io.pawl.app.features.oidc.service;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.concurrent.CompletableFuture.allOf;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.base.Ascii;
 import io.pawl.app.api.error.LoginError;
 import io.pawl.app.features.jwt.service.JwtLogin;
 import io.pawl.app.features.jwt.state.Claims;
-import io.pawl.app.features.login.service.ConfigSecrets;
+import io.pawl.app.features.login.service.ConfigService;
 import io.pawl.app.features.login.service.LoginService.Attempt;
 import io.pawl.app.features.login.service.LoginService.Verified;
-import io.pawl.app.features.login.service.RoleService;
 import io.pawl.app.features.login.state.Role;
 import io.pawl.app.features.oidc.service.OidcProvider.Tokens;
 import io.pawl.app.features.oidc.state.FlowChange;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** The OIDC login method: the authorization code flow with PKCE. */
 public record OidcLogin(
     JwtLogin jwt,
-    ConfigSecrets secrets,
+    ConfigService configs,
     OidcProvider provider,
     RedemptionLimiter limiter,
     Entropy entropy) {
@@ -65,15 +65,11 @@ public record OidcLogin(
         clientSecret.length() <= MAX_CLIENT_SECRET_LENGTH,
         "oidc_client_secret must not exceed %s characters.",
         MAX_CLIENT_SECRET_LENGTH);
-    Bytes secret = RelyingParty.withNewFlowKey(clientSecret, entropy);
-    return RoleService.configure(
+    return configs.put(
         mount,
-        context ->
-            context
-                .resume(
-                    CompletableFuture.allOf(
-                        provider.check(config), jwt.verifier().check(config.jwt().keys())))
-                .thenCompose(usable -> secrets.encrypt(mount, config, secret, context)));
+        config,
+        RelyingParty.withNewFlowKey(clientSecret, entropy),
+        () -> allOf(provider.check(config), jwt.verifier().check(config.jwt().keys())));
   }
 
   /** Starts a flow, and returns the provider's URL. Anyone may call this, so it stores nothing. */
@@ -116,7 +112,7 @@ public record OidcLogin(
 
   private CompletableFuture<RelyingParty> relyingParty(Attempt attempt, Context context) {
     OidcConfig config = (OidcConfig) attempt.config(context);
-    return secrets
+    return configs
         .decrypt(attempt.mount(), config, context)
         .thenApply(secret -> new RelyingParty(config, secret.orElseThrow()));
   }
