@@ -29,10 +29,8 @@ import java.util.concurrent.CompletableFuture;
 /** The real adapters, for members in virtual time: each call returns only when it is complete. */
 public final class SynchronousProviders implements JwtVerifier, TokenReviewer, OidcProvider {
   private final ProviderClient client = ProviderFixture.CLIENT;
-  private final JwtVerifier verifier =
-      new NimbusJwtVerifier(client, Runnable::run, Ticker.systemTicker());
-  private final TokenReviewer reviewer =
-      new HttpTokenReviewer(client, Runnable::run, LocalPod.of(Map.of()));
+  private final JwtVerifier verifier = new NimbusJwtVerifier(client, Ticker.systemTicker());
+  private final TokenReviewer reviewer = new HttpTokenReviewer(client, LocalPod.of(Map.of()));
   private final OidcProvider oidc = new NimbusOidcProvider(client, Ticker.systemTicker());
   private final Queue<Runnable> interruptions = new ArrayDeque<>();
 

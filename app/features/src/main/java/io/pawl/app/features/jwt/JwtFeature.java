@@ -29,9 +29,7 @@ public final class JwtFeature implements Feature {
     ProviderClient providers = host.require(ProviderClient.class);
     JwtVerifier verifier =
         host.find(JwtVerifier.class)
-            .orElseGet(
-                () ->
-                    new NimbusJwtVerifier(providers, providers.executor(), Ticker.systemTicker()));
+            .orElseGet(() -> new NimbusJwtVerifier(providers, Ticker.systemTicker()));
     JwtLogin login =
         new JwtLogin(host.require(LoginService.class), host.require(ConfigService.class), verifier);
     new JwtRoutes(host.provide(JwtLogin.class, login)).addTo(host.vaultRoutes());

@@ -30,10 +30,7 @@ public final class KubernetesFeature implements Feature {
     ProviderClient providers = host.require(ProviderClient.class);
     TokenReviewer reviewer =
         host.find(TokenReviewer.class)
-            .orElseGet(
-                () ->
-                    new HttpTokenReviewer(
-                        providers, providers.executor(), LocalPod.of(System.getenv())));
+            .orElseGet(() -> new HttpTokenReviewer(providers, LocalPod.of(System.getenv())));
     KubernetesLogin login =
         new KubernetesLogin(
             host.require(LoginService.class), host.require(ConfigService.class), reviewer);

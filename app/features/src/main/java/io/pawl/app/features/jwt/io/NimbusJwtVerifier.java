@@ -51,12 +51,10 @@ public final class NimbusJwtVerifier implements JwtVerifier {
 
   private record DiscoveryDocument(String issuer, String jwksUri) {}
 
-  /**
-   * @param executor verifies signatures, which can take milliseconds
-   */
-  public NimbusJwtVerifier(ProviderClient client, Executor executor, Ticker ticker) {
+  /** Verifies signatures on the client's executor, because that can take milliseconds. */
+  public NimbusJwtVerifier(ProviderClient client, Ticker ticker) {
     this.client = client;
-    this.executor = executor;
+    this.executor = client.executor();
     this.known = expiringAfter(KEY_LIFETIME, ticker).build();
     this.fetches = expiringAfter(FETCH_INTERVAL, ticker).build(CacheLoader.from(this::refresh));
   }

@@ -14,18 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Calls the TokenReview API. It authenticates with the configured reviewer token, or else with the
  * token of this node's pod, or else with the token under review.
- *
- * @param executor reads the pod's files
  */
-public record HttpTokenReviewer(ProviderClient client, Executor executor, LocalPod pod)
-    implements TokenReviewer {
+public record HttpTokenReviewer(ProviderClient client, LocalPod pod) implements TokenReviewer {
   private static final String PATH = "/apis/authentication.k8s.io/v1/tokenreviews";
 
   /** The syntax of a service account token. Other strings are not safe to put in a header. */
@@ -52,7 +48,7 @@ public record HttpTokenReviewer(ProviderClient client, Executor executor, LocalP
       return completedFuture(Optional.empty());
     }
     List<String> audiences = audience.isEmpty() ? List.of() : List.of(audience);
-    return CompletableFuture.supplyAsync(() -> pod.accessTo(cluster), executor)
+    return CompletableFuture.supplyAsync(() -> pod.accessTo(cluster), client.executor())
         .thenCompose(
             local ->
                 send(

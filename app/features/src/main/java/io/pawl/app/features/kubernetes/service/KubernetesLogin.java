@@ -19,8 +19,10 @@ import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.mount.Mount;
+import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.wire.Bytes;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
@@ -77,11 +79,14 @@ public record KubernetesLogin(LoginService logins, ConfigService configs, TokenR
     }
     return new Verified(
         role,
+        /* person= */ Optional.empty(),
         attempt.displayName(account.namespace() + "-" + account.name()),
         ImmutableSortedMap.of(
             "role", role.name().value(),
             "service_account_name", account.name(),
             "service_account_namespace", account.namespace(),
-            "service_account_uid", account.uid()));
+            "service_account_uid", account.uid()),
+        /* groups= */ List.of(),
+        TokenChange.Create::new);
   }
 }

@@ -19,7 +19,6 @@ import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.Memberships;
 import io.pawl.app.server.state.policy.Person;
 import io.pawl.app.server.state.token.Token;
-import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.app.server.state.token.TokenTable;
 import io.pawl.domain.fault.Fault;
@@ -97,18 +96,7 @@ public final class LoginService {
       String displayName,
       SortedMap<String, String> metadata,
       List<String> groups,
-      Function<Token, Command> issuance) {
-    /** For a credential that names no groups, and that logging in does not use up. */
-    public Verified(Role role, String displayName, SortedMap<String, String> metadata) {
-      this(
-          role,
-          Optional.empty(),
-          displayName,
-          metadata,
-          List.of(),
-          token -> new TokenChange.Create(token));
-    }
-  }
+      Function<Token, Command> issuance) {}
 
   public LoginService(TokenService tokens, LongSupplier nanos) {
     this.tokens = tokens;

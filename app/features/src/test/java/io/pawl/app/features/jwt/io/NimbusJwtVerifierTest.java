@@ -41,7 +41,6 @@ class NimbusJwtVerifierTest extends ProviderFixture {
   private final NimbusJwtVerifier verifier =
       new NimbusJwtVerifier(
           CLIENT,
-          Runnable::run,
           new Ticker() {
             @Override
             public long read() {

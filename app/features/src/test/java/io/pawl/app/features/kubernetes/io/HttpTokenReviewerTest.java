@@ -36,8 +36,7 @@ class HttpTokenReviewerTest extends ProviderFixture {
 
   private CompletableFuture<Optional<ServiceAccount>> review(
       String jwt, String audience, Optional<String> reviewer) {
-    return new HttpTokenReviewer(CLIENT, Runnable::run, pod)
-        .review(jwt, audience, config, reviewer);
+    return new HttpTokenReviewer(CLIENT, pod).review(jwt, audience, config, reviewer);
   }
 
   private String authorizationOfAReview() {
