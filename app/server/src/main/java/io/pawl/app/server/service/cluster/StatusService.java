@@ -37,13 +37,8 @@ public record StatusService(
     Supplier<List<Sample>> keyMetrics,
     Metrics metrics) {
 
-  /**
-   * What anyone may know about this member.
-   *
-   * @param problems why it is not ready to serve requests
-   */
-  public record Health(
-      MemberStatus status, Optional<Member> leader, boolean hasKeys, List<String> problems) {
+  /** What anyone may know about this member. */
+  public record Health(MemberStatus status, Optional<Member> leader, boolean hasKeys) {
     public boolean isLeader() {
       return leader.filter(it -> it.id().equals(status.member().id())).isPresent();
     }
@@ -118,10 +113,7 @@ public record StatusService(
 
   private Health check() {
     return new Health(
-        cluster.self().get(),
-        cluster.membership().leader(),
-        canUnwrapKeys.getAsBoolean(),
-        problems.known());
+        cluster.self().get(), cluster.membership().leader(), canUnwrapKeys.getAsBoolean());
   }
 
   private List<Sample> samples(boolean isReady) {
