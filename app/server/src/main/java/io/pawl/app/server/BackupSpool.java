@@ -3,6 +3,7 @@ package io.pawl.app.server;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.pawl.app.api.ClusterApi.Backup;
 import io.pawl.app.node.directory.DiskFaults;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.server.service.cluster.BackupService;
@@ -46,7 +47,7 @@ public final class BackupSpool implements BackupService.Spool {
   }
 
   @Override
-  public BackupService.Backup write(boolean isForOperator) {
+  public Backup write(boolean isForOperator) {
     if (isForOperator) {
       lock.lock();
     } else if (!lock.tryLock()) {
@@ -59,7 +60,7 @@ public final class BackupSpool implements BackupService.Spool {
     }
   }
 
-  private BackupService.Backup replace(boolean isForOperator) {
+  private Backup replace(boolean isForOperator) {
     if (current.isPresent() && isHeldByOperator && !isForOperator) {
       throw LogError.OVERLOADED.fault("An operator is downloading a backup from this member.");
     }
@@ -68,8 +69,7 @@ public final class BackupSpool implements BackupService.Spool {
     try {
       Files.deleteIfExists(file);
       applier.writeBackup(file, isForOperator ? disk.get().floor() : disk.get().margin());
-      BackupService.Backup backup =
-          new BackupService.Backup(UUID.randomUUID().toString(), Files.size(file));
+      Backup backup = new Backup(UUID.randomUUID().toString(), Files.size(file));
       current = Optional.of(backup.id());
       lastUsedNanos = System.nanoTime();
       return backup;

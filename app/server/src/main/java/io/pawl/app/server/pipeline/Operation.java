@@ -208,7 +208,11 @@ public final class Operation<T> {
    * Names what the operation concerns, for the audit log. The names also scope the idempotency key.
    */
   public Operation<T> withResources(String... names) {
-    return new Operation<>(spec.withResources(List.of(names)), body);
+    return withResources(List.of(names));
+  }
+
+  public Operation<T> withResources(List<String> names) {
+    return new Operation<>(spec.withResources(List.copyOf(names)), body);
   }
 
   /** Starts a write with a read barrier, because its guard cannot undo what it does first. */

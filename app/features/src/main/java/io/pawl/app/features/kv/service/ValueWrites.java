@@ -70,7 +70,7 @@ public record ValueWrites(StorageCipher cipher, ValueReads reads) {
             "value.transaction",
             edits.stream().map(Edit::permission).toList(),
             context -> write(edits, context))
-        .withResources(edits.stream().map(edit -> edit.path().toString()).toArray(String[]::new));
+        .withResources(edits.stream().map(edit -> edit.path().toString()).toList());
   }
 
   /** Deletes the current version, or removes the value and its history permanently. */

@@ -59,10 +59,7 @@ public record ClusterRoutes(StatusService status, ClusterService cluster, Backup
     routes.post(
         "/v1/compaction",
         call -> cluster.compactAll().map(MemberApi.Compacted::new).map(Response::json));
-    routes.post(
-        "/v1/backup",
-        call ->
-            backups.create().map(it -> Response.json(new ClusterApi.Backup(it.id(), it.length()))));
+    routes.post("/v1/backup", call -> backups.create().map(Response::json));
     routes.get(
         "/v1/backup",
         call ->

@@ -26,14 +26,13 @@ public final class NativeApi {
     Routes routes =
         new Routes(
             call -> true,
-            (call, fault) ->
-                Response.problem(needsState(call, fault) ? standby.reason().get() : fault));
+            (call, fault) -> Response.problem(needsState(call, fault) ? standby.reason() : fault));
     new InitRoutes(init).addTo(routes);
     routes.get("/healthz", call -> Routes.probe(ClusterRoutes.readiness(List.of())));
     routes.get(
         "/readyz",
         call -> {
-          String problem = String.valueOf(standby.reason().get().getMessage());
+          String problem = String.valueOf(standby.reason().getMessage());
           return Routes.probe(ClusterRoutes.readiness(List.of(problem)));
         });
     // Refuse by default, so that clients that want the current revision fail over to a member.

@@ -105,14 +105,13 @@ public final class PolicyService {
   /** What a token may do on each path: {@code root}, {@code deny}, or some capabilities. */
   public Operation<Map<String, List<String>>> capabilities(TokenRef ref, List<String> paths) {
     checkArgument(!paths.isEmpty() && paths.size() <= 100, "paths must name 1 to 100 paths.");
-    return TokenService.withAccessor(
-        ref,
-        Operation.read(
+    return Operation.<Map<String, List<String>>>read(
             "policy.capabilities",
             Permission.on("sys/capabilities" + ref.suffix(), Capability.UPDATE),
             context ->
                 permissionsOf(ref, context)
-                    .thenApply(permits -> Maps.toMap(paths, path -> granted(path, permits)))));
+                    .thenApply(permits -> Maps.toMap(paths, path -> granted(path, permits))))
+        .withResources(ref.resources());
   }
 
   private static CompletableFuture<Predicate<Permission>> permissionsOf(

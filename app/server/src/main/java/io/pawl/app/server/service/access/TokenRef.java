@@ -7,6 +7,7 @@ import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenTable;
 import io.pawl.domain.wire.Bytes;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -19,7 +20,7 @@ public sealed interface TokenRef {
   CompletableFuture<Optional<Token>> find(Context.Read context);
 
   /** The token's accessor for the audit log, unless it is the caller's own. */
-  Optional<String> resource();
+  List<String> resources();
 
   /** The token that the request presents. */
   record Self() implements TokenRef {
@@ -34,8 +35,8 @@ public sealed interface TokenRef {
     }
 
     @Override
-    public Optional<String> resource() {
-      return Optional.empty();
+    public List<String> resources() {
+      return List.of();
     }
   }
 
@@ -52,8 +53,8 @@ public sealed interface TokenRef {
     }
 
     @Override
-    public Optional<String> resource() {
-      return Optional.of(Token.accessorOf(digest));
+    public List<String> resources() {
+      return List.of(Token.accessorOf(digest));
     }
   }
 
@@ -79,8 +80,8 @@ public sealed interface TokenRef {
 
     /** Omits a malformed accessor, which may be a secret that was pasted in the wrong place. */
     @Override
-    public Optional<String> resource() {
-      return Optional.of(accessor).filter(Token::isAccessor);
+    public List<String> resources() {
+      return Token.isAccessor(accessor) ? List.of(accessor) : List.of();
     }
   }
 }

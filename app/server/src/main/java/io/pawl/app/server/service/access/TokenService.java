@@ -259,14 +259,12 @@ public record TokenService(Entropy entropy) {
   }
 
   public Operation<Lease> lookup(TokenRef ref) {
-    return withAccessor(
-        ref,
-        Operation.read(
+    return Operation.read(
             "token.lookup" + ref.suffix(),
             permission("lookup", ref),
             context ->
-                findValid(ref, context)
-                    .thenApply(token -> Lease.of(token, context.now(), context))));
+                findValid(ref, context).thenApply(token -> Lease.of(token, context.now(), context)))
+        .withResources(ref.resources());
   }
 
   /**
@@ -275,13 +273,12 @@ public record TokenService(Entropy entropy) {
    * @param increment in milliseconds from now, or 0 for the token's own TTL
    */
   public Operation<Lease> renew(TokenRef ref, long increment) {
-    return withAccessor(
-            ref,
-            Operation.readThenWrite(
-                "token.renew" + ref.suffix(),
-                permission("renew", ref),
-                context ->
-                    findValid(ref, context).thenCompose(token -> renew(token, increment, context))))
+    return Operation.readThenWrite(
+            "token.renew" + ref.suffix(),
+            permission("renew", ref),
+            context ->
+                findValid(ref, context).thenCompose(token -> renew(token, increment, context)))
+        .withResources(ref.resources())
         .ignoringIdempotencyKey();
   }
 
@@ -328,12 +325,11 @@ public record TokenService(Entropy entropy) {
       return Operation.write(name, permission("revoke", ref), TokenService::revokeSelf)
           .ignoringIdempotencyKey();
     }
-    return withAccessor(
-            ref,
-            Operation.removal(
-                name,
-                permission("revoke", ref),
-                context -> ref.find(context).thenApply(TokenService::revocation)))
+    return Operation.removal(
+            name,
+            permission("revoke", ref),
+            context -> ref.find(context).thenApply(TokenService::revocation))
+        .withResources(ref.resources())
         .evenIfAuditFails();
   }
 
@@ -351,9 +347,5 @@ public record TokenService(Entropy entropy) {
 
   private static Permission permission(String verb, TokenRef ref) {
     return Permission.on(PATH + verb + ref.suffix(), Capability.UPDATE);
-  }
-
-  static <T> Operation<T> withAccessor(TokenRef ref, Operation<T> operation) {
-    return ref.resource().map(operation::withResources).orElse(operation);
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.service.cluster;
 
+import io.pawl.app.api.ClusterApi.Backup;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
@@ -13,9 +14,6 @@ public record BackupService(LogMaintenance log, Spool spool) {
 
   /** It takes {@code sudo}, so that a policy which may read everything does not include it. */
   private static final Permission TAKE_BACKUPS = Permission.on("sys/backup", Capability.SUDO);
-
-  /** A backup that is ready for download. */
-  public record Backup(String id, long length) {}
 
   /** Holds this member's latest backup until it has been downloaded. Its methods block. */
   public interface Spool {

@@ -50,7 +50,7 @@ public record InitService(Initializer node) {
             })
         .withResources(
             Stream.concat(Stream.of(keepTokens ? "with tokens" : "without tokens"), denied.stream())
-                .toArray(String[]::new));
+                .toList());
   }
 
   public Operation<ClusterId> recover(boolean force) {

@@ -12,7 +12,6 @@ import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Report;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * Reports on a node that serves no state, because it has none or because its member is suspended.
@@ -26,8 +25,8 @@ public final class StandbyService {
     this.node = node;
   }
 
-  public Supplier<Fault> reason() {
-    return node::refusal;
+  public Fault reason() {
+    return node.refusal();
   }
 
   /** This node's time, which is all that a health check can learn from it. */
