@@ -27,13 +27,11 @@ import io.pawl.app.cli.command.CliError;
 import io.pawl.app.features.jwt.io.NimbusJwtVerifier;
 import io.pawl.app.features.login.io.ProviderClient;
 import io.pawl.app.features.oidc.io.NimbusOidcProvider;
-import io.pawl.app.node.repair.DiagnosingEngine;
 import io.pawl.app.replica.Replica;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.replica.store.BatchWriter;
 import io.pawl.app.replica.store.CachedStore;
 import io.pawl.app.replica.store.EncryptedStore;
-import io.pawl.app.replica.store.MonitoredStore;
 import io.pawl.app.server.audit.AuditLog;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.state.policy.Acl;
@@ -51,7 +49,7 @@ import io.pawl.ports.log.ReplicatedLog;
 import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.log.Snapshots;
 import io.pawl.ports.store.WriterRegistryStore;
-import io.pawl.ports.support.GuardedStore;
+import io.pawl.ports.support.InterceptedStore;
 import io.pawl.ports.support.StreamingCipher;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.system.Scheduler;
@@ -134,10 +132,8 @@ class ArchitectureTest {
           .doNotBelongToAnyOf(
               StoreApplier.class,
               BatchWriter.class,
-              GuardedStore.class,
+              InterceptedStore.class,
               CachedStore.class,
-              MonitoredStore.class,
-              DiagnosingEngine.class,
               EncryptedStore.class)
           .and()
           .doNotHaveFullyQualifiedName("io.pawl.app.demo.StoreTampering")

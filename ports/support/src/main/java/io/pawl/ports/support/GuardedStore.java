@@ -5,12 +5,9 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.StoreError;
 import io.pawl.ports.store.WriterRegistryStore;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BiPredicate;
-import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -18,45 +15,22 @@ import java.util.function.Supplier;
  * otherwise crash the process in an engine's native code. {@link #close} aborts running scans and
  * waits for calls in progress. Later calls throw {@code STORE_CLOSED}.
  */
-public final class GuardedStore implements WriterRegistryStore {
-  private final WriterRegistryStore delegate;
+public final class GuardedStore extends InterceptedStore {
   private final ReadWriteLock lock = new ReentrantReadWriteLock();
   private volatile boolean closed;
 
   public GuardedStore(WriterRegistryStore delegate) {
-    this.delegate = delegate;
-  }
-
-  @Override
-  public Optional<Bytes> get(Bytes key) {
-    return whileOpen(() -> delegate.get(key));
+    super(delegate);
   }
 
   @Override
   public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
-    whileOpen(
-        () ->
-            delegate.scan(
-                from,
-                (key, row) -> {
-                  requireOpen();
-                  return visitor.test(key, row);
-                }));
-  }
-
-  @Override
-  public void commit(Map<Bytes, Optional<Bytes>> changes) {
-    whileOpen(() -> delegate.commit(changes));
-  }
-
-  @Override
-  public void sync() {
-    whileOpen(delegate::sync);
-  }
-
-  @Override
-  public void verifyFiles(IntConsumer pace) {
-    whileOpen(() -> delegate.verifyFiles(pace));
+    super.scan(
+        from,
+        (key, row) -> {
+          requireOpen();
+          return visitor.test(key, row);
+        });
   }
 
   @Override
@@ -67,22 +41,14 @@ public final class GuardedStore implements WriterRegistryStore {
     closed = true;
     lock.writeLock().lock();
     try {
-      delegate.close();
+      super.close();
     } finally {
       lock.writeLock().unlock();
     }
   }
 
-  private void whileOpen(Runnable operation) {
-    var unused =
-        whileOpen(
-            () -> {
-              operation.run();
-              return true;
-            });
-  }
-
-  private <T> T whileOpen(Supplier<T> operation) {
+  @Override
+  protected <T> T intercept(Supplier<T> operation) {
     requireOpen();
     // Queuing behind close() could deadlock: it waits for scans, which may wait for this caller.
     if (!lock.readLock().tryLock()) {

@@ -3,17 +3,14 @@ package io.pawl.app.node.repair;
 
 import com.google.common.base.Suppliers;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.StoreError;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
+import io.pawl.ports.support.InterceptedStore;
 import io.pawl.ports.support.SectorReader;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiPredicate;
-import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -31,71 +28,33 @@ public record DiagnosingEngine(Engine engine) implements Engine {
 
   @Override
   public WriterRegistryStore open(Path directory) {
-    Diagnosis diagnosis =
-        new Diagnosis(
-            Suppliers.memoizeWithExpiration(
-                () -> SectorReader.findBadSector(directory), DIAGNOSIS_TTL));
-    return new Store(diagnosis.call(() -> engine.open(directory)), diagnosis);
+    Supplier<Optional<Path>> damagedFile =
+        Suppliers.memoizeWithExpiration(() -> SectorReader.findBadSector(directory), DIAGNOSIS_TTL);
+    return new InterceptedStore(diagnose(() -> engine.open(directory), damagedFile)) {
+      @Override
+      protected <T> T intercept(Supplier<T> operation) {
+        return diagnose(operation, damagedFile);
+      }
+
+      @Override
+      public void close() {
+        intercept(super::close);
+      }
+    };
   }
 
-  private record Diagnosis(Supplier<Optional<Path>> damagedFile) {
-    <T> T call(Supplier<T> operation) {
-      try {
-        return operation.get();
-      } catch (Fault fault) {
-        throw explain(fault);
-      }
-    }
-
-    void run(Runnable operation) {
-      try {
-        operation.run();
-      } catch (Fault fault) {
-        throw explain(fault);
-      }
-    }
-
-    private Fault explain(Fault fault) {
+  /** Runs an operation, and attributes its I/O error to the damaged file, if there is one. */
+  private static <T> T diagnose(Supplier<T> operation, Supplier<Optional<Path>> damagedFile) {
+    try {
+      return operation.get();
+    } catch (Fault fault) {
       if (fault.sentinel() != StoreError.STORE_UNAVAILABLE) {
-        return fault;
+        throw fault;
       }
-      return damagedFile
+      throw damagedFile
           .get()
           .map(file -> StoreError.STORE_CORRUPTED.fault(fault, "%s has a bad sector.", file))
           .orElse(fault);
-    }
-  }
-
-  private record Store(WriterRegistryStore store, Diagnosis diagnosis)
-      implements WriterRegistryStore {
-    @Override
-    public Optional<Bytes> get(Bytes key) {
-      return diagnosis.call(() -> store.get(key));
-    }
-
-    @Override
-    public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
-      diagnosis.run(() -> store.scan(from, visitor));
-    }
-
-    @Override
-    public void commit(Map<Bytes, Optional<Bytes>> changes) {
-      diagnosis.run(() -> store.commit(changes));
-    }
-
-    @Override
-    public void sync() {
-      diagnosis.run(store::sync);
-    }
-
-    @Override
-    public void verifyFiles(IntConsumer pace) {
-      diagnosis.run(() -> store.verifyFiles(pace));
-    }
-
-    @Override
-    public void close() {
-      diagnosis.run(store::close);
     }
   }
 }

@@ -2,29 +2,26 @@
 package io.pawl.app.replica.store;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.StoreError;
 import io.pawl.ports.store.WriterRegistryStore;
+import io.pawl.ports.support.InterceptedStore;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Observes the failures of a store, whichever caller runs into them. Watching the store rather than
  * the outcome of requests means that no input from a client can pass for corruption.
  */
-public final class MonitoredStore implements WriterRegistryStore {
+public final class MonitoredStore extends InterceptedStore {
   /**
    * How long an I/O error keeps the member unready. The error has to expire, because an unready
    * member gets no traffic that could show that the disk has recovered.
    */
   private static final Duration IO_ERROR_TTL = Duration.ofSeconds(10);
 
-  private final WriterRegistryStore store;
   private final Consumer<Fault> onCorruption;
   private final LongSupplier nanoClock;
   private volatile long failingUntil;
@@ -34,7 +31,7 @@ public final class MonitoredStore implements WriterRegistryStore {
    */
   public MonitoredStore(
       WriterRegistryStore store, Consumer<Fault> onCorruption, LongSupplier nanoClock) {
-    this.store = store;
+    super(store);
     this.onCorruption = onCorruption;
     this.nanoClock = nanoClock;
     this.failingUntil = nanoClock.getAsLong();
@@ -48,53 +45,16 @@ public final class MonitoredStore implements WriterRegistryStore {
   }
 
   @Override
-  public Optional<Bytes> get(Bytes key) {
+  protected <T> T intercept(Supplier<T> operation) {
     try {
-      return store.get(key);
+      return operation.get();
     } catch (Fault fault) {
-      throw observe(fault);
+      if (fault.sentinel() == StoreError.STORE_CORRUPTED) {
+        onCorruption.accept(fault);
+      } else if (fault.sentinel() == StoreError.STORE_UNAVAILABLE) {
+        failingUntil = nanoClock.getAsLong() + IO_ERROR_TTL.toNanos();
+      }
+      throw fault;
     }
-  }
-
-  @Override
-  public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
-    monitor(() -> store.scan(from, visitor));
-  }
-
-  @Override
-  public void commit(Map<Bytes, Optional<Bytes>> changes) {
-    monitor(() -> store.commit(changes));
-  }
-
-  @Override
-  public void sync() {
-    monitor(store::sync);
-  }
-
-  @Override
-  public void verifyFiles(IntConsumer pace) {
-    monitor(() -> store.verifyFiles(pace));
-  }
-
-  @Override
-  public void close() {
-    store.close();
-  }
-
-  private void monitor(Runnable operation) {
-    try {
-      operation.run();
-    } catch (Fault fault) {
-      throw observe(fault);
-    }
-  }
-
-  private Fault observe(Fault fault) {
-    if (fault.sentinel() == StoreError.STORE_CORRUPTED) {
-      onCorruption.accept(fault);
-    } else if (fault.sentinel() == StoreError.STORE_UNAVAILABLE) {
-      failingUntil = nanoClock.getAsLong() + IO_ERROR_TTL.toNanos();
-    }
-    return fault;
   }
 }
