@@ -248,13 +248,9 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Deletes the manifest, so that the directory counts as empty. */
   public void clear() {
-    try {
-      Files.delete(root.resolve(NODE));
-      manifest = Bytes.EMPTY;
-      identity = Optional.empty();
-    } catch (IOException e) {
-      throw DiskFaults.unavailable(root, e);
-    }
+    DiskFaults.run(root, () -> Files.delete(root.resolve(NODE)));
+    manifest = Bytes.EMPTY;
+    identity = Optional.empty();
   }
 
   /** Deletes the members that were replaced, and those that were never adopted. */
@@ -273,20 +269,12 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Deletes a member that is not in the manifest. */
   public void discard(MemberIdentity unadopted) {
-    try {
-      deleteMember(unadopted.id());
-    } catch (IOException e) {
-      throw DiskFaults.unavailable(root, e);
-    }
+    DiskFaults.run(root, () -> deleteMember(unadopted.id()));
   }
 
   /** Leaves a member's files to the operator. Pawl will neither use nor delete them. */
   public void disown(MemberIdentity member) {
-    try {
-      Files.deleteIfExists(marker(member.id()).file());
-    } catch (IOException e) {
-      throw DiskFaults.unavailable(root, e);
-    }
+    DiskFaults.run(root, () -> Files.deleteIfExists(marker(member.id()).file()));
   }
 
   private void deleteMember(String id) throws IOException {

@@ -10,6 +10,20 @@ import java.nio.file.Path;
 public final class DiskFaults {
   private DiskFaults() {}
 
+  @FunctionalInterface
+  interface FileOperation {
+    void run() throws IOException;
+  }
+
+  /** Runs an operation, and reports its failure as one of the given file. */
+  static void run(Path file, FileOperation operation) {
+    try {
+      operation.run();
+    } catch (IOException e) {
+      throw unavailable(file, e);
+    }
+  }
+
   public static Fault unavailable(Path file, IOException cause) {
     return StoreError.STORE_UNAVAILABLE.fault(cause, "%s: %s.", file, cause);
   }

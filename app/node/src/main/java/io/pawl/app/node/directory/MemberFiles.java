@@ -67,12 +67,8 @@ public record MemberFiles(Path home, Engine engine) {
   /** Returns the directory of a store, which it creates if necessary. */
   public Path storeDirectory() {
     Path store = store(engine);
-    try {
-      DurableFile.createDirectories(store);
-      return store;
-    } catch (IOException e) {
-      throw DiskFaults.unavailable(store, e);
-    }
+    DiskFaults.run(store, () -> DurableFile.createDirectories(store));
+    return store;
   }
 
   /**
@@ -126,12 +122,9 @@ public record MemberFiles(Path home, Engine engine) {
   }
 
   static void deleteTree(Path tree) {
-    try {
-      if (Files.exists(tree)) {
-        MoreFiles.deleteRecursively(tree, RecursiveDeleteOption.ALLOW_INSECURE);
-      }
-    } catch (IOException e) {
-      throw DiskFaults.unavailable(tree, e);
+    if (Files.exists(tree)) {
+      DiskFaults.run(
+          tree, () -> MoreFiles.deleteRecursively(tree, RecursiveDeleteOption.ALLOW_INSECURE));
     }
   }
 }

@@ -80,11 +80,7 @@ public final class VersionMarker {
     ClusterVersion highest = version.max(target).max(ClusterVersion.MINIMUM);
     String expected = "%-15s\n%s\n".formatted(highest.value(), highest.value());
     if (!expected.equals(content)) {
-      try {
-        DurableFile.replace(file, Bytes.utf8(expected));
-      } catch (IOException e) {
-        throw DiskFaults.unavailable(file, e);
-      }
+      DiskFaults.run(file, () -> DurableFile.replace(file, Bytes.utf8(expected)));
       version = highest;
       content = expected;
     }
