@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.fault;
 
+import java.util.Optional;
+
 /**
  * An exception with a {@link Sentinel}, for failures outside the caller's control, such as a full
  * disk or damaged data. A refused registration is a result, not an exception.
@@ -21,6 +23,12 @@ public final class Fault extends RuntimeException {
     super(message(sentinel, detail), cause);
     this.sentinel = sentinel;
     this.detail = detail;
+  }
+
+  public static void throwIfPresent(Optional<Fault> fault) {
+    if (fault.isPresent()) {
+      throw fault.get();
+    }
   }
 
   public Sentinel sentinel() {

@@ -47,7 +47,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements Initia
   public void receiveBackup(long offset, Bytes chunk) {
     supervisor.run(
         () -> {
-          throwIfPresent(supervisor.lifecycle().existingCluster());
+          Fault.throwIfPresent(supervisor.lifecycle().existingCluster());
           new FirstMembers(node).writeChunk(offset, chunk);
         });
   }
@@ -101,16 +101,10 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements Initia
               .thenApply(MemberApi.MemberList::members)
               .exceptionally(unreachable -> List.of())
               .join();
-      throwIfPresent(
+      Fault.throwIfPresent(
           Survey.runningMajority(
               members.stream().map(it -> it.cluster().map(up -> it.toStatus())).toList()));
     }
     return survey;
-  }
-
-  private static void throwIfPresent(Optional<Fault> refusal) {
-    if (refusal.isPresent()) {
-      throw refusal.get();
-    }
   }
 }

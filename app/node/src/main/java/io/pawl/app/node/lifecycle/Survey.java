@@ -82,10 +82,7 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
    * @throws Fault {@code ALREADY_RECOVERED}
    */
   public Survey requireNotRecovered() {
-    Optional<Fault> refusal = earlierRecovery();
-    if (refusal.isPresent()) {
-      throw refusal.get();
-    }
+    Fault.throwIfPresent(earlierRecovery());
     return this;
   }
 

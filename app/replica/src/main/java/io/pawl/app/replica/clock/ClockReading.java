@@ -26,9 +26,7 @@ public record ClockReading(long estimate, long earliest, long latest, Optional<F
 
   /** Throws the problem, if there is one. */
   public void requireTrusted() {
-    if (problem.isPresent()) {
-      throw problem.get();
-    }
+    Fault.throwIfPresent(problem);
   }
 
   /**

@@ -80,10 +80,7 @@ public final class UnwrappedKeys implements AutoCloseable {
     if (problem.isEmpty()) {
       refresh(ring);
     }
-    Optional<Fault> failure = problem;
-    if (failure.isPresent()) {
-      throw failure.get();
-    }
+    Fault.throwIfPresent(problem);
   }
 
   /** Like {@link Kek#unwrap}, but does not need the KEK for a key that is already in memory. */

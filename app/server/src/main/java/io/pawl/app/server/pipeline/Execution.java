@@ -173,10 +173,7 @@ final class Execution {
     if (!isLocal()) {
       requireNoRestoreSinceStart();
       lastRestore = lastRestore.or(() -> Optional.of(RestoreTable.lastCommitted(state)));
-      Optional<Fault> outage = RestoreTable.outage(state);
-      if (outage.isPresent()) {
-        throw outage.get();
-      }
+      Fault.throwIfPresent(RestoreTable.outage(state));
     }
   }
 
