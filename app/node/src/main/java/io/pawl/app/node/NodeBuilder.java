@@ -185,13 +185,7 @@ public final class NodeBuilder {
     Build build =
         new Build(
             release, catalog, required(log, "log"), required(kek, "kek"), frontend, wallClock);
-    ResourceStack closeables = new ResourceStack();
-    try {
-      return new Node(build, settings(), onHalt, closeables);
-    } catch (RuntimeException | Error e) {
-      closeables.closeAfter(e);
-      throw e;
-    }
+    return ResourceStack.ownedBy(closeables -> new Node(build, settings(), onHalt, closeables));
   }
 
   private static <T> T required(@Nullable T value, String method) {

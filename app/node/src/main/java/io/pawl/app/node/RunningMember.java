@@ -75,13 +75,8 @@ final class RunningMember implements AutoCloseable {
       NodeResources node,
       Frontend frontend,
       Supplier<Lifecycle> lifecycle) {
-    ResourceStack closeables = new ResourceStack();
-    try {
-      return new RunningMember(identity, node, frontend, lifecycle, closeables);
-    } catch (RuntimeException | Error e) {
-      closeables.closeAfter(e);
-      throw e;
-    }
+    return ResourceStack.ownedBy(
+        closeables -> new RunningMember(identity, node, frontend, lifecycle, closeables));
   }
 
   private RunningMember(

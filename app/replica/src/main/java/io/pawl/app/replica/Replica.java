@@ -136,13 +136,8 @@ public final class Replica implements AutoCloseable {
    */
   public static Replica open(
       Settings settings, WriterRegistryStore store, Function<LogContext, RunningLog> startLog) {
-    ResourceStack closeables = new ResourceStack();
-    try {
-      return new Replica(settings, closeables.add(store), startLog, closeables);
-    } catch (RuntimeException | Error e) {
-      closeables.closeAfter(e);
-      throw e;
-    }
+    return ResourceStack.ownedBy(
+        closeables -> new Replica(settings, closeables.add(store), startLog, closeables));
   }
 
   private Replica(

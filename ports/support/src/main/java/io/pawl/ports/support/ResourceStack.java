@@ -4,11 +4,23 @@ package io.pawl.ports.support;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Closes resources in the reverse order of their addition, even if some fail to close. */
 public final class ResourceStack implements AutoCloseable {
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+
+  /** Creates an object that owns a new stack. If that fails, closes what it has added so far. */
+  public static <T> T ownedBy(Function<ResourceStack, T> constructor) {
+    ResourceStack stack = new ResourceStack();
+    try {
+      return constructor.apply(stack);
+    } catch (RuntimeException | Error e) {
+      stack.closeAfter(e);
+      throw e;
+    }
+  }
 
   @CanIgnoreReturnValue
   public <T extends AutoCloseable> T add(T resource) {
