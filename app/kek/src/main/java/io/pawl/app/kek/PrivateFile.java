@@ -24,7 +24,7 @@ import java.util.function.Function;
  * symbolic link is judged by its target. The target's attributes are compared before and after the
  * read, to detect a file that was swapped in between.
  */
-final class PrivateFile {
+record PrivateFile(Path path, ChannelOpener opener) {
   /** Includes ctime, which changes even if a file is renamed and then renamed back. */
   private static final String ATTRIBUTES = "unix:mode,uid,dev,ino,ctime";
 
@@ -35,9 +35,6 @@ final class PrivateFile {
   private static final int GROUP_READ = 040;
   private static final int ROOT = 0;
 
-  private final Path path;
-  private final ChannelOpener opener;
-
   /** Opens a file for reading. Lets tests swap the file between the check and the read. */
   @FunctionalInterface
   interface ChannelOpener {
@@ -46,11 +43,6 @@ final class PrivateFile {
 
   PrivateFile(Path path) {
     this(path, file -> FileChannel.open(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS));
-  }
-
-  PrivateFile(Path path, ChannelOpener opener) {
-    this.path = path;
-    this.opener = opener;
   }
 
   /**
