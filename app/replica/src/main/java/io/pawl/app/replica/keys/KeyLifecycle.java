@@ -110,7 +110,7 @@ public record KeyLifecycle(KeyGenerator generator, ClusterView cluster) {
             .status()
             .orElseThrow(() -> ClusterError.MEMBERS_NOT_READY.fault(node + " is unreachable."));
     // The new KEK must be the member's current one, because that KEK wraps its store's key.
-    if (status.kekIds().indexOf(generator.keys().kekIds().get(0)) != 0) {
+    if (status.kekIds().indexOf(generator.keys().kek().all().get(0).id()) != 0) {
       throw ClusterError.MEMBERS_NOT_READY.fault(node + " does not have the new KEK.");
     }
   }

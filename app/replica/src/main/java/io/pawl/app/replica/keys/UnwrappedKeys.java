@@ -22,7 +22,6 @@ import java.util.Optional;
 public final class UnwrappedKeys implements AutoCloseable {
   private final Kek kek;
   private final Keystore keystore;
-  private final List<String> kekIds;
 
   private List<RingKey> unwrapped = List.of();
   private volatile Optional<Fault> problem = Optional.empty();
@@ -30,12 +29,6 @@ public final class UnwrappedKeys implements AutoCloseable {
   public UnwrappedKeys(Kek kek, Keystore keystore) {
     this.kek = kek;
     this.keystore = keystore;
-    this.kekIds = kek.all().stream().map(Kek::id).toList();
-  }
-
-  /** The KEKs that this node can unwrap keys with, starting with the one for new keys. */
-  public List<String> kekIds() {
-    return kekIds;
   }
 
   public Keystore keystore() {
