@@ -17,18 +17,13 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
-import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
 import java.nio.file.Path;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -114,32 +109,6 @@ public final class BackupValues {
     try (UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(backup.cluster()))) {
       keys.load(KeyTable.ring(state).orElseThrow());
       return Bytes.wrap(envelope.open(keys.keystore()));
-    }
-  }
-
-  /** Lets the state machine's own tables read a backup as if it were a store. */
-  private record StreamedRows(SnapshotFile file) implements OrderedBytes {
-    @Override
-    public Optional<Bytes> get(Bytes wanted) {
-      AtomicReference<Bytes> found = new AtomicReference<>();
-      file.forEachRow(
-          (key, row) -> {
-            if (key.equals(wanted)) {
-              found.set(row);
-            }
-          });
-      return Optional.ofNullable(found.get());
-    }
-
-    @Override
-    public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
-      AtomicBoolean wantsMore = new AtomicBoolean(true);
-      file.forEachRow(
-          (key, row) -> {
-            if (wantsMore.get() && key.compareTo(from) >= 0) {
-              wantsMore.set(visitor.test(key, row));
-            }
-          });
     }
   }
 }

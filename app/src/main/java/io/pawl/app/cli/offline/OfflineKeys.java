@@ -15,7 +15,7 @@ import io.pawl.app.replica.snapshot.SnapshotFile;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.KeyRing;
-import io.pawl.domain.key.KeyRingCodec;
+import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
@@ -24,9 +24,7 @@ import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -97,17 +95,10 @@ final class OfflineKeys implements AutoCloseable {
   }
 
   private static Optional<KeyRing> ringIn(Path snapshot, Kek opened) {
-    List<KeyRing> rings = new ArrayList<>();
     try {
-      SnapshotFile.verify(snapshot, opened::unwrap)
-          .requireSupportedBy(Features.CATALOG)
-          .forEachRow(
-              (key, row) -> {
-                if (key.equals(KeyRingCodec.KEY)) {
-                  rings.add(KeyRingCodec.decode(row).orElseThrow());
-                }
-              });
-      return rings.stream().findFirst();
+      SnapshotFile file =
+          SnapshotFile.verify(snapshot, opened::unwrap).requireSupportedBy(Features.CATALOG);
+      return KeyTable.ring(Features.CATALOG.state(new StreamedRows(file)));
     } catch (Fault unreadable) {
       rethrowIfOutage(unreadable);
       return Optional.empty();
