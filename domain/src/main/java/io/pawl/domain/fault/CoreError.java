@@ -66,6 +66,10 @@ public enum CoreError implements Sentinel {
       Kind.CONFLICT,
       "The cluster version is too old for this release of Pawl.",
       "Run Pawl 2.0 on every member, run `pawl upgrade`, and wait until `pawl members list` shows cluster version 3 for each. Then install this release."),
+  TABLE_UNKNOWN(
+      Kind.CONFLICT,
+      "The cluster has used a sealed table that this release lacks.",
+      "List the table in the catalog. It cannot be dropped or renamed."),
   UPGRADE_REQUIRED(
       Kind.NOT_ADMITTED,
       "The feature is newer than the cluster version.",

@@ -77,7 +77,7 @@ public enum CoreRefusal implements RefusalCode {
   WRONG_TABLE(
       code(135),
       CoreError.INPUT_MALFORMED,
-      "Put a ciphertext into the table that it was encrypted for, and list that in the catalog.");
+      "Put a ciphertext into the table that it was encrypted for.");
 
   private final Format format;
 

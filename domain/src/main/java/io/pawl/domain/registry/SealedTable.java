@@ -2,12 +2,16 @@
 package io.pawl.domain.registry;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.CoreRefusal;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
+import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Page;
@@ -35,6 +39,8 @@ import java.util.stream.Stream;
  */
 public record SealedTable(String name) implements Slice, EnvelopeOwner {
 
+  private static final Bytes ROWS = Bytes.utf8("!sealed:");
+
   public SealedTable {
     Ciphertext.checkTableName(name);
   }
@@ -47,10 +53,14 @@ public record SealedTable(String name) implements Slice, EnvelopeOwner {
   /**
    * Stores a ciphertext under its key. If it was encrypted for another table, or under a storage
    * key that is no longer active, the whole command is {@linkplain Transaction#refuse refused}.
+   *
+   * @throws Fault {@code TABLE_UNKNOWN} if it is for a table that only the proposer's catalog has.
+   *     A refusal would make the members diverge
    */
   public void put(Transaction tx, Ciphertext ciphertext) {
+    requireListed(named(ciphertext.table).prefix(), tx.slices());
     KeyTable.refusalUnlessActive(tx, ciphertext.storageKey).ifPresent(tx::refuse);
-    if (!name.equals(ciphertext.table) || !isListedIn(tx)) {
+    if (!name.equals(ciphertext.table)) {
       tx.refuse(Refusal.of(CoreRefusal.WRONG_TABLE));
     }
     // Write even if refused, because the rest of the command may rely on the row.
@@ -152,12 +162,23 @@ public record SealedTable(String name) implements Slice, EnvelopeOwner {
     return new BoundEnvelope("a row of table " + name, envelope, rowKey(key));
   }
 
-  private void checkListedIn(State state) {
-    checkArgument(isListedIn(state), "Table %s is unknown. List it in the catalog.", name);
+  /**
+   * Rejects a row of a sealed table that the catalog lacks. It would not be counted, so retiring
+   * its storage key would destroy it.
+   */
+  public static void requireListed(Bytes rowKey, Slices slices) {
+    if (rowKey.startsWith(ROWS) && slices.tableOf(rowKey).isEmpty()) {
+      String rest = new String(rowKey.suffix(ROWS.length()).toArray(), UTF_8);
+      throw CoreError.TABLE_UNKNOWN.fault(
+          "The catalog lacks table %s.", rest.substring(0, rest.indexOf('|')));
+    }
   }
 
-  private boolean isListedIn(State state) {
-    return state.slices().implementing(SealedTable.class).contains(this);
+  private void checkListedIn(State state) {
+    checkArgument(
+        state.slices().implementing(SealedTable.class).contains(this),
+        "Table %s is unknown. List it in the catalog.",
+        name);
   }
 
   private <T> Page<T> page(
@@ -171,7 +192,7 @@ public record SealedTable(String name) implements Slice, EnvelopeOwner {
   }
 
   private Bytes prefix() {
-    return Bytes.utf8("!sealed:" + name + "|");
+    return ROWS.concat(Bytes.utf8(name + "|"));
   }
 
   private EnvelopeCounts counts() {

@@ -3,6 +3,7 @@ package io.pawl.domain.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.arbitrary.Edit;
 import io.pawl.domain.arbitrary.InMemoryMachine;
@@ -97,7 +98,6 @@ class SealedTableProperties {
   void a_put_into_the_wrong_table_refuses_the_whole_command() {
     Cluster cluster = new Cluster();
     Ciphertext note = NOTES.seal(cluster.state, cluster.active(), KEY, KEY);
-    Ciphertext forged = new Ciphertext(UNLISTED.name(), KEY, note.envelope);
     Result refused = Refusal.of(CoreRefusal.WRONG_TABLE).toResult();
 
     assertThat(
@@ -108,8 +108,18 @@ class SealedTableProperties {
                       DRAFTS.put(tx, note);
                     })))
         .isEqualTo(refused);
-    assertThat(cluster.execute(new Edit(tx -> UNLISTED.put(tx, forged)))).isEqualTo(refused);
+    assertThat(cluster.execute(new Edit(tx -> UNLISTED.put(tx, note)))).isEqualTo(refused);
     assertThat(cluster.machine.rows("!sealed")).isEmpty();
+  }
+
+  @Example
+  void a_member_that_lacks_a_table_does_not_refuse_what_the_others_store() {
+    Cluster cluster = new Cluster();
+    Ciphertext note = NOTES.seal(cluster.state, cluster.active(), KEY, KEY);
+    Ciphertext ofOtherRelease = new Ciphertext(UNLISTED.name(), KEY, note.envelope);
+
+    assertThatThrownBy(() -> cluster.execute(new Edit(tx -> NOTES.put(tx, ofOtherRelease))))
+        .hasMessageContaining("lacks table unlisted");
   }
 
   @Example

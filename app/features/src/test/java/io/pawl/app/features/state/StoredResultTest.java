@@ -56,6 +56,7 @@ import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
@@ -65,6 +66,7 @@ import io.pawl.domain.registry.KeyChange.Bootstrap;
 import io.pawl.domain.registry.KeyChange.Rewrap;
 import io.pawl.domain.registry.KeyChange.Rotate;
 import io.pawl.domain.registry.Register;
+import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.registry.SealedTable;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.ByteWriter;
@@ -193,7 +195,12 @@ class StoredResultTest {
               put(0),
               rotation(Purpose.STORAGE, NEXT),
               new KeyChange.Retire(STORAGE));
-      case "WRONG_TABLE" -> bootstrapped("0087", putIntoUnlistedTable());
+      case "WRONG_TABLE" ->
+          sample(
+              TestState.bootstrapped(
+                  new Catalog(List.of(new RegistrySlice(), SealedTable.named("a")))),
+              "0087",
+              putIntoOtherTable());
       case "KEY_ALREADY_ROTATED" ->
           bootstrapped(
               "0086 0000000000000008",
@@ -340,10 +347,10 @@ class StoredResultTest {
     return new FlowChange.Complete(flow(0), TOKEN);
   }
 
-  private static Command putIntoUnlistedTable() {
+  private static Command putIntoOtherTable() {
     Bytes envelope = UnencryptedEnvelope.of(STORAGE, Bytes.EMPTY);
     Bytes encoded = new ByteWriter().string("a").blob(Bytes.EMPTY).blob(envelope).toBytes();
-    return new Edit(tx -> SealedTable.named("a").put(tx, Rows.parse(encoded, Ciphertext::read)));
+    return new Edit(tx -> SealedTable.named("b").put(tx, Rows.parse(encoded, Ciphertext::read)));
   }
 
   private static Command undo() {

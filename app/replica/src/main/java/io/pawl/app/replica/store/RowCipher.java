@@ -11,6 +11,7 @@ import com.google.crypto.tink.subtle.Hkdf;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Slices;
+import io.pawl.domain.registry.SealedTable;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
@@ -74,6 +75,7 @@ final class RowCipher {
   }
 
   Bytes encryptRow(Bytes key, Bytes row) {
+    SealedTable.requireListed(key, slices);
     return encrypt(rows, row, key);
   }
 

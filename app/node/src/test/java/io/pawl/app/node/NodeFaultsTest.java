@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.node;
+
+import static io.pawl.ports.testkit.Deadline.TIMEOUT;
+import static io.pawl.ports.testkit.Deadline.join;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.app.replica.Ledger;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.registry.RegistrySlice;
+import io.pawl.domain.registry.SealedTable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Operations of a node that are interrupted, repeated or misconfigured. */
+@Tag("faults")
+final class NodeFaultsTest {
+  @TempDir Path home;
+
+  @Test
+  void a_release_that_lacks_a_sealed_table_neither_starts_nor_joins_nor_restores()
+      throws IOException {
+    Catalog renamed =
+        new Catalog(List.of(new RegistrySlice(), SealedTable.named("renamed"), Ledger.SLICE));
+    String advice = "TABLE_UNKNOWN: The catalog lacks table entry.";
+    Path backup = home.resolve("backup");
+    try (Nodes nodes = new Nodes(home, 2)) {
+      nodes.start(1);
+      nodes.start(0).initialize(TIMEOUT);
+      nodes.get(1).awaitReady(TIMEOUT);
+      join(Ledger.put(nodes.database(0), "key", "value"));
+      nodes.get(0).backUp(backup);
+
+      assertThatThrownBy(() -> nodes.start(0, nodes.builder(0, renamed)))
+          .hasMessageContaining(advice);
+      assertThat(join(Ledger.get(nodes.start(0).database(), "key"))).contains("value");
+
+      nodes.wipe(0);
+      nodes.wipe(1);
+      nodes.start(1, nodes.builder(1, renamed));
+      assertThatThrownBy(() -> nodes.start(0, nodes.builder(0, renamed)).restore(backup))
+          .hasMessageContaining(advice);
+
+      nodes.start(0).restore(backup);
+      assertThatThrownBy(() -> nodes.get(1).awaitReady(TIMEOUT)).hasMessageContaining(advice);
+    }
+  }
+}
