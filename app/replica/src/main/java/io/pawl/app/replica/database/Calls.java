@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.replica.database;
 
+import static com.google.common.base.Preconditions.checkState;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.replica.Replica;
@@ -15,6 +16,7 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
+import io.pawl.ports.log.LogError;
 import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
@@ -44,13 +46,21 @@ final class Calls {
     this.scheduler = scheduler;
   }
 
+  /** Runs a call whose attempts are short, and gives up on one that is stuck. */
   <T> CompletableFuture<T> run(Body<T> body) {
-    return run(Set.of(), body);
+    Call<T> call = new Call<>(Set.of(), body);
+    CompletableFuture<Void> timer = scheduler.after(TIMEOUT.multipliedBy(2));
+    var unused = timer.thenRun(call::failIfStuck);
+    var unusedRelease = call.outcome.whenComplete((value, failure) -> timer.complete(null));
+    return start(call);
   }
 
-  /** Like {@link #run(Body)}, and also retries after these refusals. */
-  <T> CompletableFuture<T> run(Set<Sentinel> transients, Body<T> body) {
-    Call<T> call = new Call<>(transients, body);
+  /** Runs a call whose attempts may take long, and also retries after these refusals. */
+  <T> CompletableFuture<T> runLong(Set<Sentinel> transients, Body<T> body) {
+    return start(new Call<>(transients, body));
+  }
+
+  private <T> CompletableFuture<T> start(Call<T> call) {
     running.add(call);
     abortReason.ifPresentOrElse(call::fail, () -> call.attemptAfter(completedFuture(null)));
     return call.outcome;
@@ -72,6 +82,7 @@ final class Calls {
     private volatile Optional<RequestId> unsettled = Optional.empty();
 
     private volatile boolean mayHaveStepped;
+    private volatile boolean hasFailed;
 
     /** The member of the current attempt. A repair may replace it before the next. */
     private volatile Optional<Replica> member = Optional.empty();
@@ -112,7 +123,16 @@ final class Calls {
       };
     }
 
+    private void failIfStuck() {
+      if (!outcome.isDone()) {
+        fail(
+            LogError.OVERLOADED.fault(
+                "The call is stuck. Check the disk and the KEK, and that no callback blocks."));
+      }
+    }
+
     private void fail(Throwable cause) {
+      hasFailed = true;
       running.remove(this);
       outcome.completeExceptionally(
           unsettled.isPresent() || mayHaveStepped
@@ -132,10 +152,7 @@ final class Calls {
       RequestId id =
           earlier.orElseGet(() -> proposer.ports().entropy().requestId(state().revision()));
       unsettled = Optional.of(id);
-      // Check after recording the id, so that an abort either prevents the proposal or reports it.
-      if (abortReason.isPresent()) {
-        throw abortReason.get();
-      }
+      checkNotFailed();
       return resume(proposer.propose(new Proposal(id, command)))
           .thenApply(
               result -> {
@@ -148,15 +165,22 @@ final class Calls {
               });
     }
 
-    /** Waits for a step of a membership change, which may take effect even if it times out. */
-    CompletableFuture<Void> stepOutsideLog(CompletableFuture<Void> step) {
+    /** Follows the record of a change, so that a failure either prevents or reports the change. */
+    private void checkNotFailed() {
+      checkState(!hasFailed, "The call has already failed.");
+    }
+
+    /** Takes a step of a membership change, which may take effect even if it times out. */
+    CompletableFuture<Void> stepOutsideLog(Supplier<CompletableFuture<Void>> step) {
       mayHaveStepped = true;
-      return step.whenComplete(
-          (done, thrown) ->
-              mayHaveStepped =
-                  thrown == null
-                      || (Threads.causeOf(thrown) instanceof Fault fault
-                          && isTransient(fault.sentinel())));
+      checkNotFailed();
+      return step.get()
+          .whenComplete(
+              (done, thrown) ->
+                  mayHaveStepped =
+                      thrown == null
+                          || (Threads.causeOf(thrown) instanceof Fault fault
+                              && isTransient(fault.sentinel())));
     }
 
     @Override

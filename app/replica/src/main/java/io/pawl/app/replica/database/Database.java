@@ -35,8 +35,9 @@ import java.util.function.Supplier;
  * }</pre>
  *
  * <p>A call waits out elections, repairs and key rotations for 30 seconds, and then fails with a
- * {@link Fault}. A write that has failed had no effect, unless the fault is {@code
- * OUTCOME_UNKNOWN}. Misuse fails with an {@link IllegalArgumentException}.
+ * {@link Fault}, as it does after a minute if it is stuck. A write that has failed had no effect,
+ * unless the fault is {@code OUTCOME_UNKNOWN}. Misuse fails with an {@link
+ * IllegalArgumentException}.
  *
  * <p>No method blocks, so the same calls run in a single-threaded simulation. The functions that
  * they take may run more than once. Neither those nor the callbacks of the futures may wait for
@@ -116,7 +117,8 @@ public final class Database {
                   members.stream().anyMatch(it -> it.member().id().equals(id)),
                   "No member has the id %s. Take one from members().",
                   id);
-              return calls.run((member, call) -> call.stepOutsideLog(member.cluster().remove(id)));
+              return calls.run(
+                  (member, call) -> call.stepOutsideLog(() -> member.cluster().remove(id)));
             });
   }
 

@@ -83,7 +83,7 @@ public final class Keys {
           return call.resume(compacted).thenCompose(done -> member.retirement().retire(key, call));
         };
     return calls
-        .run(Set.of(CoreError.KEY_IN_USE, ClusterError.KEY_IN_LOG), attempt)
+        .runLong(Set.of(CoreError.KEY_IN_USE, ClusterError.KEY_IN_LOG), attempt)
         .thenCompose(this::compact);
   }
 
@@ -99,6 +99,7 @@ public final class Keys {
 
   /** Removes the previous key ring from every member's files. */
   private <T> CompletableFuture<T> compact(T result) {
-    return calls.run((member, call) -> member.cluster().compactAll().thenApply(all -> result));
+    return calls.runLong(
+        Set.of(), (member, call) -> member.cluster().compactAll().thenApply(all -> result));
   }
 }

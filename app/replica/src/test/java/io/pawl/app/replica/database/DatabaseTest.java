@@ -36,6 +36,7 @@ import io.pawl.ports.log.LogError;
 import io.pawl.ports.peers.Peers;
 import io.pawl.ports.store.StoreError;
 import io.pawl.ports.support.SystemEntropy;
+import io.pawl.ports.system.Scheduler;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.ports.testkit.InMemoryKek;
 import io.pawl.ports.testkit.InMemoryStore;
@@ -44,6 +45,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.Size;
@@ -140,6 +142,25 @@ final class DatabaseTest {
         .hasMessageContaining("OUTCOME_UNKNOWN");
     assertThatThrownBy(() -> member.await(Ledger.put(member.database, "key", "newer")))
         .hasMessageContaining("STORE_CLOSED");
+  }
+
+  @Test
+  void a_write_that_finds_no_free_thread_fails_and_never_takes_effect() {
+    CompletableFuture<Void> freed = new CompletableFuture<>();
+    Scheduler exhausted =
+        Reflection.newProxy(
+            Scheduler.class,
+            (proxy, method, arguments) ->
+                method.getName().equals("blocking")
+                    ? freed.thenApply(free -> ((Supplier<?>) arguments[0]).get())
+                    : method.invoke(member.time, arguments));
+    Database stuck = new Database(() -> member.replica, exhausted);
+
+    assertThatThrownBy(() -> member.await(Ledger.put(stuck, "key", "new")))
+        .hasMessageContaining("OVERLOADED");
+    freed.complete(null);
+
+    assertThat(member.await(Ledger.get(member.database, "key"))).contains("old");
   }
 
   enum Mistake {
