@@ -7,12 +7,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.app.replica.Ledger;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.registry.SealedTable;
+import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.SecretBytes;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.testkit.InMemoryKek;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +56,52 @@ final class NodeFaultsTest {
 
       nodes.start(0).restore(backup);
       assertThatThrownBy(() -> nodes.get(1).awaitReady(TIMEOUT)).hasMessageContaining(advice);
+    }
+  }
+
+  @Test
+  void a_read_that_needs_a_hung_kek_holds_up_no_entry() {
+    FaultyKek kek = new FaultyKek();
+    CompletableFuture<Void> response = new CompletableFuture<>();
+    try (Nodes nodes = new Nodes(home, 2)) {
+      nodes.startAll(node -> node == 0 ? nodes.builder(0) : nodes.builder(1).kek(() -> kek));
+      CompletableFuture<Void> queried = new CompletableFuture<>();
+      CompletableFuture<Optional<Bytes>> read;
+      kek.beforeUnwrap = response::join;
+      try {
+        join(nodes.database(0).keys().rotate(Purpose.STORAGE));
+        join(Ledger.put(nodes.database(0), "key", "value"));
+        read =
+            nodes
+                .database(1)
+                .read(
+                    view -> {
+                      queried.complete(null);
+                      return view.get(Ledger.ENTRIES, Bytes.utf8("key"));
+                    });
+        join(queried);
+
+        join(Ledger.put(nodes.database(0), "other", "value"));
+        long applied = join(nodes.database(1).read(view -> view.state().counter(Ledger.WRITES)));
+        assertThat(applied).isEqualTo(2);
+      } finally {
+        response.complete(null);
+      }
+      assertThat(join(read)).contains(Bytes.utf8("value"));
+    }
+  }
+
+  private static final class FaultyKek extends InMemoryKek {
+    volatile Runnable beforeUnwrap = () -> {};
+
+    FaultyKek() {
+      super(1);
+    }
+
+    @Override
+    public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
+      beforeUnwrap.run();
+      return super.unwrap(binding, wrapped);
     }
   }
 }

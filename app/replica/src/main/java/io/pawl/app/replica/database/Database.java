@@ -6,7 +6,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.replica.Replica;
 import io.pawl.app.replica.cluster.Upgrades;
-import io.pawl.app.replica.jobs.Threads;
 import io.pawl.app.replica.keys.StorageCipher;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.Result;
@@ -15,7 +14,9 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.Ciphertext;
 import io.pawl.domain.registry.SealedTable;
+import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.LogError;
 import io.pawl.ports.peers.Report;
 import io.pawl.ports.system.Scheduler;
 import java.util.List;
@@ -138,9 +139,18 @@ public final class Database {
   private record MemberView(State state, StorageCipher cipher) implements View {
     @Override
     public Optional<Bytes> get(SealedTable table, Bytes key) {
-      return table
-          .envelope(state, key)
-          .map(stored -> cipher.decrypt(stored, Threads.DIRECT).join());
+      return table.envelope(state, key).map(this::decrypt);
+    }
+
+    /** Leaves unwrapping to {@link Replica#maintainKeys}, so that a slow KEK holds up no entry. */
+    private Bytes decrypt(BoundEnvelope stored) {
+      if (!cipher.keys().keystore().contains(stored.key())) {
+        throw cipher
+            .keys()
+            .problem()
+            .orElse(LogError.OVERLOADED.fault("Waiting for the KEK to unwrap a new key."));
+      }
+      return Bytes.wrap(cipher.open(stored));
     }
   }
 }
