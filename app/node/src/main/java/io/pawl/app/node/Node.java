@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.app.node.backup.ScheduledBackups;
 import io.pawl.app.node.directory.DataDirectory;
+import io.pawl.app.node.directory.DiskFaults;
 import io.pawl.app.node.frontend.Frontend;
 import io.pawl.app.node.monitor.NodeObserver;
 import io.pawl.app.node.peers.HttpPeers;
@@ -17,16 +18,20 @@ import io.pawl.app.replica.database.Database;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.ports.log.LogError;
+import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.support.SystemScheduler;
 import io.pawl.ports.system.Scheduler;
+import java.io.Closeable;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -181,7 +186,10 @@ public final class Node implements AutoCloseable {
     return supervisor.observe().problems();
   }
 
-  /** Writes an encrypted backup with every acknowledged write to a new file, and verifies it. */
+  /**
+   * Writes an encrypted backup with every acknowledged write to a new file, which appears once it
+   * is verified.
+   */
   public void backUp(Path file) {
     checkArgument(
         Files.notExists(file, LinkOption.NOFOLLOW_LINKS), "%s exists. Choose another name.", file);
@@ -189,8 +197,15 @@ public final class Node implements AutoCloseable {
     if (source.catchUp().isEmpty()) {
       throw LogError.NO_LEADER.fault("This member cannot catch up with a quorum.");
     }
-    source.write(file);
-    source.verify(file);
+    Path partial = file.resolveSibling(UUID.randomUUID() + ".partial");
+    try (Closeable unused = () -> Files.deleteIfExists(partial)) {
+      source.write(partial);
+      source.verify(partial);
+      Files.move(partial, file);
+      DurableFile.sync(file.resolveSibling("."));
+    } catch (IOException e) {
+      throw DiskFaults.unavailable(file, e);
+    }
   }
 
   /**

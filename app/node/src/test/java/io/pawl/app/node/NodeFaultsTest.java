@@ -5,6 +5,7 @@ import static io.pawl.ports.testkit.Deadline.TIMEOUT;
 import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.pawl.app.replica.Ledger;
 import io.pawl.domain.key.Purpose;
@@ -15,8 +16,11 @@ import io.pawl.domain.registry.SealedTable;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.kek.KekError;
+import io.pawl.ports.testkit.Deadline;
 import io.pawl.ports.testkit.InMemoryKek;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -88,6 +92,36 @@ final class NodeFaultsTest {
         response.complete(null);
       }
       assertThat(join(read)).contains(Bytes.utf8("value"));
+    }
+  }
+
+  @Test
+  void a_backup_appears_only_once_it_is_verified() throws IOException {
+    FaultyKek kek = new FaultyKek();
+    Path directory = Files.createDirectory(home.resolve("backups"));
+    Path backup = directory.resolve("backup");
+    try (Nodes nodes = new Nodes(home, 1)) {
+      nodes.startAll(node -> nodes.builder(node).kek(() -> kek));
+      join(Ledger.put(nodes.database(0), "key", "value"));
+      kek.beforeUnwrap =
+          () -> {
+            throw KekError.KEK_UNAVAILABLE.fault("An outage.");
+          };
+
+      // Verification succeeds until the node has cleared its cache of keys.
+      Deadline.await(
+          () ->
+              catchThrowable(
+                      () -> {
+                        nodes.get(0).backUp(backup);
+                        Files.delete(backup);
+                      })
+                  != null);
+      assertThat(directory).isEmptyDirectory();
+
+      kek.beforeUnwrap = () -> {};
+      nodes.get(0).backUp(backup);
+      assertThat(directory.toFile().list()).containsExactly("backup");
     }
   }
 
