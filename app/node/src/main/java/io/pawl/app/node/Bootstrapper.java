@@ -28,19 +28,17 @@ record Bootstrapper(NodeResources node, Supervisor supervisor, Initializer setup
   private static final int CHUNK_BYTES = 1 << 20;
 
   void initialize(Duration timeout) {
-    await(
-        timeout,
-        () ->
-            supervisor.lifecycle().state() instanceof NodeState.Empty
-                ? tryToInitialize()
-                : Optional.empty());
+    await(timeout, this::tryToInitialize);
   }
 
   void awaitReady(Duration timeout) {
     await(timeout, Optional::empty);
   }
 
-  private Optional<String> tryToInitialize() {
+  private synchronized Optional<String> tryToInitialize() {
+    if (!(supervisor.lifecycle().state() instanceof NodeState.Empty)) {
+      return Optional.empty();
+    }
     Optional<String> obstacle = obstacle();
     if (obstacle.isEmpty()) {
       var unused = setup.initialize();

@@ -122,7 +122,7 @@ final class Supervisor implements Standby, AutoCloseable {
         .orElseGet(
             () ->
                 new NodeObserver.Observation(
-                    List.of(String.valueOf(lifecycle().refusal().getMessage())), Optional.empty()));
+                    List.of(String.valueOf(refusal().getMessage())), Optional.empty()));
   }
 
   /**

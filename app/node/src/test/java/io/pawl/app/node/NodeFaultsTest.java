@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -123,6 +124,26 @@ final class NodeFaultsTest {
       nodes.get(0).backUp(backup);
       assertThat(directory.toFile().list()).containsExactly("backup");
     }
+  }
+
+  @Test
+  void concurrent_calls_to_initialize_all_succeed_and_a_closed_node_says_so() {
+    try (Nodes nodes = new Nodes(home, 2)) {
+      nodes.start(1);
+      Node node = nodes.start(0);
+
+      Stream.generate(() -> inBackground(() -> node.initialize(TIMEOUT)))
+          .limit(4)
+          .toList()
+          .forEach(Deadline::join);
+
+      node.close();
+      assertThat(node.problems()).singleElement().asString().contains("shutting down");
+    }
+  }
+
+  private static CompletableFuture<Void> inBackground(Runnable action) {
+    return CompletableFuture.runAsync(action, task -> new Thread(task).start());
   }
 
   private static final class FaultyKek extends InMemoryKek {
