@@ -82,13 +82,11 @@ public final class PeerFrontend implements Frontend {
     Member joiner = new Member(body.id(), body.listen(), body.address());
     request.requireFrom(joiner.name());
     if (!body.member()
-        && !joiner.name().equals(node.settings().name())
-        && node.settings().otherNodes().isEmpty()) {
-      // If this node then lost its data, it would know of nobody to ask, and start a second
-      // cluster.
+        && !node.settings().join().contains(HostAndPort.fromString(body.address()))) {
+      // After losing its data, this node would not ask the joiner before starting a second cluster.
       throw RequestError.NOT_PERMITTED.fault(
-          "%s has no peers. Restart it with the addresses of all nodes.",
-          node.settings().name().value());
+          "%s does not list %s as a peer. Restart it with the addresses of all nodes.",
+          node.settings().name().value(), body.address());
     }
     ClusterVersion supported = new ClusterVersion(body.supportedVersion());
     return new MemberApi.JoinResponse(
