@@ -6,9 +6,11 @@ import static com.google.common.primitives.Bytes.indexOf;
 
 import io.pawl.app.replica.Replica;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Slices;
+import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.registry.Ciphertext;
 import io.pawl.domain.registry.EnvelopeOwner;
@@ -90,6 +92,10 @@ final class Draft implements Database.Encryptor {
   }
 
   private void checkRow(String command, Bytes key, Bytes row) {
+    checkArgument(
+        !key.equals(KeyRingCodec.KEY) && !key.equals(State.CLUSTER_VERSION),
+        "%s changes the keys or the cluster version. Use keys() or upgrade().",
+        command);
     Slices slices = member.state().slices();
     checkArgument(
         slices.tableOf(key).isPresent(),

@@ -64,6 +64,9 @@ final class DatabaseTest {
             schema.command(
                 0x82,
                 in -> new Careless(Mistake.valueOf(in.string("mistake")), Ciphertext.read(in)));
+            schema.command(
+                0x83,
+                in -> new Wrapper(Ledger.CATALOG.decodeCommand(in.blob("inner")).orElseThrow()));
             schema.tables(List.of(Table.index(DRAFTS)));
           });
 
@@ -215,6 +218,34 @@ final class DatabaseTest {
     assertRejected(
         cipher -> new Command.Upgrade(new ClusterVersion(9), List.of("n1-1")), "upgrade()");
     assertRejected(cipher -> new Ledger.Remove(KEY), "withApplicationVersion");
+  }
+
+  private record Wrapper(Command inner) implements Command {
+    @Override
+    public StoredResult decide(Transaction tx) {
+      return inner.decide(tx);
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) {
+      out.u8(0x83).blob(inner.encode());
+    }
+  }
+
+  @Test
+  void an_applications_own_command_cannot_retire_a_key() {
+    DekId old = member.await(member.database.keys().active(Purpose.RAFT));
+    member.log.commitElsewhere(
+        member.replica.generator().rotate(Purpose.RAFT, member.replica.state()));
+
+    assertRejected(cipher -> new Wrapper(new KeyChange.Retire(old)), "Use keys()");
+  }
+
+  @Test
+  void an_applications_own_command_cannot_raise_the_cluster_version() {
+    Command upgrade = new Command.Upgrade(ClusterVersion.ofApplication(1), List.of("n1-1"));
+
+    assertRejected(cipher -> new Wrapper(upgrade), "upgrade()");
   }
 
   private void assertRejected(Function<Database.Encryptor, Command> command, String advice) {
