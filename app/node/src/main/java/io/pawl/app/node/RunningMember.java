@@ -22,6 +22,7 @@ import io.pawl.app.replica.store.EncryptedStore;
 import io.pawl.app.replica.store.MonitoredStore;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Restorer;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
@@ -253,6 +254,16 @@ final class RunningMember implements AutoCloseable {
   /** Blocks until another member has taken over as the leader, or none can. */
   void transferLeadership() {
     var unused = replica.cluster().transferLeadership().join();
+  }
+
+  /** Throws if the cluster is too old, which a reused or damaged data directory does not show. */
+  void requireMinimumVersion() {
+    // A low version is normal while replaying old entries, and until a new cluster has keys.
+    if (ClusterVersion.MINIMUM.isAfter(replica.applier().clusterVersion())
+        && log.readBarrier().join()
+        && KeyTable.ring(replica.storedState()).isPresent()) {
+      replica.applier().clusterVersion().requireMinimum("This member's cluster");
+    }
   }
 
   /** Returns a fault if this member's state has diverged from that of the others. */

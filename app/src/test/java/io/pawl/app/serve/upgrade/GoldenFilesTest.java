@@ -162,6 +162,23 @@ final class GoldenFilesTest {
     }
   }
 
+  /** The marker never falls, so it is too high once Pawl 2.0 has reused the directory. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  @Tag("faults")
+  void a_member_of_an_older_cluster_halts_even_if_its_marker_is_current(int version)
+      throws IOException {
+    GoldenFiles golden = GoldenFiles.of(version);
+    try (TestNode node = nodeWithKekOf(golden)) {
+      installAsOriginal(golden, node);
+      Files.writeString(node.data.resolve("pawl.internal/version"), "3");
+
+      node.launch();
+
+      assertThat(node.awaitHalt()).hasMessageStartingWith("CLUSTER_TOO_OLD");
+    }
+  }
+
   /** The log still starts with the entries of Pawl 1.x, which a new member has to apply. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
