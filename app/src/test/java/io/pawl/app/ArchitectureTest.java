@@ -218,6 +218,21 @@ class ArchitectureTest {
               JavaAccess.Predicates.target(
                   describe("it proposes without a guard", ArchitectureTest::proposesDirectly)));
 
+  /**
+   * A job proposes without a guard, so it must act only on the replicated state, and never for a
+   * request. Check that before listing another class here.
+   */
+  @ArchTest
+  static final ArchRule only_the_listed_classes_run_jobs =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("io.pawl.app.replica..")
+          .and()
+          .haveNameNotMatching(".*[.](Server|TransitFeature)")
+          .should()
+          .accessTargetWhere(
+              describe("it schedules a job", access -> access.getName().equals("onLeader")));
+
   /** A route can only select an operation, so it cannot bypass the pipeline. */
   @ArchTest
   static final ArchRule routes_do_not_touch_the_state_or_the_log =
