@@ -7,12 +7,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.net.HostAndPort;
+import com.google.common.net.InetAddresses;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.ports.log.Member;
+import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +24,8 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -103,6 +108,32 @@ final class TlsTest {
       Member member = cluster.log("n1").members().get(0);
 
       assertThat(firstByteFrom(member)).isEqualTo(-1);
+    }
+  }
+
+  @Test
+  @Tag("faults")
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "Needs a second loopback address.")
+  void a_flood_of_handshakes_displaces_only_those_from_its_own_address() throws Exception {
+    try (TestCluster cluster = new TestCluster(directory, 1);
+        ResourceStack sockets = new ResourceStack()) {
+      cluster.start("n1", pinned.context("n1", cluster.ports()));
+      HostAndPort address = HostAndPort.fromString(cluster.member("n1").address());
+      Socket bystander =
+          sockets.add(
+              new Socket(
+                  address.getHost(), address.getPort(), InetAddresses.forString("127.0.0.2"), 0));
+      Socket oldest = sockets.add(new Socket(address.getHost(), address.getPort()));
+
+      for (int i = 0; i < 512; i++) {
+        sockets.add(new Socket(address.getHost(), address.getPort()));
+      }
+
+      oldest.setSoTimeout(Deadline.TIMEOUT_MILLIS);
+      assertThat(oldest.getInputStream().read()).isEqualTo(-1);
+      bystander.setSoTimeout(100);
+      assertThatThrownBy(bystander.getInputStream()::read)
+          .isInstanceOf(SocketTimeoutException.class);
     }
   }
 

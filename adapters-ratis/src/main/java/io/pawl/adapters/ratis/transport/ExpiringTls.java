@@ -2,6 +2,9 @@
 package io.pawl.adapters.ratis.transport;
 
 import com.google.common.util.concurrent.RateLimiter;
+import io.pawl.ports.support.FairSet;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -14,6 +17,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiator;
 import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiators;
+import org.apache.ratis.thirdparty.io.netty.channel.Channel;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandler;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
@@ -28,7 +32,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Server-side TLS that closes a connection when data arrives after the peer's certificate has
- * expired, and logs why handshakes fail.
+ * expired, limits unfinished handshakes, and logs why they fail.
  *
  * <p>TLS checks a certificate only during a full handshake, and an AppendEntries stream lasts for a
  * whole term. Rejecting calls in a gRPC interceptor is not enough: Ratis would keep the connection,
@@ -36,12 +40,16 @@ import org.slf4j.LoggerFactory;
  */
 public final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNegotiator {
   private static final Logger LOG = LoggerFactory.getLogger(ExpiringTls.class);
+  private static final int MAX_HANDSHAKES = 256;
 
   private final InternalProtocolNegotiator.ProtocolNegotiator tls;
   private final InstantSource clock;
 
   /** Anyone can fail a handshake, so at most one failure per second is logged. */
   private final RateLimiter logLimit = RateLimiter.create(1);
+
+  /** Anyone can also start one, and make it buffer tens of kilobytes. */
+  private final FairSet<InetAddress, Channel> handshakes = new FairSet<>(MAX_HANDSHAKES);
 
   public ExpiringTls(SslContext context, InstantSource clock) {
     this.tls = InternalProtocolNegotiators.serverTls(context);
@@ -59,6 +67,11 @@ public final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNeg
       @Override
       public void handlerAdded(ChannelHandlerContext context) {
         context.pipeline().addAfter(context.name(), null, tls.newHandler(grpc));
+        Channel channel = context.channel();
+        InetAddress source = sourceOf(channel);
+        handshakes.add(source, channel).ifPresent(Channel::close);
+        var unused =
+            channel.closeFuture().addListener(closed -> handshakes.remove(source, channel));
       }
 
       /** gRPC has installed its TLS handler by the time the first bytes arrive. */
@@ -75,6 +88,10 @@ public final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNeg
         context.fireChannelRead(message);
       }
     };
+  }
+
+  private static InetAddress sourceOf(Channel channel) {
+    return ((InetSocketAddress) channel.remoteAddress()).getAddress();
   }
 
   private void logRefusal(SocketAddress peer, @Nullable Throwable failure) {
@@ -101,6 +118,7 @@ public final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNeg
     public void channelRead(ChannelHandlerContext context, Object message) {
       if (expiry == null) {
         expiry = earliestExpiry();
+        handshakes.remove(sourceOf(context.channel()), context.channel());
       }
       if (!clock.instant().isAfter(expiry)) {
         context.fireChannelRead(message);

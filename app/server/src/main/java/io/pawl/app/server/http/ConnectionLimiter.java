@@ -10,6 +10,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.pawl.app.server.pipeline.Account;
 import io.pawl.app.server.pipeline.MemoryBudget;
 import io.pawl.app.server.pipeline.MemoryBudget.Lease;
+import io.pawl.ports.support.FairSet;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Set;

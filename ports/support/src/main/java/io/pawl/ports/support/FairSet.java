@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.http;
+package io.pawl.ports.support;
 
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
@@ -9,18 +9,18 @@ import java.util.Optional;
  * A bounded set whose elements have owners. When it overflows, it evicts the oldest element of the
  * owner that has the most. Every operation takes constant time. Thread-safe.
  */
-final class FairSet<K, E> {
+public final class FairSet<K, E> {
   private final int capacity;
   private final SetMultimap<K, E> elements = LinkedHashMultimap.create();
   private final SetMultimap<Integer, K> ownersByCount = LinkedHashMultimap.create();
   private int highestCount;
 
-  FairSet(int capacity) {
+  public FairSet(int capacity) {
     this.capacity = capacity;
   }
 
   /** Adds an element, and returns the one that was evicted to make room for it. */
-  synchronized Optional<E> add(K owner, E element) {
+  public synchronized Optional<E> add(K owner, E element) {
     if (elements.put(owner, element)) {
       recount(owner, 1);
     }
@@ -33,7 +33,7 @@ final class FairSet<K, E> {
     return Optional.of(oldest);
   }
 
-  synchronized void remove(K owner, E element) {
+  public synchronized void remove(K owner, E element) {
     if (elements.remove(owner, element)) {
       recount(owner, -1);
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.server.http;
+package io.pawl.ports.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
