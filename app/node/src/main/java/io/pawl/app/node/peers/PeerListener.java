@@ -18,6 +18,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpRequest;
@@ -29,16 +30,17 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.ssl.SslHandler;
-import io.pawl.app.node.lifecycle.Interpreter;
 import io.pawl.app.node.settings.Address;
 import io.pawl.app.protocol.Problem;
 import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.protocol.json.Json;
 import io.pawl.app.protocol.tls.Credentials;
-import io.pawl.app.replica.jobs.Threads;
+import io.pawl.app.replica.jobs.Failures;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.log.LogError;
+import io.pawl.ports.support.FairSet;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +59,8 @@ import org.slf4j.LoggerFactory;
  * and no thread waits for one.
  */
 final class PeerListener implements AutoCloseable {
+  static final int MAX_ANONYMOUS = 256;
+
   private static final Logger LOG = LoggerFactory.getLogger(PeerListener.class);
   private static final int MAX_BODY_BYTES = 16 << 10;
 
@@ -66,6 +70,9 @@ final class PeerListener implements AutoCloseable {
   private final ExecutorService workers =
       Executors.newCachedThreadPool(
           new ThreadFactoryBuilder().setNameFormat("pawl-peer-%d").setDaemon(true).build());
+
+  /** The connections that have yet to authenticate, which anyone can open. */
+  private final FairSet<InetAddress, Channel> anonymous = new FairSet<>(MAX_ANONYMOUS);
 
   /**
    * A request from a member.
@@ -106,17 +113,20 @@ final class PeerListener implements AutoCloseable {
 
   void listen(Address address) {
     Optional<SSLContext> context = tls.map(Credentials::context);
-    ChannelInitializer<Channel> pipeline =
+    ChannelInitializer<SocketChannel> pipeline =
         new ChannelInitializer<>() {
           @Override
-          protected void initChannel(Channel channel) {
+          protected void initChannel(SocketChannel channel) {
+            InetAddress source = channel.remoteAddress().getAddress();
+            anonymous.add(source, channel).ifPresent(Channel::close);
+            channel.closeFuture().addListener(closed -> anonymous.remove(source, channel));
             context.map(PeerListener::requireCertificate).ifPresent(channel.pipeline()::addLast);
             channel
                 .pipeline()
                 .addLast(
                     new HttpServerCodec(),
                     new HttpObjectAggregator(MAX_BODY_BYTES),
-                    new Connection(address));
+                    new Connection(address, source));
           }
         };
     ChannelFuture bound =
@@ -142,9 +152,11 @@ final class PeerListener implements AutoCloseable {
 
   private final class Connection extends SimpleChannelInboundHandler<FullHttpRequest> {
     private final Address address;
+    private final InetAddress source;
 
-    Connection(Address address) {
+    Connection(Address address, InetAddress source) {
       this.address = address;
+      this.source = source;
     }
 
     @Override
@@ -157,6 +169,7 @@ final class PeerListener implements AutoCloseable {
               target.parameters(),
               Bytes.wrap(ByteBufUtil.getBytes(message.content())),
               authenticate(channel, message));
+      anonymous.remove(source, channel.channel());
       workers.execute(() -> channel.writeAndFlush(respond(request)));
     }
 
@@ -189,7 +202,7 @@ final class PeerListener implements AutoCloseable {
     try {
       return json(200, responder.apply(request));
     } catch (RuntimeException e) {
-      Problem problem = Problem.of(Interpreter.asFault(Threads.causeOf(e)));
+      Problem problem = Problem.of(Failures.faultOf(e));
       return json(problem.status(), problem);
     }
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.pipeline;
 
+import static io.pawl.app.replica.jobs.Failures.faultOf;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
@@ -8,7 +9,6 @@ import com.github.benmanes.caffeine.cache.Cache;
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.replica.clock.ClockReading;
-import io.pawl.app.replica.jobs.Threads;
 import io.pawl.app.replica.store.Caches;
 import io.pawl.app.server.audit.AuditRecord;
 import io.pawl.app.server.pipeline.OperationSpec.Trait;
@@ -23,18 +23,13 @@ import io.pawl.domain.machine.Guard;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.LogError;
-import io.pawl.ports.store.StoreError;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs every request on the member that received it: authenticates, authorizes, audits the intent
@@ -46,7 +41,6 @@ import org.slf4j.LoggerFactory;
  * that must work without a quorum rely on local state.
  */
 public final class Pipeline {
-  private static final Logger LOG = LoggerFactory.getLogger(Pipeline.class);
   private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
@@ -334,26 +328,5 @@ public final class Pipeline {
     return outcome instanceof Outcome.Failure<?> failure
         ? failure.fault().sentinel().name()
         : AuditRecord.OK;
-  }
-
-  /** The fault that a client is told about. Anything unexpected is logged as a bug. */
-  public static Fault faultOf(Throwable thrown) {
-    Throwable cause = Threads.causeOf(thrown);
-    if (cause instanceof Fault fault) {
-      return fault;
-    }
-    if (cause instanceof IllegalArgumentException malformed) {
-      return new Fault(
-          CoreError.INPUT_MALFORMED, String.valueOf(malformed.getMessage()), malformed);
-    }
-    if (cause instanceof RejectedExecutionException) {
-      return StoreError.STORE_CLOSED.fault("The node is stopping.");
-    }
-    // The exception's message is left out, because it may quote a secret from the request.
-    LOG.error(
-        "A request failed because of a bug: {} {}",
-        cause.getClass().getName(),
-        Arrays.toString(cause.getStackTrace()));
-    return CoreError.INTERNAL_ERROR.fault("Unexpected %s.", cause.getClass().getSimpleName());
   }
 }

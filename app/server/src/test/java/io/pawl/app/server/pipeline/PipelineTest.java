@@ -12,6 +12,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.protocol.error.RequestError;
+import io.pawl.app.replica.jobs.Failures;
 import io.pawl.app.server.AccessFixtures;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.Notes;
@@ -333,7 +334,7 @@ final class PipelineTest {
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
     lines.start();
     ch.qos.logback.classic.Logger log =
-        (ch.qos.logback.classic.Logger) LoggerFactory.getLogger(Pipeline.class);
+        (ch.qos.logback.classic.Logger) LoggerFactory.getLogger(Failures.class);
     log.addAppender(lines);
     try {
       Outcome<String> outcome =

@@ -7,10 +7,10 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.pawl.app.features.transit.state.TransitChange;
 import io.pawl.app.features.transit.state.TransitKey;
 import io.pawl.app.features.transit.state.TransitTable;
+import io.pawl.app.replica.jobs.Failures;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.pipeline.Outcome;
-import io.pawl.app.server.pipeline.Pipeline;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.fault.CoreError;
@@ -193,7 +193,7 @@ public record TransitService(TransitCipher cipher, Entropy entropy) {
     if (thrown == null) {
       return new Outcome.Success<>(value);
     }
-    Fault fault = Pipeline.faultOf(thrown);
+    Fault fault = Failures.faultOf(thrown);
     if (!ITEM_FAULTS.contains(fault.sentinel())) {
       throw fault;
     }
