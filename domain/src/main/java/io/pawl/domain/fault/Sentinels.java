@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.fault;
 
-import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Maps;
+import static com.google.common.base.Preconditions.checkArgument;
+
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -11,10 +13,13 @@ import java.util.stream.Stream;
 public final class Sentinels {
   public static final Sentinels CORE = new Sentinels(List.of(CoreError.values()));
 
-  private final ImmutableMap<String, Sentinel> byName;
+  private final Map<String, Sentinel> byName = new LinkedHashMap<>();
 
   private Sentinels(List<Sentinel> sentinels) {
-    byName = Maps.uniqueIndex(sentinels, Sentinel::name);
+    for (Sentinel sentinel : sentinels) {
+      Sentinel other = byName.put(sentinel.name(), sentinel);
+      checkArgument(other == null, "Error name %s is used twice. Choose another.", sentinel.name());
+    }
   }
 
   /**

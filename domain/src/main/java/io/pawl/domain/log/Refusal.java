@@ -55,6 +55,14 @@ public final class Refusal implements StoredResult {
         in.list(code.format().layout().numbers().size(), each -> each.u64("number")));
   }
 
+  /** An undeclared refusal would be unreadable once stored, or be mistaken for another. */
+  public void checkDeclaredIn(Stream<RefusalCode> declared) {
+    checkArgument(
+        declared.map(RefusalCode::format).anyMatch(code.format()::equals),
+        "Unknown refusal code %s. Declare it in a slice, with Schema.refusals().",
+        code.format().layout().code());
+  }
+
   @Override
   public Bytes encode() {
     ByteWriter out = new ByteWriter().u8(2).u16(code.format().layout().code());

@@ -186,11 +186,10 @@ public final class StateMachine {
   private Result decide(Proposal proposal) {
     long revision = state.revision() + 1;
     Decision decision = run(state, proposal.command(), revision);
-    // Decode a refusal as a retry would, so that a code which no slice lists fails on first use.
-    Result result =
-        decision.result() instanceof Done done
-            ? done
-            : ResultTable.decode(decision.result().encode(), state.slices());
+    if (decision.result() instanceof Refusal refusal) {
+      refusal.checkDeclaredIn(state.slices().refusals());
+    }
+    Result result = decision.result().toResult();
     if (result instanceof Refused refused && refused.sentinel() == CoreError.KEY_REPLACED) {
       // Do not store this refusal: the member re-encrypts and retries with the same request id.
       return result;

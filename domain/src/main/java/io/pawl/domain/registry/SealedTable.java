@@ -84,6 +84,7 @@ public record SealedTable(String name) implements Slice, EnvelopeOwner {
 
   /** Lists keys in order. This scans, so a command must not use it. */
   public Page<Bytes> keys(State state, Optional<Bytes> after) {
+    checkListedIn(state);
     return page(state, after, (key, row) -> key);
   }
 

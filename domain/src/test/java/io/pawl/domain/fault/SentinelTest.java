@@ -30,7 +30,7 @@ class SentinelTest {
   void two_sentinels_cannot_share_a_name() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Sentinels.CORE.with(OtherError.SLOT_TAKEN))
-        .withMessageContaining("SLOT_TAKEN");
+        .withMessageContaining("SLOT_TAKEN is used twice");
   }
 
   @Test

@@ -99,7 +99,20 @@ class CatalogTest {
     StateMachine machine = new StateMachine(forgetful.state(OrderedBytes.EMPTY));
 
     assertThatThrownBy(() -> machine.apply(new Proposal(new RequestId(0, 0, 0), new Add(101))))
+        .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("Unknown refusal code 200");
+  }
+
+  @Test
+  void an_undeclared_refusal_is_not_mistaken_for_another_with_its_code() {
+    RefusalCode other =
+        () -> new RefusalCode.Format(TOO_HIGH.format().layout(), CoreError.KEY_SIZE, "");
+    Catalog forgetful = new Catalog(List.of(new Counter(Add.OPCODE, TOTAL, other)));
+    StateMachine machine = new StateMachine(forgetful.state(OrderedBytes.EMPTY));
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> machine.apply(new Proposal(new RequestId(0, 0, 0), new Add(101))))
+        .withMessageContaining("Declare it in a slice");
   }
 
   @Test

@@ -43,6 +43,7 @@ import io.pawl.ports.testkit.InMemoryStore;
 import io.pawl.ports.testkit.VirtualTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -210,6 +211,17 @@ final class DatabaseTest {
     assertRejected(
         cipher -> new Ledger.Put(cipher.encrypt(SealedTable.named("forgotten"), KEY, KEY)),
         "List it in the catalog");
+  }
+
+  @Test
+  void an_unknown_table_is_not_listed_as_empty() {
+    SealedTable typo = SealedTable.named("typo");
+
+    assertThatThrownBy(
+            () ->
+                member.await(
+                    member.database.read(view -> typo.keys(view.state(), Optional.empty()))))
+        .hasMessageContaining("List it in the catalog");
   }
 
   @Test
