@@ -11,7 +11,7 @@
   <artifactId>pawl-app</artifactId>
 
   <name>Pawl :: app</name>
-  <description>The node, its HTTP server, and the command-line interface.</description>
+  <description>Assembles the secret store, and its command-line interface.</description>
 
   <properties>
     <pawl.module>io.pawl.app</pawl.module>

@@ -70,10 +70,7 @@ public final class Node implements AutoCloseable {
   private final Database database;
   private volatile Optional<String> shutdownNotice = Optional.empty();
 
-  /**
-   * Starts to configure a node for an application's state machine, which must be the same on all
-   * nodes
-   */
+  /** Starts to configure a node. All nodes of one release must have the same catalog. */
   public static NodeBuilder builder(Catalog catalog) {
     return new NodeBuilder(catalog);
   }
@@ -168,8 +165,8 @@ public final class Node implements AutoCloseable {
 
   /**
    * Waits until this node is ready, and starts an empty cluster if there is none. It is safe to
-   * call on every node at every start: only the peer with the lowest address starts a cluster, and
-   * only once all others have responded that they have none. A node that has lost its data
+   * call on every node at every start: only the peer whose address sorts first starts a cluster,
+   * and only once all others have responded that they have none. A node that has lost its data
    * therefore rejoins.
    */
   public void initialize(Duration timeout) {
@@ -210,7 +207,7 @@ public final class Node implements AutoCloseable {
 
   /**
    * Starts a cluster from a backup, without the tables of credentials. Call this in place of {@link
-   * #initialize} on the peer with the lowest address, once all peers are running with empty data
+   * #initialize} on the peer whose address sorts first, once all peers are running with empty data
    * directories. The others then join.
    */
   public void restore(Path backup) {
@@ -232,9 +229,7 @@ public final class Node implements AutoCloseable {
     return supervisor.serving().orElseThrow(supervisor::refusal);
   }
 
-  /**
-   * Steers clients and leadership away from this node, which keeps serving meanwhile (ADR 0066).
-   */
+  /** Steers clients and leadership away, while this node keeps serving (ADR 0066). */
   private void withdraw(Frontend frontend) {
     LOG.info("Shutting down.");
     shutdownNotice = Optional.of("This member is shutting down.");

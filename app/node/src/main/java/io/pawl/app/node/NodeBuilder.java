@@ -96,9 +96,7 @@ public final class NodeBuilder {
     return listen(Address.of(parse(raft)), Address.of(parse(http)));
   }
 
-  /**
-   * Like {@link #listen(String, String)}, for addresses that are bound and advertised differently.
-   */
+  /** Like {@link #listen(String, String)}, if the bound and advertised addresses differ. */
   public NodeBuilder listen(Address raft, Address http) {
     this.raft = raft;
     this.http = http;
@@ -195,7 +193,7 @@ public final class NodeBuilder {
 
   private static HostAndPort parse(String text) {
     HostAndPort address = HostAndPort.fromString(text);
-    checkArgument(address.hasPort(), "'%s' has no port. Use HOST:PORT.", text);
+    checkArgument(address.hasPort(), "Invalid address '%s'. Use HOST:PORT.", text);
     return address;
   }
 }
