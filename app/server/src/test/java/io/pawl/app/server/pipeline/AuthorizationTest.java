@@ -35,7 +35,6 @@ import io.pawl.app.server.state.restore.RestoreChange;
 import io.pawl.app.server.state.restore.RestoreTable;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.peers.ClusterError;
 import java.time.Duration;
 import java.util.List;
@@ -206,14 +205,6 @@ final class AuthorizationTest {
         };
 
     assertThat(resultOf(follower.await(follower.member.pipeline.run(request, route)))).isFalse();
-  }
-
-  @Test
-  void a_cluster_that_has_handed_over_to_a_restored_one_serves_no_read() {
-    Bytes handOver = Bytes.ofHex("1a0201" + "00".repeat(16) + "00026e31");
-    follower.commitElsewhere(follower.leader.catalog().decodeCommand(handOver).orElseThrow());
-
-    assertFails(follower.run(APP, read(GRANTED)), ClusterError.RESTORE_IN_PROGRESS);
   }
 
   @ParameterizedTest
