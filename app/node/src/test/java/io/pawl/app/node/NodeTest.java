@@ -37,10 +37,11 @@ final class NodeTest {
   void both_keys_are_retired_only_with_every_member_and_all_restart_afterwards() {
     try (Nodes nodes = clusterWithEntry(3)) {
       Keys keys = nodes.database(1).keys();
-      List<DekId> old = Stream.of(Purpose.values()).map(it -> join(keys.active(it))).toList();
+      List<DekId> old =
+          Stream.of(Purpose.RAFT, Purpose.STORAGE).map(it -> join(keys.active(it))).toList();
       Stream.of(Purpose.values()).forEach(it -> join(keys.rotate(it)));
       nodes.stop(2);
-      assertThatThrownBy(() -> join(keys.retire(old.get(Purpose.RAFT.ordinal()))))
+      assertThatThrownBy(() -> join(keys.retire(old.get(0))))
           .hasMessageContaining("n2 is unreachable");
       assertThat(join(keys.list()).keys()).hasSize(4);
 
@@ -58,7 +59,7 @@ final class NodeTest {
   void a_wiped_first_member_rejoins_even_if_the_others_are_down_when_it_starts()
       throws IOException {
     try (Nodes nodes = clusterWithEntry(3)) {
-      nodes.close();
+      nodes.stopAll();
       nodes.wipe(0);
 
       assertThatThrownBy(() -> nodes.start(0).initialize(Duration.ZERO))

@@ -76,7 +76,7 @@ final class Nodes implements AutoCloseable {
 
   /** Restarts all nodes, which call {@code initialize} at the same time. */
   void startAll(IntFunction<NodeBuilder> builders) {
-    close();
+    stopAll();
     inParallel(node -> start(node, builders.apply(node)).initialize(Deadline.TIMEOUT));
   }
 
@@ -119,8 +119,12 @@ final class Nodes implements AutoCloseable {
         .forEach(CompletableFuture::join);
   }
 
+  void stopAll() {
+    inParallel(this::stop);
+  }
+
   @Override
   public void close() {
-    inParallel(this::stop);
+    stopAll();
   }
 }

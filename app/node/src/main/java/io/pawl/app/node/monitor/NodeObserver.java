@@ -23,6 +23,8 @@ public final class NodeObserver implements AutoCloseable {
   private static final int STARTUP_OBSERVATIONS = 10;
 
   /**
+   * What the node knows at one moment.
+   *
    * @param problems why the node fails its readiness probe
    * @param cluster empty while no member is serving
    */
