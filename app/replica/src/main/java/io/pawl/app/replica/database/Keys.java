@@ -3,6 +3,7 @@ package io.pawl.app.replica.database;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.pawl.app.replica.jobs.Failures;
 import io.pawl.app.replica.keys.KeyLifecycle;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.DekId;
@@ -99,7 +100,13 @@ public final class Keys {
 
   /** Removes the previous key ring from every member's files. */
   private <T> CompletableFuture<T> compact(T result) {
-    return calls.runLong(
-        Set.of(), (member, call) -> member.cluster().compactAll().thenApply(all -> result));
+    return calls
+        .<T>runLong(
+            Set.of(), (member, call) -> member.cluster().compactAll().thenApply(all -> result))
+        .exceptionally(
+            failure -> {
+              throw ClusterError.COMPACTION_INCOMPLETE.fault(
+                  "The key ring has changed. %s", Failures.faultOf(failure).detail());
+            });
   }
 }
