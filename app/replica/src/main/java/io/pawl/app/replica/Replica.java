@@ -89,6 +89,7 @@ public final class Replica implements AutoCloseable {
   private final StorageCipher cipher;
   private final ClusterView cluster;
   private final SingleFlight<Void> maintenance = new SingleFlight<>();
+  private volatile boolean isFailing;
 
   /** The ports of a process, which outlast its members. */
   public record Ports(
@@ -204,14 +205,16 @@ public final class Replica implements AutoCloseable {
         : adoptLatestKeys();
   }
 
-  private static void logUnlessRoutine(@Nullable Throwable failure) {
+  /** Logs only the first of consecutive failures. */
+  private void logUnlessRoutine(@Nullable Throwable failure) {
     boolean isRoutine =
         failure == null
             || (Throwables.getRootCause(failure) instanceof Fault fault
                 && fault.sentinel() == LogError.NO_LEADER);
-    if (!isRoutine) {
+    if (!isRoutine && !isFailing) {
       LOG.warn("Cannot start using the cluster's latest keys. The node will retry.", failure);
     }
+    isFailing = !isRoutine;
   }
 
   /**
