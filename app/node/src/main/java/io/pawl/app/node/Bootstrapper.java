@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Starts a cluster without an operator, who would know whether one exists. Nodes with the same list
- * of peers start at most one between them, and none while any of them has a member.
+ * Starts a cluster without an operator, who would know whether one exists. Peers start at most one
+ * between them, and none while any of them has a member.
  */
 record Bootstrapper(NodeResources node, Supervisor supervisor, Initializer setup) {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -37,13 +37,19 @@ record Bootstrapper(NodeResources node, Supervisor supervisor, Initializer setup
 
   private synchronized Optional<String> tryToInitialize() {
     if (!(supervisor.lifecycle().state() instanceof NodeState.Empty)) {
-      return Optional.empty();
+      // The peers could not tell the loss of the only member from a cluster that never existed.
+      boolean isAlone =
+          supervisor.serving().filter(it -> it.log().members().size() > 1).isEmpty()
+              && !node.settings().otherNodes().isEmpty();
+      return isAlone
+          ? Optional.of("Waiting for a cluster of at least two members.")
+          : Optional.empty();
     }
     Optional<String> obstacle = obstacle();
     if (obstacle.isEmpty()) {
       var unused = setup.initialize();
     }
-    return obstacle;
+    return obstacle.or(() -> Optional.of("The new cluster is starting."));
   }
 
   /** Repeats a step, which returns what it is waiting for, until the node is ready. */
@@ -88,12 +94,9 @@ record Bootstrapper(NodeResources node, Supervisor supervisor, Initializer setup
     if (lowest.isPresent()) {
       return Optional.of("Only %s may start a cluster.".formatted(lowest.get()));
     }
-    List<String> undecided =
-        others.stream().filter(it -> !node.peers().isUninitialized(it).join()).toList();
-    return undecided.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "The peers %s have a cluster, or are unreachable and may have one."
-                .formatted(undecided));
+    return others.stream()
+        .flatMap(
+            it -> node.peers().objectionToNewCluster(it, node.settings().join()).join().stream())
+        .findFirst();
   }
 }

@@ -92,11 +92,12 @@ record JoinClient(NodeResources node) {
     peer.versions().cluster().requireSupported(subject, node.catalog().supportedVersion());
     try (UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(peer.cluster()))) {
       Optional<KeyRing> ring = node.peers().keyRing(peer.member().clientAddress()).join();
-      // Ask again, now that reading the keys has made the peer catch up. A cluster without keys is
-      // about to start at the version that its release supports.
-      MemberStatus.Versions current = node.peers().status(peer.member()).join().versions();
-      (ring.isPresent() ? current.cluster() : current.supported()).requireMinimum(subject);
-      ring.ifPresent(keys::load);
+      if (ring.isEmpty()) {
+        return false; // A new cluster has neither keys nor a version to check yet.
+      }
+      // Ask again, now that reading the keys has made the peer catch up.
+      node.peers().status(peer.member()).join().versions().cluster().requireMinimum(subject);
+      keys.load(ring.get());
       return true;
     } catch (CompletionException unreachable) {
       return false;
@@ -104,7 +105,7 @@ record JoinClient(NodeResources node) {
   }
 
   /**
-   * Asks the leader to add a member, or to confirm that it is a member. Any member can forward the
+   * Asks the leader to add this node, or to confirm that it is a member. Any member can forward the
    * request.
    *
    * @return the index of the last log entry that the member has acknowledged

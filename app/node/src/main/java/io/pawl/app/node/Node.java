@@ -164,16 +164,16 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Waits until this node is ready, and starts an empty cluster if there is none. It is safe to
-   * call on every node at every start: only the peer whose address sorts first starts a cluster,
-   * and only once all others have responded that they have none. A node that has lost its data
-   * therefore rejoins.
+   * Waits until this node is ready and, if it has peers, is not the only member. Starts an empty
+   * cluster if there is none. It is safe to call on every node at every start: only the peer whose
+   * address sorts first starts a cluster, and only once all others have responded that they have
+   * none. A node that has lost its data therefore rejoins.
    */
   public void initialize(Duration timeout) {
     bootstrapper.initialize(timeout);
   }
 
-  /** Like {@link #initialize}, but never starts a cluster. */
+  /** Waits until this node is ready, and never starts a cluster. */
   public void awaitReady(Duration timeout) {
     bootstrapper.awaitReady(timeout);
   }
@@ -190,6 +190,8 @@ public final class Node implements AutoCloseable {
   public void backUp(Path file) {
     checkArgument(
         Files.notExists(file, LinkOption.NOFOLLOW_LINKS), "%s exists. Choose another name.", file);
+    checkArgument(
+        Files.isDirectory(file.resolveSibling(".")), "Create the directory of %s first.", file);
     ScheduledBackups.Source source = serving().backupSource();
     if (source.catchUp().isEmpty()) {
       throw LogError.NO_LEADER.fault("This member cannot catch up with a quorum.");

@@ -22,6 +22,7 @@ import io.pawl.ports.testkit.InMemoryKek;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -150,6 +151,35 @@ final class NodeFaultsTest {
 
       assertThatThrownBy(() -> nodes.start(2).initialize(TIMEOUT))
           .hasMessageContaining("does not list " + nodes.http(2));
+    }
+  }
+
+  @Test
+  void nodes_that_list_different_peers_start_no_cluster() {
+    try (Nodes nodes = new Nodes(home, 3)) {
+      nodes.start(2);
+      for (int node : List.of(0, 1)) {
+        Node founder =
+            nodes.start(node, nodes.builder(node).peers(nodes.http(node), nodes.http(2)));
+
+        assertThatThrownBy(() -> founder.initialize(Duration.ZERO))
+            .hasMessageContaining("the same list");
+        assertThat(founder.problems()).singleElement().asString().contains("NOT_INITIALIZED");
+      }
+    }
+  }
+
+  @Test
+  void a_node_with_another_kek_never_joins_and_the_first_does_not_start_alone() {
+    try (Nodes nodes = new Nodes(home, 2)) {
+      Node other = nodes.start(1, nodes.builder(1).kek(() -> new InMemoryKek(2)));
+      Node first = nodes.start(0);
+      var unused = inBackground(() -> first.initialize(TIMEOUT));
+
+      assertThatThrownBy(() -> other.initialize(TIMEOUT)).hasMessageStartingWith("KEK_MISMATCH");
+      first.awaitReady(TIMEOUT);
+      assertThatThrownBy(() -> first.initialize(Duration.ZERO))
+          .hasMessageContaining("at least two members");
     }
   }
 

@@ -63,7 +63,7 @@ final class NodeTest {
       nodes.wipe(0);
 
       assertThatThrownBy(() -> nodes.start(0).initialize(Duration.ZERO))
-          .hasMessageContaining("are unreachable and may have one");
+          .hasMessageContaining("is unreachable, and may have a cluster");
       nodes.startAll();
 
       assertHasEntry(nodes, 0, 1, 2);
@@ -110,7 +110,7 @@ final class NodeTest {
       DekId old = join(nodes.database(0).keys().active(Purpose.STORAGE));
       nodes.get(1).backUp(backup);
       assertThatThrownBy(() -> nodes.get(1).backUp(backup)).hasMessageContaining("exists");
-      assertThatThrownBy(() -> nodes.get(0).restore(backup)).hasMessageContaining("have a cluster");
+      assertThatThrownBy(() -> nodes.get(0).restore(backup)).hasMessageContaining("has a cluster");
       nodes.wipe(0);
       nodes.wipe(1);
 

@@ -38,13 +38,14 @@ final class PeerAccessTest {
       nodes.start(0, nodes.builder(0).tls(own.certificate(), own.key(), ca.file()));
       String address = nodes.http(0);
 
-      Deadline.await(() -> member.isUninitialized(address).join());
+      Deadline.await(() -> member.objectionToNewCluster(address, List.of()).join().isEmpty());
       assertThat(
               List.of(
                   new HttpPeers(null),
                   new HttpPeers(Credentials.trusting(ca.file())),
                   new HttpPeers(Credentials.of(foreign).context())))
-          .noneMatch(stranger -> stranger.isUninitialized(address).join());
+          .noneMatch(
+              stranger -> stranger.objectionToNewCluster(address, List.of()).join().isEmpty());
       String cluster = TestStates.CLUSTER.toString();
       assertThatThrownBy(
               member.join(

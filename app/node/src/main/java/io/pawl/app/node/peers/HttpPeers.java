@@ -2,8 +2,10 @@
 package io.pawl.app.node.peers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Throwables;
+import com.google.common.net.HostAndPort;
 import io.pawl.app.protocol.MemberApi;
 import io.pawl.app.protocol.Problem;
 import io.pawl.app.protocol.json.Json;
@@ -99,14 +101,28 @@ public final class HttpPeers implements Peers {
         .thenApply(all -> responses.stream().flatMap(CompletableFuture::join).toList());
   }
 
-  /** Whether a node responds that it belongs to no cluster. Never fails. */
-  public CompletableFuture<Boolean> isUninitialized(String address) {
-    return status(address)
-        .thenApply(status -> false)
-        .exceptionally(
-            failure ->
-                Throwables.getRootCause(failure) instanceof Fault refusal
-                    && refusal.sentinel() == ClusterError.NOT_INITIALIZED);
+  /**
+   * Asks whether these peers may start a cluster. A node agrees only if it has none, and lists the
+   * same ones. Never fails.
+   */
+  public CompletableFuture<Optional<String>> objectionToNewCluster(
+      String address, List<HostAndPort> peers) {
+    String target =
+        peers.stream()
+            .map(peer -> "peer=" + URLEncoder.encode(peer.toString(), UTF_8))
+            .collect(joining("&", "/v1/status?suspended=true&", ""));
+    return send(() -> to(address, target, CLUSTER_TIMEOUT), MemberApi.Member.class)
+        .thenApply(member -> Optional.of(address + " has a cluster."))
+        .exceptionally(failure -> objection(address, Throwables.getRootCause(failure)));
+  }
+
+  private static Optional<String> objection(String address, Throwable failure) {
+    if (!(failure instanceof Fault refusal)) {
+      return Optional.of(address + " is unreachable, and may have a cluster.");
+    }
+    return refusal.sentinel() == ClusterError.NOT_INITIALIZED
+        ? Optional.empty()
+        : Optional.of(address + ": " + refusal.detail());
   }
 
   private CompletableFuture<MemberStatus> status(String address) {

@@ -3,6 +3,7 @@ package io.pawl.app.node.peers;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.collect.Lists;
 import com.google.common.net.HostAndPort;
 import io.pawl.app.node.frontend.Frontend;
 import io.pawl.app.node.frontend.Standby;
@@ -22,6 +23,7 @@ import io.pawl.ports.peers.Promise;
 import io.pawl.ports.support.ResourceStack;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The default frontend, which responds to {@link HttpPeers} and to nobody else. */
 public final class PeerFrontend implements Frontend {
@@ -54,9 +56,7 @@ public final class PeerFrontend implements Frontend {
 
   private Record respond(PeerListener.Request request) {
     return switch (request.route()) {
-      case "GET /v1/status" ->
-          MemberApi.Member.of(
-              serving().map(it -> it.cluster().self().get()).orElseGet(() -> stored().status()));
+      case "GET /v1/status" -> status(request);
       case "GET /v1/members" ->
           MemberApi.MemberList.of(
               serving()
@@ -75,6 +75,16 @@ public final class PeerFrontend implements Frontend {
       case "POST /v1/cluster/promise" -> leave(request);
       default -> throw RequestError.REQUEST_MALFORMED.fault("This address serves only members.");
     };
+  }
+
+  private MemberApi.Member status(PeerListener.Request request) {
+    List<String> own = Lists.transform(node.settings().join(), HostAndPort::toString);
+    checkArgument(
+        Set.copyOf(request.query().getOrDefault("peer", own)).equals(Set.copyOf(own)),
+        "Its peers are %s. Give every node the same list.",
+        own);
+    return MemberApi.Member.of(
+        serving().map(it -> it.cluster().self().get()).orElseGet(() -> stored().status()));
   }
 
   private MemberApi.JoinResponse join(PeerListener.Request request) {
