@@ -240,7 +240,7 @@ final class ServeCommand extends PawlCommand {
     NodeCommands.openLog(isJson());
     Node running = secrets.start(builder.onHalt(NodeCommands::halt));
     NodeCommands.runUntilStopped(
-        running::close,
+        running,
         () ->
             print(
                 messages,

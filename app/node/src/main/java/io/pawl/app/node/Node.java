@@ -15,15 +15,14 @@ import io.pawl.app.protocol.tls.MemberCredentials;
 import io.pawl.app.protocol.tls.TlsFiles;
 import io.pawl.app.replica.clock.TrustedClock;
 import io.pawl.app.replica.database.Database;
+import io.pawl.app.replica.jobs.Failures;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.Catalog;
-import io.pawl.ports.log.LogError;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.support.SystemScheduler;
 import io.pawl.ports.system.Scheduler;
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -32,6 +31,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -192,18 +192,17 @@ public final class Node implements AutoCloseable {
         Files.notExists(file, LinkOption.NOFOLLOW_LINKS), "%s exists. Choose another name.", file);
     checkArgument(
         Files.isDirectory(file.resolveSibling(".")), "Create the directory of %s first.", file);
-    ScheduledBackups.Source source = serving().backupSource();
-    if (source.catchUp().isEmpty()) {
-      throw LogError.NO_LEADER.fault("This member cannot catch up with a quorum.");
-    }
+    ScheduledBackups.Source source = caughtUp().backupSource();
     Path partial = file.resolveSibling(UUID.randomUUID() + ".partial");
-    try (Closeable unused = () -> Files.deleteIfExists(partial)) {
+    try {
       source.write(partial);
       source.verify(partial);
       Files.move(partial, file);
       DurableFile.sync(file.resolveSibling("."));
     } catch (IOException e) {
       throw DiskFaults.unavailable(file, e);
+    } finally {
+      var unused = partial.toFile().delete();
     }
   }
 
@@ -225,6 +224,23 @@ public final class Node implements AutoCloseable {
    */
   public void recover(boolean force) {
     var unused = setup.recover(force, state -> {});
+  }
+
+  /** Waits out an election as a read does. One always follows the second member's join. */
+  private RunningMember caughtUp() {
+    try {
+      return database.read(this::memberOf).join();
+    } catch (CompletionException e) {
+      throw Failures.faultOf(e);
+    }
+  }
+
+  /** Fails if a repair has just replaced the member, because its successor may be behind. */
+  private RunningMember memberOf(Database.View view) {
+    return supervisor
+        .serving()
+        .filter(it -> it.replica().state().equals(view.state()))
+        .orElseThrow(supervisor::refusal);
   }
 
   private RunningMember serving() {

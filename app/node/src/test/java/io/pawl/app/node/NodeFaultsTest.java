@@ -183,6 +183,21 @@ final class NodeFaultsTest {
     }
   }
 
+  @Test
+  void a_backup_waits_for_an_election() {
+    try (Nodes nodes = new Nodes(home, 2)) {
+      nodes.startAll();
+      nodes.stopAll();
+      Node first = nodes.start(0);
+      CompletableFuture<Void> backup = inBackground(() -> first.backUp(home.resolve("backup")));
+
+      nodes.start(1);
+
+      join(backup);
+      assertThat(home.resolve("backup")).isNotEmptyFile();
+    }
+  }
+
   private static CompletableFuture<Void> inBackground(Runnable action) {
     return CompletableFuture.runAsync(action, task -> new Thread(task).start());
   }
