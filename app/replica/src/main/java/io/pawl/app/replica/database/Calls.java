@@ -46,18 +46,14 @@ final class Calls {
     this.scheduler = scheduler;
   }
 
-  /** Runs a call whose attempts are short, and gives up on one that is stuck. */
+  /** Runs a call whose attempts are short. */
   <T> CompletableFuture<T> run(Body<T> body) {
-    Call<T> call = new Call<>(Set.of(), body);
-    CompletableFuture<Void> timer = scheduler.after(TIMEOUT.multipliedBy(2));
-    var unused = timer.thenRun(call::failIfStuck);
-    var unusedRelease = call.outcome.whenComplete((value, failure) -> timer.complete(null));
-    return start(call);
+    return start(new Call<>(Set.of(), Duration.ofMinutes(1), body));
   }
 
   /** Runs a call whose attempts may take long, and also retries after these refusals. */
   <T> CompletableFuture<T> runLong(Set<Sentinel> transients, Body<T> body) {
-    return start(new Call<>(transients, body));
+    return start(new Call<>(transients, Duration.ofHours(1), body));
   }
 
   private <T> CompletableFuture<T> start(Call<T> call) {
@@ -74,6 +70,7 @@ final class Calls {
   /** The attempts at one call, which follow each other. */
   final class Call<T> implements Proposer {
     private final Set<Sentinel> transients;
+    private final Duration stuckAfter;
     private final Body<T> body;
     private final CompletableFuture<T> outcome = new CompletableFuture<>();
     private volatile long startNanos = scheduler.nanos();
@@ -87,7 +84,8 @@ final class Calls {
     /** The member of the current attempt. A repair may replace it before the next. */
     private volatile Optional<Replica> member = Optional.empty();
 
-    Call(Set<Sentinel> transients, Body<T> body) {
+    Call(Set<Sentinel> transients, Duration stuckAfter, Body<T> body) {
+      this.stuckAfter = stuckAfter;
       this.transients = transients;
       this.body = body;
     }
@@ -98,7 +96,11 @@ final class Calls {
               .thenRun(() -> member = Optional.of(serving.get()))
               .thenCompose(found -> member.orElseThrow().catchUp())
               .thenComposeAsync(current -> body.run(member.orElseThrow(), this), this::execute);
-      var unused = resume(attempt).whenComplete(this::finish);
+      CompletableFuture<Void> timer = scheduler.after(stuckAfter);
+      CompletableFuture<T> ended = resume(attempt);
+      var unusedAlarm = timer.thenRun(() -> failUnlessDone(ended));
+      var unused =
+          ended.whenComplete((value, failure) -> timer.complete(null)).whenComplete(this::finish);
     }
 
     private void finish(T value, @Nullable Throwable thrown) {
@@ -123,8 +125,8 @@ final class Calls {
       };
     }
 
-    private void failIfStuck() {
-      if (!outcome.isDone()) {
+    private void failUnlessDone(CompletableFuture<T> attempt) {
+      if (!attempt.isDone()) {
         fail(
             LogError.OVERLOADED.fault(
                 "The call is stuck. Check the disk and the KEK, and that no callback blocks."));

@@ -41,8 +41,8 @@ import java.util.function.Supplier;
  * IllegalArgumentException}.
  *
  * <p>No method blocks, so the same calls run in a single-threaded simulation. The functions that
- * they take may run more than once. Neither those nor the callbacks of the futures may wait for
- * another call.
+ * they take may run more than once. Neither those nor the callbacks of the futures may block: use
+ * the asynchronous methods of a future for that.
  */
 public final class Database {
   private final Calls calls;
