@@ -42,7 +42,8 @@ record Bootstrapper(NodeResources node, Supervisor supervisor, Initializer setup
           supervisor.serving().filter(it -> it.log().members().size() > 1).isEmpty()
               && !node.settings().otherNodes().isEmpty();
       return isAlone
-          ? Optional.of("Waiting for a cluster of at least two members.")
+          ? Optional.of(
+              "Waiting for a cluster of at least two members. Start a peer, or list only this node.")
           : Optional.empty();
     }
     Optional<String> obstacle = obstacle();

@@ -207,7 +207,7 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Starts a cluster from a backup, without the tables of credentials. Call this in place of {@link
+   * Starts a cluster from a backup, without the tables of credentials. Call this before {@link
    * #initialize} on the peer whose address sorts first, once all peers are running with empty data
    * directories. The others then join.
    */

@@ -144,17 +144,6 @@ final class NodeFaultsTest {
   }
 
   @Test
-  void a_node_that_the_members_do_not_list_is_not_admitted() {
-    try (Nodes nodes = new Nodes(home, 3)) {
-      nodes.start(1, nodes.builder(1).peers(nodes.http(0), nodes.http(1)));
-      nodes.start(0, nodes.builder(0).peers(nodes.http(0), nodes.http(1))).initialize(TIMEOUT);
-
-      assertThatThrownBy(() -> nodes.start(2).initialize(TIMEOUT))
-          .hasMessageContaining("does not list " + nodes.http(2));
-    }
-  }
-
-  @Test
   void nodes_that_list_different_peers_start_no_cluster() {
     try (Nodes nodes = new Nodes(home, 3)) {
       nodes.start(2);

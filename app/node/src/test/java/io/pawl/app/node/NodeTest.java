@@ -17,6 +17,7 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.kek.KekReplacement;
 import io.pawl.ports.log.LogError;
+import io.pawl.ports.testkit.Deadline;
 import io.pawl.ports.testkit.InMemoryKek;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -71,14 +72,18 @@ final class NodeTest {
   }
 
   @Test
-  void a_node_that_lists_no_other_peer_admits_no_member() {
+  void a_node_joins_only_once_the_members_list_it() {
     try (Nodes nodes = new Nodes(home, 2)) {
       nodes.start(0, nodes.builder(0).peers(nodes.http(0))).initialize(TIMEOUT);
+      Node joiner = nodes.start(1);
+      Deadline.await(
+          () ->
+              joiner.problems().toString().contains("Restart it with the addresses of all nodes"));
+      assertThat(join(nodes.database(0).members())).hasSize(1);
 
-      assertThatThrownBy(() -> nodes.start(1).initialize(TIMEOUT))
-          .hasMessageContaining("Restart it with the addresses of all nodes");
-      assertThatThrownBy(() -> join(Ledger.get(nodes.database(1), "key")))
-          .hasMessageContaining("Restart it with the addresses of all nodes");
+      nodes.start(0).initialize(TIMEOUT);
+
+      assertThat(join(joiner.database().members())).hasSize(2);
     }
   }
 
@@ -177,6 +182,8 @@ final class NodeTest {
       join(database.removeMember(id));
 
       assertThat(join(halted).sentinel()).isEqualTo(LogError.MEMBER_REMOVED);
+      assertThatThrownBy(() -> join(Ledger.get(nodes.database(1), "key")))
+          .hasMessageContaining("MEMBER_REMOVED");
       assertHasEntry(nodes, 0);
     }
   }

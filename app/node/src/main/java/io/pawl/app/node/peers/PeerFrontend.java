@@ -91,16 +91,16 @@ public final class PeerFrontend implements Frontend {
     MemberApi.JoinRequest body = request.json(MemberApi.JoinRequest.class);
     Member joiner = new Member(body.id(), body.listen(), body.address());
     request.requireFrom(joiner.name());
-    if (!body.member()
-        && !node.settings().join().contains(HostAndPort.fromString(body.address()))) {
-      // After losing its data, this node would not ask the joiner before starting a second cluster.
-      throw RequestError.NOT_PERMITTED.fault(
-          "%s does not list %s as a peer. Restart it with the addresses of all nodes.",
-          node.settings().name().value(), body.address());
-    }
+    Replica member = member();
+    // After losing its data, this node would not ask the joiner before starting a second cluster.
+    checkArgument(
+        body.member() || node.settings().join().contains(HostAndPort.fromString(body.address())),
+        "%s does not list %s as a peer. Restart it with the addresses of all nodes.",
+        node.settings().name().value(),
+        body.address());
     ClusterVersion supported = new ClusterVersion(body.supportedVersion());
     return new MemberApi.JoinResponse(
-        member().cluster().join(joiner, body.cluster(), supported, body.member()).join());
+        member.cluster().join(joiner, body.cluster(), supported, body.member()).join());
   }
 
   private static MemberApi.Needed isNeeded(Replica member, PeerListener.Request request) {
