@@ -13,7 +13,6 @@ import io.pawl.app.server.metrics.PrometheusMetrics;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.kek.KekError;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,11 +20,8 @@ import org.jspecify.annotations.Nullable;
  * The secret store, as an application on a {@link Node}.
  *
  * @param auditLog null to disable auditing
- * @param shutdownDelay how long a node that is stopping keeps accepting connections, so that load
- *     balancers can notice its readiness probe
  */
-public record SecretStore(
-    KekSource kek, Security security, @Nullable AuditDestination auditLog, Duration shutdownDelay) {
+public record SecretStore(KekSource kek, Security security, @Nullable AuditDestination auditLog) {
   /** Completes a builder from {@link Release#node}, and starts the node. */
   public Node start(NodeBuilder node) {
     PrometheusMetrics metrics = new PrometheusMetrics();

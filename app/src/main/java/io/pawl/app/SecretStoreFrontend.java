@@ -4,7 +4,6 @@ package io.pawl.app;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Suppliers;
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.app.console.ConsoleFiles;
 import io.pawl.app.node.frontend.Frontend;
 import io.pawl.app.node.monitor.Readiness;
@@ -178,7 +177,6 @@ final class SecretStoreFrontend implements Frontend {
   @Override
   public void drain() {
     http.ifPresent(HttpServer::disableKeepAlive);
-    Uninterruptibles.sleepUninterruptibly(settings.shutdownDelay());
   }
 
   @Override

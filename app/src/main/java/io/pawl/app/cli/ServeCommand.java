@@ -240,7 +240,7 @@ final class ServeCommand extends PawlCommand {
     NodeCommands.openLog(isJson());
     Node running = secrets.start(builder.onHalt(NodeCommands::halt));
     NodeCommands.runUntilStopped(
-        running,
+        () -> running.stop(shutdownDelay),
         () ->
             print(
                 messages,
@@ -279,8 +279,9 @@ final class ServeCommand extends PawlCommand {
             operators,
             insecure,
             plainHttp == null ? null : Address.resolve(plainHttp)),
-        auditLog == null ? null : new AuditDestination(auditLog, Optional.ofNullable(auditLogSize)),
-        shutdownDelay);
+        auditLog == null
+            ? null
+            : new AuditDestination(auditLog, Optional.ofNullable(auditLogSize)));
   }
 
   private @Nullable BackupSchedule backups() {

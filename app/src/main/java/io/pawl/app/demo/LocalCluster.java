@@ -133,8 +133,7 @@ public final class LocalCluster implements AutoCloseable {
             .peers(first.toString())
             .onHalt(halt);
     SecretStore secrets =
-        new SecretStore(
-            new KekSource.InFile(kek()), Security.LOCAL, /* auditLog= */ null, Duration.ZERO);
+        new SecretStore(new KekSource.InFile(kek()), Security.LOCAL, /* auditLog= */ null);
     running.put(name, secrets.start(node));
   }
 

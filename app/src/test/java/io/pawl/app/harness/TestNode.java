@@ -217,8 +217,7 @@ public final class TestNode implements AutoCloseable {
         new SecretStore(
                 kekSource == null ? kekFiles() : kekSource,
                 security,
-                auditLog == null ? null : new AuditDestination(auditLog, auditLogSize),
-                shutdownDelay)
+                auditLog == null ? null : new AuditDestination(auditLog, auditLogSize))
             .start(node);
   }
 
@@ -363,7 +362,7 @@ public final class TestNode implements AutoCloseable {
   /** Stops the node gracefully, as {@code SIGTERM} does, and asserts that it had not halted. */
   public void stop() {
     if (running != null) {
-      running.close();
+      running.stop(shutdownDelay);
       running = null;
     } else if (process != null) {
       process.destroy();

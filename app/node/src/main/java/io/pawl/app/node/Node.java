@@ -3,6 +3,7 @@ package io.pawl.app.node;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.app.node.backup.ScheduledBackups;
 import io.pawl.app.node.directory.DataDirectory;
 import io.pawl.app.node.directory.DiskFaults;
@@ -69,6 +70,7 @@ public final class Node implements AutoCloseable {
   private final Bootstrapper bootstrapper;
   private final Database database;
   private volatile Optional<String> shutdownNotice = Optional.empty();
+  private volatile Duration shutdownDelay = Duration.ZERO;
 
   /** Starts to configure a node. All nodes of one release must have the same catalog. */
   public static NodeBuilder builder(Catalog catalog) {
@@ -253,6 +255,7 @@ public final class Node implements AutoCloseable {
     shutdownNotice = Optional.of("This member is shutting down.");
     supervisor.runningMember().ifPresent(RunningMember::transferLeadership);
     frontend.drain();
+    Uninterruptibles.sleepUninterruptibly(shutdownDelay);
   }
 
   private void halt(Fault reason, Consumer<Fault> onHalt) {
@@ -261,6 +264,12 @@ public final class Node implements AutoCloseable {
     } finally {
       close();
     }
+  }
+
+  /** Like {@link #close}, but first keeps serving while unready, so that load balancers notice. */
+  public void stop(Duration delay) {
+    shutdownDelay = delay;
+    close();
   }
 
   /** Transfers leadership, and stops the node. It remains a member of its cluster. */

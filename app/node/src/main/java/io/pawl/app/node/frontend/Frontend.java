@@ -78,7 +78,7 @@ public interface Frontend extends AutoCloseable {
 
   default void onDecryptionFailure() {}
 
-  /** Steers clients away from a node that is about to stop. May block. */
+  /** Steers clients away from a node that is about to stop. */
   default void drain() {}
 
   @Override
