@@ -184,4 +184,9 @@ final class TestReplica implements SystemUnderTest {
       throw new UncheckedIOException(e);
     }
   }
+
+  @Override
+  public int minimumRestoredVersion() {
+    return 3;
+  }
 }

@@ -268,7 +268,9 @@ final class Model {
     }
   }
 
-  void restoreFromBackup(KeyChange.Bootstrap newKeys, ClusterId origin, boolean keepTokens) {
+  void restoreFromBackup(
+      KeyChange.Bootstrap newKeys, ClusterId origin, boolean keepTokens, int minimumVersion) {
+    clusterVersion = Math.max(clusterVersion, minimumVersion);
     revision += REVISIONS_SKIPPED_BY_RESTORE;
     keys.inherit(newKeys, origin, revision);
     values.clearEvents();

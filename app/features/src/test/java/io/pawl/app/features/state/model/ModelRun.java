@@ -151,7 +151,11 @@ public final class ModelRun<S extends SystemUnderTest> {
     restored = true;
     append(Proposals.transitUse());
     KeyChange.Bootstrap keys = KeyCommands.validBootstrap(model);
-    model.restoreFromBackup(keys, system.restoreFromBackup(keys, keepTokens), keepTokens);
+    model.restoreFromBackup(
+        keys,
+        system.restoreFromBackup(keys, keepTokens),
+        keepTokens,
+        system.minimumRestoredVersion());
     verifyState();
     append(Proposals.transitUse());
   }
