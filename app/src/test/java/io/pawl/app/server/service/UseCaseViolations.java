@@ -4,8 +4,10 @@ package io.pawl.app.server.service;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import io.pawl.app.replica.Replica;
+import io.pawl.app.replica.jobs.Job;
 import io.pawl.app.server.audit.AuditLog;
 import io.pawl.app.server.audit.AuditRecord;
+import io.pawl.app.server.spi.Host;
 import io.pawl.app.server.state.policy.Acl;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
@@ -15,6 +17,7 @@ import io.pawl.ports.system.Scheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.function.Function;
 import org.bouncycastle.asn1.x500.X500Name;
 
@@ -56,5 +59,9 @@ public final class UseCaseViolations {
 
   static Function<Proposal, ?> leaksTheLog(Replica replica) {
     return replica.log()::propose;
+  }
+
+  static void proposesThroughAJob(Host host, Job job) {
+    host.onLeader(Duration.ZERO, job);
   }
 }
