@@ -72,6 +72,10 @@
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
+      <artifactId>pawl-protocol</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
       <artifactId>pawl-replica</artifactId>
     </dependency>
     <dependency>
@@ -173,7 +177,10 @@
   </build>
 
   <profiles>
-    <!-- A build without test sources has no test jars, so it must not resolve these dependencies. -->
+    <!--
+      A build without test sources has no test jars, so it must not resolve these dependencies. Also
+      list the module of each test jar above, or the order of the SBOM would depend on this profile.
+    -->
     <profile>
       <id>test-dependencies</id>
       <activation>
