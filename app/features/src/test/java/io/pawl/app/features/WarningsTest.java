@@ -58,6 +58,18 @@ final class WarningsTest {
     }
   }
 
+  @Test
+  void a_member_that_lags_does_not_take_a_new_policy_for_unknown() {
+    for (String policy : List.of("first", "second", "third")) {
+      api.pauseFollowers(Duration.ofMillis(500));
+      api.putPolicy(policy, Rule.of("billing", Capability.READ));
+
+      assertThat(operator.post(CREATE, "policies", policy).expect(200).body())
+          .doesNotContain("does not exist");
+      api.advance(Duration.ofSeconds(1));
+    }
+  }
+
   @ParameterizedTest
   @CsvSource({
     "ttl, 0, TTL, 768h",

@@ -135,6 +135,8 @@ public record TokenService(Entropy entropy) {
               return issue(secret, spec, parent, context)
                   .thenApply(issued -> issued.with(warnings));
             })
+        // Otherwise, a member that lags would warn that a new policy does not exist.
+        .afterBarrier()
         .withResources(accessor);
   }
 
