@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.node.monitor;
+package io.pawl.app.replica.cluster;
 
 import io.pawl.app.replica.clock.ClockComparison;
 import io.pawl.app.replica.clock.TrustedClock;
-import io.pawl.app.replica.cluster.ClusterView;
 import io.pawl.app.replica.jobs.SingleFlight;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.MemberStatus;
