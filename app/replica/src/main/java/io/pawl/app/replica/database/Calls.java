@@ -19,10 +19,12 @@ import io.pawl.domain.machine.State;
 import io.pawl.ports.log.LogError;
 import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +35,10 @@ final class Calls {
 
   private final Supplier<Replica> serving;
   private final Scheduler scheduler;
-  private final Set<Call<?>> running = ConcurrentHashMap.newKeySet();
+
+  /** In the order of their start, so that a simulation aborts them in the same order every time. */
+  private final Set<Call<?>> running = Collections.synchronizedSet(new LinkedHashSet<>());
+
   private volatile Optional<Fault> abortReason = Optional.empty();
 
   /** One attempt at a call. It starts on a thread that may block. */
@@ -64,7 +69,7 @@ final class Calls {
 
   void abort(Fault reason) {
     abortReason = Optional.of(reason);
-    running.forEach(call -> call.fail(reason));
+    List.copyOf(running).forEach(call -> call.fail(reason));
   }
 
   /** The attempts at one call, which follow each other. */
