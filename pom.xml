@@ -27,6 +27,7 @@
     <module>adapters-ratis</module>
     <module>app/protocol</module>
     <module>app/replica</module>
+    <module>app/simulation</module>
     <module>app/kek</module>
     <module>app/node</module>
     <module>app/api</module>
@@ -298,6 +299,11 @@
       <dependency>
         <groupId>io.pawl</groupId>
         <artifactId>pawl-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pawl</groupId>
+        <artifactId>pawl-simulation</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -41,7 +41,7 @@
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
-      <artifactId>pawl-testkit</artifactId>
+      <artifactId>pawl-simulation</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

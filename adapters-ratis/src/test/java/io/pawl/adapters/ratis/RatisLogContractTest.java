@@ -1,9 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import io.pawl.adapters.ratis.disk.StoredLog;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.testkit.Deadline;
+import io.pawl.ports.testkit.FakeLogCipher;
+import io.pawl.ports.testkit.LogFixture;
 import io.pawl.ports.testkit.ReplicatedLogContract;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -16,11 +25,11 @@ final class RatisLogContractTest extends ReplicatedLogContract {
   @TempDir Path home;
 
   @Override
-  protected Cluster startCluster() {
-    return new RatisCluster(TestCluster.started(home, NAMES.size()));
+  protected LogFixture startCluster() {
+    return new RatisCluster(TestCluster.started(home, LogFixture.NAMES.size()));
   }
 
-  private record RatisCluster(TestCluster members) implements Cluster {
+  private record RatisCluster(TestCluster members) implements LogFixture {
     @Override
     public RunningLog log(String name) {
       return members.log(name);
@@ -29,6 +38,25 @@ final class RatisLogContractTest extends ReplicatedLogContract {
     @Override
     public List<Long> applied(String name) {
       return members.applier(name).proposals();
+    }
+
+    @Override
+    public FakeLogCipher cipher(String name) {
+      return members.cipher(name);
+    }
+
+    @Override
+    public Bytes storedEntries(String name) {
+      Path segments = members.stored(name).directory().resolve(StoredLog.SEGMENT_DIRECTORY);
+      ByteWriter all = new ByteWriter();
+      try (DirectoryStream<Path> files = Files.newDirectoryStream(segments)) {
+        for (Path file : files) {
+          all.bytes(Bytes.wrap(Files.readAllBytes(file)));
+        }
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      return all.toBytes();
     }
 
     @Override
@@ -49,6 +77,11 @@ final class RatisLogContractTest extends ReplicatedLogContract {
     @Override
     public void restart(String name) {
       members.start(name);
+    }
+
+    @Override
+    public void rebuild(String name) {
+      members.start(name, new MemoryApplier());
     }
 
     @Override

@@ -15,12 +15,8 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
-import io.pawl.domain.log.StoredResult;
-import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.registry.Register;
-import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
@@ -182,30 +178,6 @@ final class RatisLogTest {
   }
 
   @Test
-  void a_proposal_that_no_member_could_decode_is_refused() {
-    Command undecodable =
-        new Command() {
-          @Override
-          public StoredResult decide(Transaction tx) {
-            return tx.done();
-          }
-
-          @Override
-          public void writeTo(ByteWriter out) {
-            out.u8(0xff);
-          }
-        };
-    try (TestCluster cluster = TestCluster.started(directory, 1)) {
-      Result result =
-          cluster.log("n1").propose(new Proposal(new RequestId(0, 0, 1), undecodable)).join();
-
-      assertThat(result).isInstanceOf(Result.Refused.class);
-      cluster.append(2);
-      assertThat(cluster.halts()).isEmpty();
-    }
-  }
-
-  @Test
   void a_snapshot_is_taken_after_the_configured_number_of_entries() {
     try (TestCluster cluster = TestCluster.started(directory, 1)) {
       cluster.awaitLeader();
@@ -263,7 +235,7 @@ final class RatisLogTest {
     try (TestCluster cluster = TestCluster.started(directory, 1)) {
       RatisLog log = cluster.log(cluster.awaitLeader());
       Result full = new Result.Refused(StoreError.DISK_SPACE_LOW, "");
-      cluster.cipher("n1").canSeal = false;
+      cluster.cipher("n1").setCanSeal(false);
 
       assertThat(log.propose(TestCluster.proposal(1)).join())
           .isInstanceOfSatisfying(
@@ -282,7 +254,7 @@ final class RatisLogTest {
     try (TestCluster cluster = TestCluster.started(directory, 3)) {
       String leader = cluster.awaitLeader();
       RatisLog log = cluster.log(leader);
-      cluster.cipher(leader).canSeal = false;
+      cluster.cipher(leader).setCanSeal(false);
 
       await(() -> log.propose(TestCluster.proposal(1)).join() instanceof Result.Done);
     }

@@ -158,7 +158,7 @@ final class SlowElectionTest {
         SlowSyncs syncs = new SlowSyncs(SYNC.multipliedBy(2))) {
       String name = cluster.awaitLeader();
       RatisLog leader = cluster.log(name);
-      cluster.cipher(name).canSeal = false;
+      cluster.cipher(name).setCanSeal(false);
       syncs.add(cluster.member(cluster.awaitFollowers().get(0)));
       for (int number = 1; number <= 5; number++) {
         assertThat(leader.propose(TestCluster.proposal(0)).join())

@@ -31,6 +31,7 @@ import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.mount.MountTable;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.RequestId;
+import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.Bytes;
@@ -43,6 +44,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** A new one-member cluster in memory, with both APIs, two tokens, two values and a transit key. */
@@ -74,7 +76,7 @@ final class FuzzedMember {
             FEATURES,
             SELF,
             new InMemoryStore(),
-            it -> cluster.start(SELF, it),
+            it -> cluster.start(SELF, it.applier(), it.cipher(), it.notReadyReason()),
             time,
             new FixedEntropy());
     log = (InMemoryLog) member.replica.log();
@@ -92,7 +94,13 @@ final class FuzzedMember {
     run(
         new TransitKeyService(member.server.require(TransitCipher.class))
             .create(new TransitKeyPath(transit, "k"), 0));
-    log.setObserver((proposal, result) -> proposals.add(proposal));
+    log.setObserver(
+        new InMemoryLog.Observer() {
+          @Override
+          public void proposed(Proposal proposal, CompletableFuture<Result> result) {
+            proposals.add(proposal);
+          }
+        });
 
     router =
         new Router(

@@ -23,6 +23,7 @@ import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
+import io.pawl.ports.testkit.LossyStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -12,6 +12,8 @@ import java.util.concurrent.CompletableFuture;
  * relays it to the leader. Futures complete on the log's own threads, so callbacks must not block.
  */
 public interface ReplicatedLog {
+  /** A proposal with a longer encoding is refused with {@code LOG_ENTRY_TOO_LARGE}. */
+  int MAX_PROPOSAL_BYTES = (4 << 20) - (1 << 10);
 
   /**
    * Makes one attempt to append a proposal. The future completes within a few seconds, and never
@@ -25,8 +27,9 @@ public interface ReplicatedLog {
    * appended and never will be. After {@link Result.Unknown}, it may still take effect, even much
    * later. In all three cases, the caller may retry with the same id.
    *
-   * <p>An {@link io.pawl.domain.machine.Command.Upgrade} is refused with {@code MEMBERS_CHANGING}
-   * unless it names exactly the members, and no node is being added.
+   * <p>A proposal that the catalog does not decode is refused. An {@link
+   * io.pawl.domain.machine.Command.Upgrade} is refused with {@code MEMBERS_CHANGING} unless it
+   * names exactly the members, and no node is being added.
    */
   CompletableFuture<Result> propose(Proposal proposal);
 

@@ -8,6 +8,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.ReplicatedLog;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -37,9 +38,6 @@ final class ProposalBatcher {
 
   /** The weight limit of a batch. A heavier proposal is sent on its own. */
   private static final int MAX_BATCH_WEIGHT = 1 << 20;
-
-  /** Room for the envelope, and for the framing that Ratis adds to an entry. */
-  private static final int MAX_ENTRY_OVERHEAD = 1 << 10;
 
   /**
    * Limits the queue to a fraction of the heap. Appending holds about four copies of a proposal.
@@ -86,7 +84,7 @@ final class ProposalBatcher {
   CompletableFuture<Result> add(Proposal proposal) {
     ByteString bytes =
         UnsafeByteOperations.unsafeWrap(Proposal.encode(List.of(proposal)).toArray());
-    if (bytes.size() > MessageLimits.MAX_ENTRY_BYTES - MAX_ENTRY_OVERHEAD) {
+    if (bytes.size() > ReplicatedLog.MAX_PROPOSAL_BYTES) {
       return refused(
           LogError.LOG_ENTRY_TOO_LARGE, "The proposal is %s bytes long.".formatted(bytes.size()));
     }

@@ -46,7 +46,8 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two replicas that never maintain their keys, so each call must unwrap and register for itself.
+ * Two replicas that never maintain their storage keys, so each call must unwrap and register for
+ * itself.
  */
 final class ReplicaTest {
   private static final Catalog CATALOG = new Catalog(List.of(new RegistrySlice()));
@@ -120,7 +121,8 @@ final class ReplicaTest {
 
   private void bootstrap() {
     time.await(time.after(Duration.ofSeconds(1))); // For the election.
-    commit(first.generator().bootstrap(first.state()));
+    commit(first.raftCipher().bootstrap().orElseThrow());
+    first.adoptLatestKeys().join(); // The leader must be able to encrypt entries.
   }
 
   private void commit(Command command) {
@@ -148,7 +150,10 @@ final class ReplicaTest {
     return Replica.open(
         settings,
         new InMemoryStore(),
-        context -> synchronous(cluster.start(member, context.applier())));
+        context ->
+            synchronous(
+                cluster.start(
+                    member, context.applier(), context.cipher(), context.notReadyReason())));
   }
 
   /** Advances the virtual time until each call has completed, which a blocked caller cannot do. */

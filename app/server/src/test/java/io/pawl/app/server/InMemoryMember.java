@@ -31,11 +31,9 @@ import io.pawl.app.server.state.token.Token;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.Result;
-import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.row.OrderedBytes;
-import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.peers.DiskSpace;
@@ -76,33 +74,48 @@ public final class InMemoryMember {
   public RowCount rows = RowCount.of(0, Integer.MAX_VALUE, 0);
   private final StoreApplier applier;
 
+  /** Opens a replica, whose peers are unreachable. The member {@code n1} bootstraps its cluster. */
   public InMemoryMember(
       List<Feature> features,
       Member self,
       WriterRegistryStore store,
-      Function<Applier, RunningLog> startLog,
+      Function<Replica.LogContext, RunningLog> startLog,
       Scheduler scheduler,
       Entropy entropy) {
-    Catalog catalog = Server.catalogOf(features);
-    TrustedClock clock = new TrustedClock(scheduler);
-    clock.observe(new ClockComparison(List.of(), 0), scheduler.millis());
-    Replica.Settings settings =
-        new Replica.Settings(
-            catalog,
-            CLUSTER,
-            self.name(),
-            false,
-            new Replica.Ports(new InMemoryKek(1), unreachablePeers(), entropy, scheduler, clock),
-            0,
-            version -> {},
-            () -> status(self),
-            () -> {});
-    replica = Replica.open(settings, store, context -> startLog.apply(context.applier()));
+    this(
+        features,
+        member -> {
+          TrustedClock clock = new TrustedClock(scheduler);
+          clock.observe(new ClockComparison(List.of(), 0), scheduler.millis());
+          Replica.Settings settings =
+              new Replica.Settings(
+                  Server.catalogOf(features),
+                  CLUSTER,
+                  self.name(),
+                  self.node().equals("n1"),
+                  new Replica.Ports(
+                      new InMemoryKek(1), unreachablePeers(), entropy, scheduler, clock),
+                  0,
+                  version -> {},
+                  () -> member.status(self),
+                  () -> {});
+          return Replica.open(settings, store, startLog);
+        });
+  }
+
+  /** Attaches a server to a running replica. */
+  public InMemoryMember(List<Feature> features, Replica replica) {
+    this(features, member -> replica);
+  }
+
+  private InMemoryMember(List<Feature> features, Function<InMemoryMember, Replica> open) {
+    replica = open.apply(this);
     applier = replica.applier();
+    Scheduler scheduler = replica.ports().scheduler();
     Environment node =
         new Environment(
             Optional.empty(),
-            catalog.state(OrderedBytes.EMPTY),
+            replica.catalog().state(OrderedBytes.EMPTY),
             new Authenticator(true, Set.of("ops")),
             record -> {
               auditLog.add(record);
@@ -111,8 +124,8 @@ public final class InMemoryMember {
             },
             new NoMetrics(),
             scheduler,
-            clock,
-            entropy);
+            replica.ports().clock(),
+            replica.ports().entropy());
     Server.Platform platform =
         new Server.Platform(
             new Readiness(replica, Optional::empty, Optional::empty),
@@ -182,9 +195,12 @@ public final class InMemoryMember {
         .propose(new Proposal(environment.entropy().requestId(applier.revision()), firstKeys()));
   }
 
-  /** Generates the first keys of a new or restored cluster. */
+  /** The keys that the log depends on, or else new ones for a new or restored cluster. */
   public KeyChange.Bootstrap firstKeys() {
-    return replica.generator().bootstrap(applier.readableState());
+    return replica
+        .raftCipher()
+        .bootstrap()
+        .orElseGet(() -> replica.generator().bootstrap(applier.readableState()));
   }
 
   /** Returns a lease on an unlimited budget. */

@@ -28,7 +28,9 @@ public final class ScriptedFollower extends ScriptedLog {
 
   public ScriptedFollower(List<Feature> features) {
     super(Server.catalogOf(features));
-    member = new InMemoryMember(features, SELF, store, this::deliverTo, time, new SystemEntropy());
+    member =
+        new InMemoryMember(
+            features, SELF, store, log -> deliverTo(log.applier()), time, new SystemEntropy());
     await(member.bootstrap()).orThrow();
   }
 

@@ -1,29 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.testkit;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import com.google.common.collect.Lists;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.log.Applier;
+import io.pawl.ports.log.LogCipher;
 import io.pawl.ports.log.LogError;
 import io.pawl.ports.log.Member;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
- * The consensus behind a group of {@link InMemoryLog}s. It models what Raft guarantees, not how:
- * there is one committed log, and at most one leader, which needs a running majority.
+ * The consensus behind a group of {@link InMemoryLog}s. Each member stores its own entries, and one
+ * is committed once a majority has it. Elections are not modeled: any member that has every
+ * committed entry may become the leader, as long as a majority is connected.
  *
  * <p>All delays and choices come from the random generator, so a seed determines the whole run.
  */
@@ -34,19 +37,14 @@ public final class InMemoryCluster {
   private final VirtualTime time;
   private final RandomGenerator random;
   private final List<Member> members;
+  private final Map<Member, InMemoryLogDisk> disks = new HashMap<>();
   private final List<InMemoryLog> running = new ArrayList<>();
-  private final List<Entry> committed = new ArrayList<>();
-  private final List<Appended> uncommitted = new ArrayList<>();
-
-  private Optional<InMemoryLog> leader = Optional.empty();
+  private Optional<InMemoryLeader> leader = Optional.empty();
+  private LogPosition committed = new LogPosition(0, 0);
   private ClusterVersion version = ClusterVersion.INITIAL;
   private long term;
 
-  /** A proposal in the log. The leader that appended it completes the result on applying it. */
-  record Appended(Proposal proposal, InMemoryLog leader, CompletableFuture<Result> result) {}
-
-  record Entry(LogPosition position, List<Appended> batch) {}
-
+  /** Creates a cluster whose first member bootstraps it, and so leads the first term. */
   public InMemoryCluster(VirtualTime time, RandomGenerator random, List<Member> members) {
     this.time = time;
     this.random = random;
@@ -54,82 +52,98 @@ public final class InMemoryCluster {
   }
 
   /**
-   * Starts a process of a member, which applies the log from the applier's position on. Starting a
-   * member that is already running creates a clone: both processes work, and share one vote.
+   * Authenticates a member's log, and starts a process that applies it from the applier's position
+   * on. Starting a member that is already running creates a clone: both processes work, and share
+   * one log and one vote.
+   *
+   * @param notReadyReason why the process must not be elected at the moment
+   * @throws Fault {@code LOG_ENTRY_ALTERED} if the cipher rejects a stored entry
    */
-  public InMemoryLog start(Member member, Applier applier) {
-    InMemoryLog log = new InMemoryLog(this, member, applier);
+  public InMemoryLog start(
+      Member member, Applier applier, LogCipher cipher, Supplier<Optional<String>> notReadyReason) {
+    InMemoryLog log = new InMemoryLog(this, member, applier, cipher, notReadyReason);
     running.add(log);
-    log.scheduleApply();
-    scheduleElection();
+    reconnect();
     return log;
   }
 
-  /** Ends the current term. Any running member may win the next election. */
+  /** Ends the current term. Its leader may win the next election. */
   public void deposeLeader() {
-    leader = Optional.empty();
-    scheduleElection();
-  }
-
-  private void scheduleElection() {
-    within(MAX_ELECTION_TIME, this::elect);
+    if (leader.isPresent()) {
+      leader = Optional.empty();
+      within(MAX_ELECTION_TIME, this::elect);
+    }
   }
 
   private void elect() {
-    if (leader.isPresent() || !hasQuorum()) {
-      return;
+    if (leader.isEmpty() && isMajority(log -> true)) {
+      List<InMemoryLog> candidates = connected().filter(this::canLead).toList();
+      if (candidates.isEmpty()) {
+        within(MAX_ELECTION_TIME, this::elect);
+      } else {
+        inaugurate(candidates.get(random.nextInt(candidates.size())));
+      }
     }
-    List<InMemoryLog> candidates = running.stream().filter(this::isMember).toList();
-    InMemoryLog winner = candidates.get(random.nextInt(candidates.size()));
-    leader = Optional.of(winner);
-    term++;
-    // The winner has received some prefix of what its predecessor appended. The rest is lost.
-    uncommitted.subList(random.nextInt(uncommitted.size() + 1), uncommitted.size()).clear();
-    commit();
+  }
+
+  private boolean canLead(InMemoryLog log) {
+    boolean bootstraps = log.disk().last().index() == 0 && log.self().equals(members.get(0));
+    return log.disk().contains(committed) && (bootstraps || log.isElectable());
+  }
+
+  private void inaugurate(InMemoryLog winner) {
+    leader = Optional.of(winner.lead(++term));
+    replicate();
   }
 
   void transferLeadership(Set<String> candidates) {
-    running.stream()
-        .filter(log -> isMember(log) && candidates.contains(log.self().id()))
+    connected()
+        .filter(log -> candidates.contains(log.self().id()) && canLead(log))
         .findFirst()
-        .ifPresent(
-            successor -> {
-              commit();
-              leader = Optional.of(successor);
-              term++;
-            });
+        .ifPresent(this::inaugurate);
   }
 
-  private boolean hasQuorum() {
-    long votes =
-        running.stream().map(InMemoryLog::self).distinct().filter(members::contains).count();
-    return 2 * votes > members.size();
+  /** Sends the leader's entries to each member, after a delay of its own. */
+  void replicate() {
+    for (InMemoryLog follower : running) {
+      within(MAX_REPLICATION_TIME, () -> leader.ifPresent(it -> replicate(it, follower)));
+    }
+  }
+
+  private void replicate(InMemoryLeader from, InMemoryLog follower) {
+    if (connected().noneMatch(follower::equals)) {
+      return;
+    }
+    follower.disk().follow(from.disk());
+    LogPosition last = from.disk().last();
+    if (last.isAfter(committed) && isMajority(log -> log.disk().contains(last))) {
+      committed = last;
+      replicate();
+    }
+    follower.commit(committed.index());
+  }
+
+  /** Whether a majority of the members is connected, and meets a condition. */
+  private boolean isMajority(Predicate<InMemoryLog> condition) {
+    return 2 * connected().filter(condition).map(InMemoryLog::self).distinct().count()
+        > members.size();
+  }
+
+  private Stream<InMemoryLog> connected() {
+    return running.stream().filter(log -> log.isReachable() && isMember(log));
   }
 
   boolean isMember(InMemoryLog log) {
     return members.contains(log.self());
   }
 
-  CompletableFuture<Result> append(Proposal proposal) {
-    if (proposal.command() instanceof Command.Upgrade upgrade) {
-      if (!Set.copyOf(upgrade.members()).equals(Set.copyOf(Lists.transform(members, Member::id)))) {
-        return completedFuture(new Result.Refused(LogError.MEMBERS_CHANGING, ""));
-      }
-      version = version.max(upgrade.target());
+  /** Refuses an upgrade that overlooks a member. After any other, older nodes cannot join. */
+  Optional<Result> admit(Command.Upgrade upgrade) {
+    if (!Set.copyOf(upgrade.members()).equals(Set.copyOf(Lists.transform(members, Member::id)))) {
+      return Optional.of(new Result.Refused(LogError.MEMBERS_CHANGING, ""));
     }
-    Appended appended = new Appended(proposal, leader.orElseThrow(), new CompletableFuture<>());
-    uncommitted.add(appended);
-    within(MAX_REPLICATION_TIME, this::commit);
-    return appended.result();
-  }
-
-  /** Proposals that are waiting at the same time share an entry. */
-  private void commit() {
-    if (leader.isPresent() && !uncommitted.isEmpty()) {
-      committed.add(new Entry(new LogPosition(term, commitIndex() + 1), List.copyOf(uncommitted)));
-      uncommitted.clear();
-      running.forEach(InMemoryLog::scheduleApply);
-    }
+    version = version.max(upgrade.target());
+    return Optional.empty();
   }
 
   Result join(Member node, ClusterVersion supported, boolean wasMember) {
@@ -140,27 +154,45 @@ public final class InMemoryCluster {
       if (version.isAfter(supported)) {
         return new Result.Refused(CoreError.RELEASE_TOO_OLD, node.id());
       }
+      if (connected().anyMatch(log -> log.self().node().equals(node.node()))) {
+        return new Result.Refused(LogError.NAME_IN_USE, node.id());
+      }
+      members.removeIf(member -> member.node().equals(node.node()));
       members.add(node);
-      checkLeader();
+      reconfigure();
     }
-    return new Result.Done(commitIndex(), 0);
+    return new Result.Done(committed.index(), 0);
   }
 
   Result remove(String id) {
     members.removeIf(member -> member.id().equals(id));
-    checkLeader();
-    return new Result.Done(commitIndex(), 0);
+    reconfigure();
+    return new Result.Done(committed.index(), 0);
+  }
+
+  private void reconfigure() {
+    leader.orElseThrow().appendConfiguration();
+    reconnect();
   }
 
   void stop(InMemoryLog log) {
     running.remove(log);
-    checkLeader();
+    reconnect();
   }
 
-  private void checkLeader() {
-    if (!hasQuorum() || leader.filter(running::contains).filter(this::isMember).isEmpty()) {
+  /** Must follow any change to the set of connected members. */
+  void reconnect() {
+    if (leader.isEmpty()) {
+      within(MAX_ELECTION_TIME, this::elect);
+    } else if (isMajority(log -> true) && connected().anyMatch(this::isLeader)) {
+      replicate();
+    } else {
       deposeLeader();
     }
+  }
+
+  boolean isLeader(InMemoryLog log) {
+    return leader.isPresent() && leader.equals(log.leadership());
   }
 
   /** Runs the action after a random delay. */
@@ -172,12 +204,20 @@ public final class InMemoryCluster {
     return time;
   }
 
+  RandomGenerator random() {
+    return random;
+  }
+
   Optional<InMemoryLog> leader() {
-    return leader;
+    return running.stream().filter(this::isLeader).findFirst();
   }
 
   List<Member> members() {
     return List.copyOf(members);
+  }
+
+  InMemoryLogDisk diskOf(Member member) {
+    return disks.computeIfAbsent(member, any -> new InMemoryLogDisk());
   }
 
   long term() {
@@ -185,10 +225,6 @@ public final class InMemoryCluster {
   }
 
   long commitIndex() {
-    return committed.size();
-  }
-
-  Entry entry(long index) {
-    return committed.get(Math.toIntExact(index - 1));
+    return committed.index();
   }
 }

@@ -3,32 +3,35 @@ package io.pawl.ports.testkit;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Applier;
+import io.pawl.ports.log.LogCipher;
 import io.pawl.ports.log.LogError;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.log.RunningLog;
-import io.pawl.ports.testkit.InMemoryCluster.Appended;
-import io.pawl.ports.testkit.InMemoryCluster.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /**
- * One process of an {@link InMemoryCluster}, with switches that inject faults. Each process applies
- * the log at its own pace, so a follower is often ahead of the leader. The log is never compacted,
- * so taking a snapshot has no effect.
+ * One process of an {@link InMemoryCluster}, with switches that inject faults. Each process
+ * decrypts, decodes and applies the log at its own pace, so a follower is often ahead of the
+ * leader. Where a real member would halt, this one fails the test.
  */
 public final class InMemoryLog implements RunningLog {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -41,26 +44,60 @@ public final class InMemoryLog implements RunningLog {
 
   private final InMemoryCluster cluster;
   private final Member self;
+  private final InMemoryLogDisk disk;
   private final Applier applier;
+  private final LogCipher cipher;
+  private final Supplier<Optional<String>> notReadyReason;
   private final List<Waiter> waiters = new ArrayList<>();
+  private Observer observer = new Observer() {};
 
-  private BiConsumer<Proposal, CompletableFuture<Result>> observer = (proposal, result) -> {};
+  /** The latest term that this process has led, which may have ended. */
+  private Optional<InMemoryLeader> leadership = Optional.empty();
+
+  private long committed;
   private long applied;
   private boolean isPaused;
   private boolean isCongested;
+  private boolean isPartitioned;
   private boolean losesResponses;
   private boolean isClosed;
 
-  private record Waiter(long index, CompletableFuture<Boolean> barrier) {}
+  /** Is told what one process does. */
+  public interface Observer {
+    /** Reports each call of {@link #propose}, whether or not the proposal is ever appended. */
+    default void proposed(Proposal proposal, CompletableFuture<Result> result) {}
 
-  InMemoryLog(InMemoryCluster cluster, Member self, Applier applier) {
-    this.cluster = cluster;
-    this.self = self;
-    this.applier = applier;
-    this.applied = applier.lastApplied().position().index();
+    default void elected(long term) {}
+
+    /** Reports each entry that this process has sealed as the leader, committed or not. */
+    default void appended(Bytes envelope) {}
+
+    default void applied(Applier.Entry entry) {}
+
+    default void installedSnapshot(long index) {}
   }
 
-  /** While paused, this process applies no entries. It still votes, and may lead. */
+  private record Waiter(long index, CompletableFuture<Boolean> barrier) {}
+
+  InMemoryLog(
+      InMemoryCluster cluster,
+      Member self,
+      Applier applier,
+      LogCipher cipher,
+      Supplier<Optional<String>> notReadyReason) {
+    this.cluster = cluster;
+    this.self = self;
+    this.disk = cluster.diskOf(self);
+    this.applier = applier;
+    this.cipher = cipher;
+    this.notReadyReason = notReadyReason;
+    long held = applier.lastApplied().position().index();
+    applied = disk.snapshotIndex() > held ? disk.readSnapshot(applier) : held;
+    committed = applied;
+    disk.stored().forEach(entry -> entry.open(cipher));
+  }
+
+  /** While paused, this process applies no entries. It still stores them, and may lead. */
   public void setPaused(boolean isPaused) {
     this.isPaused = isPaused;
     scheduleApply();
@@ -71,28 +108,66 @@ public final class InMemoryLog implements RunningLog {
     this.isCongested = isCongested;
   }
 
+  /** While partitioned, this process reaches no other. */
+  public void setPartitioned(boolean isPartitioned) {
+    this.isPartitioned = isPartitioned;
+    cluster.reconnect();
+  }
+
   /** While set, the leader handles this process's requests, but its responses are dropped. */
   public void setLosesResponses(boolean losesResponses) {
     this.losesResponses = losesResponses;
   }
 
-  /** Reports each call of {@link #propose}, whether or not the proposal is ever appended. */
-  public void setObserver(BiConsumer<Proposal, CompletableFuture<Result>> observer) {
+  public void setObserver(Observer observer) {
     this.observer = observer;
+  }
+
+  /** Whether this process is running, and not partitioned. */
+  public boolean isReachable() {
+    return !isClosed && !isPartitioned;
   }
 
   @Override
   public CompletableFuture<Result> propose(Proposal proposal) {
     CompletableFuture<Result> result =
-        withTimeout(callLeader(() -> cluster.append(proposal), NO_LEADER), new Result.Unknown());
-    observer.accept(proposal, result);
+        withTimeout(callLeader(leader -> leader.append(proposal), NO_LEADER), new Result.Unknown());
+    observer.proposed(proposal, result);
     return result;
+  }
+
+  private CompletableFuture<Result> append(Proposal proposal) {
+    Optional<Result> refusal = refusalOf(proposal);
+    if (refusal.isPresent()) {
+      return completedFuture(refusal.get());
+    }
+    InMemoryLeader term = leadership.orElseThrow();
+    cluster.within(
+        MAX_LATENCY,
+        () ->
+            leadership
+                .filter(it -> it.equals(term) && isLeader())
+                .ifPresent(InMemoryLeader::flush));
+    return term.add(proposal);
+  }
+
+  private Optional<Result> refusalOf(Proposal proposal) {
+    Bytes encoded = Proposal.encode(List.of(proposal));
+    if (applier.catalog().decodeEntry(encoded).orElse(malformed -> List.of()).isEmpty()) {
+      return Optional.of(new Result.Refused(CoreError.INPUT_MALFORMED, "It does not decode."));
+    }
+    if (encoded.length() > MAX_PROPOSAL_BYTES) {
+      return Optional.of(new Result.Refused(LogError.LOG_ENTRY_TOO_LARGE, ""));
+    }
+    return proposal.command() instanceof Command.Upgrade upgrade
+        ? cluster.admit(upgrade)
+        : Optional.empty();
   }
 
   @Override
   public CompletableFuture<Boolean> readBarrier() {
     CompletableFuture<Optional<Long>> readIndex =
-        callLeader(() -> completedFuture(Optional.of(cluster.commitIndex())), Optional.empty());
+        callLeader(leader -> completedFuture(Optional.of(cluster.commitIndex())), Optional.empty());
     return withTimeout(
         readIndex.thenCompose(index -> index.map(this::whenApplied).orElse(completedFuture(false))),
         false);
@@ -111,14 +186,14 @@ public final class InMemoryLog implements RunningLog {
 
   @Override
   public CompletableFuture<?> transferLeadership(Set<String> candidates) {
-    if (cluster.leader().equals(Optional.of(this))) {
+    if (isLeader()) {
       cluster.transferLeadership(candidates);
     }
     return completedFuture(null);
   }
 
   private CompletableFuture<Result.Done> changeMembers(Supplier<Result> change) {
-    return withTimeout(callLeader(() -> completedFuture(change.get()), NO_LEADER), NO_LEADER)
+    return withTimeout(callLeader(leader -> completedFuture(change.get()), NO_LEADER), NO_LEADER)
         .thenApply(Result::orThrow);
   }
 
@@ -127,24 +202,26 @@ public final class InMemoryLog implements RunningLog {
    *
    * @param refusal the response if there is no leader, or it is deposed before the request arrives
    */
-  private <T> CompletableFuture<T> callLeader(Supplier<CompletableFuture<T>> handler, T refusal) {
+  private <T> CompletableFuture<T> callLeader(
+      Function<InMemoryLog, CompletableFuture<T>> handler, T refusal) {
     Optional<InMemoryLog> target = cluster.leader();
-    if (isClosed || target.isEmpty()) {
+    if (!isReachable() || target.isEmpty()) {
       return completedFuture(refusal);
     }
     CompletableFuture<T> response = new CompletableFuture<>();
     cluster.within(
         isCongested ? MAX_CONGESTED_LATENCY : MAX_LATENCY,
-        () -> {
-          boolean isAccepted = cluster.leader().equals(target) && cluster.isMember(this);
-          CompletableFuture<T> handled = isAccepted ? handler.get() : completedFuture(refusal);
-          handled.thenAccept(value -> cluster.within(MAX_LATENCY, () -> receive(response, value)));
-        });
+        () ->
+            target
+                .filter(leader -> leader.isReadyLeader() && cluster.isMember(this))
+                .map(handler)
+                .orElse(completedFuture(refusal))
+                .thenAccept(value -> cluster.within(MAX_LATENCY, () -> receive(response, value))));
     return response;
   }
 
   private <T> void receive(CompletableFuture<T> response, T value) {
-    if (!isClosed && !losesResponses) {
+    if (isReachable() && !losesResponses) {
       response.complete(value);
     }
   }
@@ -163,24 +240,26 @@ public final class InMemoryLog implements RunningLog {
     return waiter.barrier();
   }
 
-  void scheduleApply() {
+  void commit(long index) {
+    if (index > committed) {
+      committed = index;
+      scheduleApply();
+    }
+  }
+
+  private void scheduleApply() {
     cluster.within(MAX_LATENCY, this::applyNext);
   }
 
   private void applyNext() {
-    if (isClosed || isPaused || applied == cluster.commitIndex()) {
+    if (isClosed || isPaused || applied >= committed) {
       return;
     }
-    Entry entry = cluster.entry(++applied);
-    List<Result> results =
-        applier.apply(
-            new Applier.Entry(
-                entry.position(), entry.batch().stream().map(Appended::proposal).toList()));
-    for (int i = 0; i < results.size(); i++) {
-      Appended appended = entry.batch().get(i);
-      if (appended.leader().equals(this)) {
-        appended.result().complete(results.get(i));
-      }
+    try {
+      disk.entry(applied + 1).ifPresentOrElse(this::apply, this::installSnapshot);
+    } catch (RuntimeException e) {
+      throw new AssertionError(
+          "%s halted at entry %s: %s".formatted(self.node(), applied + 1, e), e);
     }
     List<Waiter> reached = waiters.stream().filter(waiter -> waiter.index() <= applied).toList();
     waiters.removeAll(reached);
@@ -188,15 +267,48 @@ public final class InMemoryLog implements RunningLog {
     scheduleApply();
   }
 
-  /** A leader does not report itself until it has applied the entries of earlier terms. */
+  private void apply(InMemoryLogDisk.Entry stored) {
+    Bytes content = stored.open(cipher);
+    if (!stored.isConfiguration()) {
+      Applier.Entry entry =
+          new Applier.Entry(
+              stored.position(), applier.catalog().decodeEntry(content).orElseThrow());
+      List<Result> results = applier.apply(entry);
+      observer.applied(entry);
+      leadership.ifPresent(term -> term.respond(entry.position(), results));
+    }
+    applied++;
+  }
+
+  private void installSnapshot() {
+    applied = disk.readSnapshot(applier);
+    observer.installedSnapshot(applied);
+  }
+
+  InMemoryLeader lead(long term) {
+    observer.elected(term);
+    leadership = Optional.of(new InMemoryLeader(term, disk, cipher, this::replicateLastEntry));
+    return leadership.get();
+  }
+
+  private void replicateLastEntry() {
+    observer.appended(disk.entry(disk.last().index()).orElseThrow().envelope());
+    cluster.replicate();
+  }
+
+  private boolean isLeader() {
+    return cluster.isLeader(this);
+  }
+
+  private boolean isReadyLeader() {
+    return isLeader() && applied >= leadership.orElseThrow().firstIndex();
+  }
+
   @Override
   public Optional<Member> leader() {
-    boolean isBehind =
-        applied < cluster.commitIndex()
-            && cluster.entry(applied + 1).position().term() < cluster.term();
     return cluster
         .leader()
-        .filter(leader -> !isClosed && !(leader.equals(this) && isBehind))
+        .filter(leader -> isReachable() && (!leader.equals(this) || isReadyLeader()))
         .map(InMemoryLog::self);
   }
 
@@ -212,40 +324,70 @@ public final class InMemoryLog implements RunningLog {
 
   @Override
   public Status status() {
-    MemberRole role =
-        cluster.leader().equals(Optional.of(this)) ? MemberRole.LEADER : MemberRole.FOLLOWER;
-    long committed = cluster.commitIndex();
+    MemberRole role = isLeader() ? MemberRole.LEADER : MemberRole.FOLLOWER;
     return new Status(
         cluster.isMember(this) ? role : MemberRole.JOINING,
         cluster.term(),
         applied,
         committed,
-        new LogPosition(cluster.term(), committed));
+        disk.last());
+  }
+
+  /** Purges either every entry that the snapshot covers, or only some, as a log in files would. */
+  @Override
+  public CompletableFuture<LogPosition> takeSnapshot() {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          LogPosition position = disk.writeSnapshot(applier);
+          disk.purge(cluster.random().nextLong(2 * position.index() + 1));
+          return position;
+        },
+        Runnable::run);
+  }
+
+  /** Blocks in virtual time. As in Ratis, the entry that it appends remains in the log. */
+  @Override
+  public void compact() {
+    if (isReadyLeader()) {
+      leadership.orElseThrow().appendConfiguration();
+    }
+    LogPosition last = disk.last();
+    var unused =
+        cluster.time().await(propose(new Proposal(new RequestId(0, 0, 0), new Command.Noop())));
+    if (!cluster.time().await(readBarrier())
+        || isClosed
+        || !disk.writeSnapshot(applier).isAfter(last)) {
+      throw LogError.NO_LEADER.fault("No entry could be committed after entry %s.", last.index());
+    }
+    disk.purge(last.index());
   }
 
   @Override
-  public void compact() {}
-
-  /** Entries are not encrypted. */
-  @Override
   public void scrub(IntConsumer pace) {
-    // There are no files.
+    // Nothing damages the entries.
   }
 
   @Override
   public boolean needsKey(DekId key) {
-    return false;
-  }
-
-  @Override
-  public CompletableFuture<LogPosition> takeSnapshot() {
-    return completedFuture(applier.lastApplied().position());
+    return disk.stored().stream().anyMatch(entry -> entry.key().equals(key));
   }
 
   @Override
   public void close() {
     isClosed = true;
     cluster.stop(this);
+  }
+
+  boolean isElectable() {
+    return notReadyReason.get().isEmpty();
+  }
+
+  Optional<InMemoryLeader> leadership() {
+    return leadership;
+  }
+
+  InMemoryLogDisk disk() {
+    return disk;
   }
 
   Member self() {

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.testkit;
 
+import static io.pawl.ports.testkit.FakeLogCipher.FIRST_KEY;
+import static io.pawl.ports.testkit.LogFixture.NAMES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -9,9 +12,17 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
+import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.registry.Register;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.writer.Incarnation;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.Registration;
 import io.pawl.ports.log.LogError;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.RunningLog;
@@ -33,35 +44,10 @@ import org.junit.jupiter.api.Test;
  * latest upgrade as their cluster version.
  */
 public abstract class ReplicatedLogContract {
-  protected static final List<String> NAMES = List.of("n1", "n2", "n3");
-
-  /** Three members under test, addressed by their {@link #NAMES}. */
-  protected interface Cluster {
-    RunningLog log(String name);
-
-    /** The numbers of the proposals that a member has applied, in order. */
-    List<Long> applied(String name);
-
-    /** Stops a member from applying entries. It keeps replicating them. */
-    void pause(String name);
-
-    void resume(String name);
-
-    void stop(String name);
-
-    /** Starts a stopped member with the state that it had. */
-    void restart(String name);
-
-    /** Lets the cluster run until the condition holds, and fails if it never does. */
-    void await(BooleanSupplier condition);
-
-    void close();
-  }
-
-  private Cluster cluster;
+  private LogFixture cluster;
 
   /** Starts a new cluster that all three members have joined. */
-  protected abstract Cluster startCluster();
+  protected abstract LogFixture startCluster();
 
   @BeforeEach
   void start() {
@@ -231,6 +217,114 @@ public abstract class ReplicatedLogContract {
         });
 
     assertThat(linearizableRead(successor)).containsOnly(1L);
+  }
+
+  @Test
+  void nothing_is_stored_in_plaintext_and_without_a_sealer_only_prerequisites_are_stored() {
+    long secret = 0x7365_6372_6574_2121L;
+    commit("n1", secret);
+    NAMES.forEach(name -> cluster.cipher(name).setCanSeal(false));
+    Proposal prerequisite =
+        new Proposal(
+            new RequestId(0, 0, 2),
+            new Register(
+                new Registration(FIRST_KEY, new NodeId(1), new LocalEpoch(0), Incarnation.ABSENT)));
+
+    assertThat(await(cluster.log("n1").propose(proposal(1)))).isNotInstanceOf(Result.Done.class);
+    cluster.await(() -> await(cluster.log("n1").propose(prerequisite)) instanceof Result.Done);
+
+    assertThat(linearizableRead("n2")).containsOnly(secret, 2L);
+    cluster.stop("n2");
+    assertThat(cluster.storedEntries("n2").toHex())
+        .isNotEmpty()
+        .doesNotContain(Long.toHexString(secret));
+  }
+
+  /** Once committed, it would halt every member. */
+  @Test
+  void a_proposal_that_does_not_decode_is_refused() {
+    Command undecodable =
+        new Command() {
+          @Override
+          public StoredResult decide(Transaction tx) {
+            return tx.done();
+          }
+
+          @Override
+          public void writeTo(ByteWriter out) {
+            out.u8(0xff);
+          }
+        };
+
+    Result result =
+        await(
+            cluster.log(awaitLeader()).propose(new Proposal(new RequestId(0, 0, 1), undecodable)));
+
+    assertThat(result).isInstanceOf(Result.Refused.class);
+    commit("n1", 2);
+  }
+
+  /** Retirement relies on this. */
+  @Test
+  void a_key_is_needed_until_a_restart_succeeds_without_it() {
+    commit("n1", 1);
+    NAMES.forEach(this::catchUp);
+    NAMES.forEach(name -> cluster.cipher(name).rotate());
+    commit("n1", 2);
+    assertThat(NAMES).allMatch(name -> cluster.log(name).needsKey(FIRST_KEY));
+
+    compactUntilFirstKeyIsUnused(NAMES);
+
+    NAMES.forEach(cluster::stop);
+    NAMES.forEach(name -> cluster.cipher(name).retireOldKeys());
+    NAMES.forEach(cluster::rebuild);
+    NAMES.forEach(name -> assertThat(linearizableRead(name)).contains(1L, 2L));
+  }
+
+  @Test
+  void a_member_does_not_start_if_even_an_applied_entry_is_under_a_retired_key() {
+    commit("n1", 1);
+    catchUp("n2");
+    cluster.stop("n2");
+
+    cluster.cipher("n2").rotate();
+    cluster.cipher("n2").retireOldKeys();
+
+    assertThatThrownBy(() -> cluster.restart("n2")).hasMessageStartingWith("LOG_ENTRY_ALTERED");
+  }
+
+  @Test
+  void a_member_that_has_missed_purged_entries_catches_up_from_a_snapshot() {
+    String absent = othersThan(awaitLeader()).get(0);
+    List<String> others = othersThan(absent);
+    cluster.stop(absent);
+    commit(others.get(0), 1);
+    others.forEach(this::catchUp);
+    NAMES.forEach(name -> cluster.cipher(name).rotate());
+
+    compactUntilFirstKeyIsUnused(others);
+    cluster.restart(absent);
+
+    assertThat(linearizableRead(absent)).contains(1L);
+    assertThat(cluster.log(absent).needsKey(FIRST_KEY)).as("has earlier entries").isFalse();
+  }
+
+  private void compactUntilFirstKeyIsUnused(List<String> names) {
+    cluster.await(
+        () ->
+            names.stream().allMatch(this::compacts)
+                && names.stream().noneMatch(name -> cluster.log(name).needsKey(FIRST_KEY)));
+  }
+
+  /** Compaction is refused during an election. */
+  private boolean compacts(String name) {
+    try {
+      cluster.log(name).compact();
+      return true;
+    } catch (Fault refused) {
+      assertThat(refused.sentinel()).isEqualTo(LogError.NO_LEADER);
+      return false;
+    }
   }
 
   private static Proposal upgrade(long number, List<String> members) {

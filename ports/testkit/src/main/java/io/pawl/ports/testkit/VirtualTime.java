@@ -4,6 +4,7 @@ package io.pawl.ports.testkit;
 import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +26,9 @@ public final class VirtualTime implements Scheduler {
   private long nanos;
   private long sequence;
 
+  /** Kept because a task that waits may run inside a future, which would swallow it. */
+  private Optional<AssertionError> failure = Optional.empty();
+
   private record Task(long due, long sequence, Runnable action) {}
 
   public void schedule(Duration delay, Runnable action) {
@@ -34,11 +38,12 @@ public final class VirtualTime implements Scheduler {
   /**
    * Runs tasks until the condition holds. Reentrant: tasks and the condition may wait too.
    *
-   * @throws AssertionError if that takes more than an hour of virtual time
+   * @throws AssertionError if that takes more than an hour of virtual time, or a task has ever
+   *     thrown one
    */
   public void runUntil(BooleanSupplier condition) {
     long deadline = nanos + MAX_WAIT.toNanos();
-    while (!condition.getAsBoolean()) {
+    while (failure.isEmpty() && !condition.getAsBoolean()) {
       if (nanos > deadline) {
         throw new AssertionError("Still waiting after an hour of virtual time.");
       }
@@ -47,7 +52,14 @@ public final class VirtualTime implements Scheduler {
       }
       Task task = tasks.remove();
       nanos = task.due();
-      task.action().run();
+      try {
+        task.action().run();
+      } catch (AssertionError e) {
+        failure = Optional.of(failure.orElse(e));
+      }
+    }
+    if (failure.isPresent()) {
+      throw failure.get();
     }
   }
 

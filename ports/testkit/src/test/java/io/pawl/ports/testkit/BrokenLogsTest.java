@@ -8,6 +8,7 @@ import com.google.common.reflect.Reflection;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.ports.log.LogCipher;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.RunningLog;
 import java.lang.reflect.Method;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
@@ -25,15 +27,25 @@ import org.junit.platform.commons.support.ReflectionSupport;
 /** Shows that every rule of {@link ReplicatedLogContract} rejects a log that violates it. */
 final class BrokenLogsTest {
 
-  /** Replaces one method of a correct log. */
-  private record Defect(String method, BiFunction<RunningLog, Object[], Object> replacement) {
-    RunningLog applyTo(RunningLog log) {
+  /** Replaces one method of a correct log, or changes how that log uses its cipher. */
+  private record Defect(UnaryOperator<RunningLog> log, UnaryOperator<LogCipher> cipher) {
+    Defect(String method, BiFunction<RunningLog, Object[], Object> replacement) {
+      this(log -> replace(RunningLog.class, log, method, replacement), cipher -> cipher);
+    }
+
+    static Defect ofCipher(String method, BiFunction<LogCipher, Object[], Object> replacement) {
+      return new Defect(
+          log -> log, cipher -> replace(LogCipher.class, cipher, method, replacement));
+    }
+
+    private static <T> T replace(
+        Class<T> port, T correct, String method, BiFunction<T, Object[], Object> replacement) {
       return Reflection.newProxy(
-          RunningLog.class,
+          port,
           (proxy, called, arguments) ->
               called.getName().equals(method)
-                  ? replacement.apply(log, arguments)
-                  : called.invoke(log, arguments));
+                  ? replacement.apply(correct, arguments)
+                  : ReflectionSupport.invokeMethod(called, correct, arguments));
     }
   }
 
@@ -50,8 +62,8 @@ final class BrokenLogsTest {
     ReplicatedLogContract contract =
         new ReplicatedLogContract() {
           @Override
-          protected Cluster startCluster() {
-            return InMemoryLogTest.startCluster(defect::applyTo);
+          protected LogFixture startCluster() {
+            return InMemoryLogTest.startCluster(defect.log(), defect.cipher());
           }
         };
     contract.start();
@@ -79,6 +91,18 @@ final class BrokenLogsTest {
                   log.join((Member) arguments[0], new ClusterVersion(2), (boolean) arguments[2]));
       case "the_leader_hands_over_to_a_candidate_without_losing_an_entry" ->
           new Defect("transferLeadership", (log, arguments) -> completedFuture(null));
+      case "nothing_is_stored_in_plaintext_and_without_a_sealer_only_prerequisites_are_stored" ->
+          Defect.ofCipher("canSeal", (cipher, arguments) -> true);
+      case "a_proposal_that_does_not_decode_is_refused" -> acknowledgesEarly();
+      case "a_key_is_needed_until_a_restart_succeeds_without_it" ->
+          new Defect("needsKey", (log, arguments) -> false);
+      case "a_member_does_not_start_if_even_an_applied_entry_is_under_a_retired_key" ->
+          Defect.ofCipher(
+              "open",
+              (cipher, arguments) ->
+                  new FakeLogCipher().open((byte[]) arguments[0], (byte[]) arguments[1]));
+      case "a_member_that_has_missed_purged_entries_catches_up_from_a_snapshot" ->
+          new Defect("compact", (log, arguments) -> log.status());
       default -> throw new IllegalArgumentException("Add a broken log for " + rule);
     };
   }

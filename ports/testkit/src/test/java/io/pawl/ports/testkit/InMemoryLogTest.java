@@ -2,6 +2,7 @@
 package io.pawl.ports.testkit;
 
 import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.google.common.collect.Maps;
 import io.pawl.domain.log.AppliedEntry;
@@ -12,14 +13,20 @@ import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.registry.RegistrySlice;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Applier;
+import io.pawl.ports.log.LogCipher;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.RunningLog;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
@@ -27,13 +34,13 @@ import java.util.function.UnaryOperator;
 final class InMemoryLogTest extends ReplicatedLogContract {
 
   @Override
-  protected Cluster startCluster() {
-    return startCluster(log -> log);
+  protected LogFixture startCluster() {
+    return startCluster(log -> log, cipher -> cipher);
   }
 
-  static Cluster startCluster(UnaryOperator<RunningLog> decorator) {
-    Cluster cluster = new VirtualCluster(decorator);
-    NAMES.forEach(cluster::restart);
+  static LogFixture startCluster(UnaryOperator<RunningLog> logs, UnaryOperator<LogCipher> ciphers) {
+    LogFixture cluster = new VirtualCluster(logs, ciphers);
+    LogFixture.NAMES.forEach(cluster::rebuild);
     return cluster;
   }
 
@@ -41,17 +48,21 @@ final class InMemoryLogTest extends ReplicatedLogContract {
     return new Member(name + "-1", name + ":1", name + ":2");
   }
 
-  private static final class VirtualCluster implements Cluster {
+  private static final class VirtualCluster implements LogFixture {
     private final VirtualTime time = new VirtualTime();
     private final InMemoryCluster cluster =
         new InMemoryCluster(
             time, new SplittableRandom(1), NAMES.stream().map(InMemoryLogTest::member).toList());
-    private final Map<String, Recorder> appliers = Maps.toMap(NAMES, name -> new Recorder());
+    private final Map<String, Recorder> appliers = new HashMap<>();
+    private final Map<String, FakeLogCipher> ciphers =
+        Maps.toMap(NAMES, name -> new FakeLogCipher());
     private final Map<String, InMemoryLog> logs = new HashMap<>();
 
     private final UnaryOperator<RunningLog> decorator;
+    private final UnaryOperator<LogCipher> cipherDecorator;
 
-    VirtualCluster(UnaryOperator<RunningLog> decorator) {
+    VirtualCluster(UnaryOperator<RunningLog> decorator, UnaryOperator<LogCipher> cipherDecorator) {
+      this.cipherDecorator = cipherDecorator;
       this.decorator = decorator;
     }
 
@@ -63,6 +74,18 @@ final class InMemoryLogTest extends ReplicatedLogContract {
     @Override
     public List<Long> applied(String name) {
       return List.copyOf(requireNonNull(appliers.get(name)).numbers);
+    }
+
+    @Override
+    public FakeLogCipher cipher(String name) {
+      return requireNonNull(ciphers.get(name));
+    }
+
+    @Override
+    public Bytes storedEntries(String name) {
+      return cluster.diskOf(member(name)).stored().stream()
+          .map(InMemoryLogDisk.Entry::envelope)
+          .reduce(Bytes.EMPTY, Bytes::concat);
     }
 
     @Override
@@ -82,7 +105,19 @@ final class InMemoryLogTest extends ReplicatedLogContract {
 
     @Override
     public void restart(String name) {
-      logs.put(name, cluster.start(member(name), requireNonNull(appliers.get(name))));
+      logs.put(
+          name,
+          cluster.start(
+              member(name),
+              requireNonNull(appliers.get(name)),
+              cipherDecorator.apply(cipher(name)),
+              Optional::empty));
+    }
+
+    @Override
+    public void rebuild(String name) {
+      appliers.put(name, new Recorder());
+      restart(name);
     }
 
     @Override
@@ -129,7 +164,10 @@ final class InMemoryLogTest extends ReplicatedLogContract {
 
     @Override
     public LogPosition writeSnapshot(Path file) {
-      throw new UnsupportedOperationException();
+      ByteWriter out = version.writeTo(new ByteWriter()).u64(applied.term()).u64(applied.index());
+      numbers.forEach(out::u64);
+      assertDoesNotThrow(() -> Files.write(file, out.toBytes().toArray()));
+      return applied;
     }
 
     @Override
@@ -139,7 +177,13 @@ final class InMemoryLogTest extends ReplicatedLogContract {
 
     @Override
     public void readSnapshot(Path file) {
-      throw new UnsupportedOperationException();
+      ByteBuffer in = ByteBuffer.wrap(assertDoesNotThrow(() -> Files.readAllBytes(file)));
+      version = new ClusterVersion(in.getShort());
+      applied = new LogPosition(in.getLong(), in.getLong());
+      numbers.clear();
+      while (in.hasRemaining()) {
+        numbers.add(in.getLong());
+      }
     }
   }
 }

@@ -1,18 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.simulation;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.pipeline.Caller;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.pipeline.Outcome;
+import io.pawl.app.server.pipeline.Request;
+import io.pawl.app.simulation.SimulatedNode;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.log.LogError;
 import io.pawl.ports.peers.ClusterError;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +26,8 @@ import java.util.function.Function;
  * Sends each attempt to a random process, and retries under the same idempotency key while the
  * outcome is unknown. It often times out early, so that attempts race on different members.
  */
-record Client(World world, SimulatedCluster cluster) {
+record Client(World world, Map<SimulatedNode, InMemoryMember> servers) {
+  private static final Duration RECONNECTION_TIME = Duration.ofMillis(10);
   private static final Duration MAX_SHORT_TIMEOUT = Duration.ofMillis(300);
 
   /** Longer than the pipeline retries. */
@@ -85,15 +90,18 @@ record Client(World world, SimulatedCluster cluster) {
       String key,
       Function<InMemoryMember, Operation<T>> operation,
       boolean isRetry) {
-    SimulatedProcess process = world.pick(cluster.processes());
+    SimulatedNode process = world.cluster().anyNode();
+    InMemoryMember member = requireNonNull(servers.get(process));
+    Request request =
+        new Request(caller, "TEST /", Optional.of(key), 0, process::execute, member.lease(caller));
     CompletableFuture<Optional<Response<T>>> received =
-        process
-            .serve(caller, key, operation)
+        member
+            .serve(request, () -> operation.apply(member))
             .thenApply(outcome -> Optional.of(new Response<>(outcome, isRetry)));
     Duration timeout = world.oneIn(4) ? LONG_TIMEOUT : world.upTo(MAX_SHORT_TIMEOUT);
     Runnable abandon = () -> received.complete(Optional.empty());
     world.time().schedule(timeout, abandon);
-    process.onCrash(abandon);
+    process.exit().thenRun(() -> world.time().schedule(RECONNECTION_TIME, abandon));
     return received.thenCompose(
         response -> {
           if (response.isEmpty()) {

@@ -1,19 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.simulation;
 
-/** What a simulation traces. The default seeds must produce each of these at least once. */
+/** What a run counts. The default seeds must produce each of these at least once. */
 enum Event {
-  // Injected faults.
-  LAG,
-  CONGESTION,
-  RESPONSE_LOSS,
-  LEADER_CHANGE,
-  CRASH,
-  STORE_LOSS,
-  CLONE,
-  CLOCK_SKEW,
-  CLOCK_JUMP,
-
   // The operator's actions.
   KEY_ROTATED,
   TOKEN_REVOKED,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.simulation;
 
-import static io.pawl.app.features.simulation.SimulatedProcess.MAX_CLOCK_SKEW;
+import static io.pawl.app.simulation.Incident.MAX_CLOCK_SKEW;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.pawl.app.api.Level;

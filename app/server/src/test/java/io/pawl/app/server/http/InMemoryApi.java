@@ -197,10 +197,13 @@ public final class InMemoryApi {
         List.of(
             new KeyChange.Bootstrap(
                 keys.createdAt(), keys.storage(), keys.raft(), keys.cohort(), version)));
-    for (Node node : nodes) {
-      time.await(node.log().readBarrier());
-      time.await(node.member().replica.adoptLatestKeys());
-    }
+    nodes.forEach(this::adoptKeys);
+  }
+
+  /** Registers an epoch, without which a leader appends nothing. */
+  private void adoptKeys(Node node) {
+    time.runUntil(() -> time.await(node.log().readBarrier()));
+    time.await(node.member().replica.adoptLatestKeys());
   }
 
   private Node start(Member self, InMemoryStore store) {
@@ -210,8 +213,8 @@ public final class InMemoryApi {
             features,
             self,
             store,
-            applier -> {
-              started.add(cluster.start(self, applier));
+            log -> {
+              started.add(cluster.start(self, log.applier(), log.cipher(), log.notReadyReason()));
               return withRival(started.get(0));
             },
             time,
@@ -323,6 +326,7 @@ public final class InMemoryApi {
     Node old = nodes.get(member);
     old.log().close();
     nodes.set(member, start(MEMBERS.get(member), losesStore ? new InMemoryStore() : old.store()));
+    adoptKeys(nodes.get(member));
   }
 
   /** Sets the rows that the members report. */

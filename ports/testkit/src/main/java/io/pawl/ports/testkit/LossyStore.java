@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.replica;
+package io.pawl.ports.testkit;
 
 import com.google.common.collect.Maps;
 import io.pawl.domain.wire.Bytes;
@@ -15,18 +15,22 @@ import java.util.function.BiPredicate;
  * commits since the last sync. An undo log makes the loss exact and repeatable, which killing a
  * process does not.
  */
-final class LossyStore implements WriterRegistryStore {
+public final class LossyStore implements WriterRegistryStore {
   private final WriterRegistryStore store;
 
   /** The rows that each unsynced commit overwrote, newest first. */
   private final Deque<Map<Bytes, Optional<Bytes>>> undoLog = new ArrayDeque<>();
 
-  LossyStore(WriterRegistryStore store) {
+  public LossyStore(WriterRegistryStore store) {
     this.store = store;
   }
 
+  public int unsyncedCommits() {
+    return undoLog.size();
+  }
+
   /** Reverts up to this many unsynced commits. */
-  void lose(int commits) {
+  public void lose(int commits) {
     for (int i = 0; i < commits && !undoLog.isEmpty(); i++) {
       store.commit(undoLog.pop());
     }

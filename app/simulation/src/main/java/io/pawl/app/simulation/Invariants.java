@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.simulation;
+
+import com.google.common.collect.Lists;
+import com.google.common.collect.MapDifference;
+import com.google.common.collect.Maps;
+import io.pawl.app.replica.keys.StorageCipher;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.log.AppliedEntry;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.registry.EnvelopeOwner;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.seal.Envelope;
+import io.pawl.domain.seal.MacEnvelope;
+import io.pawl.domain.seal.Nonce;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.Applier;
+import io.pawl.ports.testkit.InMemoryLog;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** Watches every process, adds what it does to the timeline, and checks the core's guarantees. */
+final class Invariants {
+  private final World world;
+  private final Map<NonceUse, Envelope> envelopes = new HashMap<>();
+
+  /** The state after each entry, on the first member that applied it. */
+  private final Map<LogPosition, Outcome> outcomes = new HashMap<>();
+
+  /** Leaves out the salt, which would hide a failure of the writer registry. */
+  private record NonceUse(DekId key, Nonce nonce) {}
+
+  private record Outcome(SimulatedNode node, AppliedEntry state) {}
+
+  Invariants(World world) {
+    this.world = world;
+  }
+
+  InMemoryLog.Observer observerOf(SimulatedNode node) {
+    return new InMemoryLog.Observer() {
+      @Override
+      public void proposed(Proposal proposal, CompletableFuture<Result> result) {
+        envelopesOf(proposal.command(), node.replica().storedState())
+            .forEach(Invariants.this::checkNonce);
+        var unused =
+            result.thenAccept(it -> world.record(node, nameOf(proposal) + ": " + describe(it)));
+        node.report(proposal, result);
+      }
+
+      @Override
+      public void elected(long term) {
+        world.record(node, "leads term " + term);
+      }
+
+      @Override
+      public void appended(Bytes envelope) {
+        if (!MacEnvelope.isOne(envelope.toArray())) {
+          checkNonce(envelope);
+        }
+      }
+
+      @Override
+      public void applied(Applier.Entry entry) {
+        checkDeterminism(node, entry);
+        entry.proposals().forEach(proposal -> checkRetirement(node, proposal.command()));
+      }
+
+      @Override
+      public void installedSnapshot(long index) {
+        world.record(node, "installs a snapshot of the entries up to " + index);
+      }
+    };
+  }
+
+  /** Those that a command declares, and those that it would store, even if it never commits. */
+  private static Stream<Bytes> envelopesOf(Command command, State state) {
+    Stream<BoundEnvelope> stored =
+        StateMachine.dryRun(state, command).writes().entrySet().stream()
+            .flatMap(
+                write ->
+                    write.getValue().stream()
+                        .flatMap(row -> envelopesIn(state, write.getKey(), row)));
+    return Stream.concat(command.envelopes().stream(), stored).map(BoundEnvelope::envelope);
+  }
+
+  private static Stream<BoundEnvelope> envelopesIn(State state, Bytes key, Bytes row) {
+    return state.slices().implementing(EnvelopeOwner.class).stream()
+        .flatMap(owner -> owner.envelopeIn(key, row).stream());
+  }
+
+  private void checkNonce(Bytes encoded) {
+    Envelope envelope = Envelope.decode(encoded).orElseThrow();
+    Envelope first =
+        envelopes.computeIfAbsent(new NonceUse(envelope.dek(), envelope.nonce()), any -> envelope);
+    if (!first.equals(envelope)) {
+      world.fail(
+          new AssertionError(
+              "A nonce was used twice under key %s: %s."
+                  .formatted(envelope.dek(), envelope.nonce())));
+    }
+  }
+
+  private void checkDeterminism(SimulatedNode node, Applier.Entry entry) {
+    AppliedEntry state = node.replica().applier().lastApplied();
+    Outcome first = outcomes.computeIfAbsent(entry.position(), any -> new Outcome(node, state));
+    if (!first.state().equals(state)) {
+      throw new AssertionError(
+          ("%s has diverged: it applied %s differently than %s did before. A command must depend"
+                  + " only on its fields and the state, never on a clock, randomness, hash order"
+                  + " or a static field.")
+              .formatted(
+                  node, Lists.transform(entry.proposals(), Invariants::nameOf), first.node()));
+    }
+  }
+
+  /** Checks at once, because the next compaction would hide that a crash now is fatal. */
+  private static void checkRetirement(SimulatedNode node, Command command) {
+    if (command instanceof KeyChange.Retire retire
+        && KeyTable.isRetired(node.replica().state(), retire.key())
+        && node.log().needsKey(retire.key())) {
+      throw new AssertionError(
+          "%s could not restart: it has retired key %s, which its log needs."
+              .formatted(node, retire.key()));
+    }
+  }
+
+  /** Checks members that have applied the same entries, however they came by their rows. */
+  static void checkStores(List<SimulatedNode> nodes) {
+    Map<Bytes, Bytes> expected = rowsOf(nodes.get(0));
+    for (SimulatedNode node : nodes) {
+      MapDifference<Bytes, Bytes> difference = Maps.difference(expected, rowsOf(node));
+      if (!difference.areEqual()) {
+        throw new AssertionError(
+            "%s and %s have different rows: %s".formatted(nodes.get(0), node, difference));
+      }
+      StorageCipher cipher = node.replica().cipher();
+      cipher.keys().load(cipher.ring());
+      expected.forEach(
+          (key, row) ->
+              envelopesIn(cipher.state(), key, row).forEach(it -> checkDecrypts(node, it)));
+    }
+  }
+
+  private static void checkDecrypts(SimulatedNode node, BoundEnvelope stored) {
+    try {
+      var unused = node.replica().cipher().open(stored);
+    } catch (Fault fault) {
+      throw new AssertionError(
+          "%s cannot decrypt %s. %s".formatted(node, stored.owner(), fault.getMessage()), fault);
+    }
+  }
+
+  private static Map<Bytes, Bytes> rowsOf(SimulatedNode node) {
+    Map<Bytes, Bytes> rows = new TreeMap<>();
+    node.store().scan(Bytes.EMPTY, (key, row) -> rows.put(key, row) == null);
+    return rows;
+  }
+
+  private static String nameOf(Proposal proposal) {
+    return proposal.command().getClass().getSimpleName();
+  }
+
+  private static String describe(Result result) {
+    if (result instanceof Result.Done done) {
+      return "done at revision " + done.revision();
+    }
+    return result instanceof Result.Refused refused
+        ? "refused with " + refused.sentinel()
+        : "no response";
+  }
+}

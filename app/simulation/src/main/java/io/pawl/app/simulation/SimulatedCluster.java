@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.simulation;
+
+import com.google.common.base.Throwables;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.replica.Replica;
+import io.pawl.app.replica.database.Database;
+import io.pawl.app.replica.jobs.Threads;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.Purpose;
+import io.pawl.ports.testkit.LossyStore;
+import io.pawl.ports.testkit.VirtualTime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cluster of one run. Virtual time passes only inside {@link #await}, {@link #call} and {@link
+ * #attempt}, so never {@code join} a future that may be incomplete: it would wait forever.
+ */
+public final class SimulatedCluster {
+  /** Long enough for the last delayed proposal to arrive. */
+  private static final Duration SETTLING_TIME = Duration.ofSeconds(5);
+
+  private final World world;
+  private final Nodes nodes;
+  private final Incidents incidents;
+
+  /** The incidents and the calls that {@link #settleAndCheck} must wait for. */
+  private final List<CompletableFuture<?>> started = new ArrayList<>();
+
+  /** What a client knows about a call that has ended. */
+  public enum Outcome {
+    SUCCEEDED,
+    /** It had no effect, because it was refused or no quorum was reachable. */
+    FAILED,
+    /** It may have taken effect, or may still do so, even after a later call. */
+    IN_DOUBT
+  }
+
+  SimulatedCluster(World world, Nodes.Setup setup) {
+    this.world = world;
+    this.nodes = new Nodes(world, setup, new Invariants(world));
+    this.incidents = new Incidents(world, nodes);
+    awaitReady();
+  }
+
+  /** Makes a call on a random node, and throws its {@link Fault} if it fails. */
+  public <T> T call(Function<Database, CompletableFuture<T>> call) {
+    try {
+      return await(call.apply(anyNode().database()));
+    } catch (CompletionException e) {
+      Throwables.throwIfUnchecked(Threads.causeOf(e));
+      throw e;
+    }
+  }
+
+  /** Makes a call on a random node, and waits for it to end. */
+  @CanIgnoreReturnValue
+  public Outcome attempt(Function<Database, CompletableFuture<?>> call) {
+    return await(start(call));
+  }
+
+  /**
+   * Starts a call on a random node, so that it overlaps with later ones. The run fails if it ends
+   * with a sign of corruption, or with any exception other than a {@link Fault}.
+   */
+  @CanIgnoreReturnValue
+  public CompletableFuture<Outcome> start(Function<Database, CompletableFuture<?>> call) {
+    SimulatedNode node = anyNode();
+    return track(
+        call.apply(node.database())
+            .handle((value, thrown) -> thrown == null ? Outcome.SUCCEEDED : failed(node, thrown)));
+  }
+
+  private Outcome failed(SimulatedNode node, Throwable thrown) {
+    Sentinel error = Incidents.expected(thrown);
+    record(node, "call fails with " + error);
+    return error == CoreError.OUTCOME_UNKNOWN ? Outcome.IN_DOUBT : Outcome.FAILED;
+  }
+
+  /** Starts an incident. The future completes once it has ended. */
+  @CanIgnoreReturnValue
+  public CompletableFuture<?> inject(Incident incident) {
+    return track(incidents.inject(incident));
+  }
+
+  private <T> CompletableFuture<T> track(CompletableFuture<T> work) {
+    started.add(work.whenComplete((value, thrown) -> failOn(thrown)));
+    return work;
+  }
+
+  private void failOn(@Nullable Throwable thrown) {
+    if (thrown != null) {
+      Throwable cause = Threads.causeOf(thrown);
+      world.fail(cause instanceof AssertionError error ? error : new AssertionError(cause));
+    }
+  }
+
+  /** Runs the cluster until the future completes, and joins it. */
+  @CanIgnoreReturnValue
+  public <T> T await(CompletableFuture<T> future) {
+    return world.time().await(future);
+  }
+
+  /**
+   * A random running process, which may be a clone or still joining. If none runs, one that is
+   * down.
+   */
+  public SimulatedNode anyNode() {
+    List<SimulatedNode> running =
+        Stream.concat(nodes.all().stream(), incidents.clones().stream())
+            .filter(SimulatedNode::isRunning)
+            .toList();
+    return running.isEmpty() ? nodes.all().get(0) : running.get(random().nextInt(running.size()));
+  }
+
+  /** The true time since the start of the run, which no member knows. */
+  public VirtualTime time() {
+    return world.time();
+  }
+
+  /** The only randomness that a test may use if its runs are to repeat. */
+  public RandomGenerator random() {
+    return world.random();
+  }
+
+  /** Adds an event to the timeline. */
+  public void record(Object actor, Object event) {
+    world.record(actor, event);
+  }
+
+  /** Everything that has happened so far. A failure shows only the latest events. */
+  public List<String> timeline() {
+    return world.timeline();
+  }
+
+  /** Lets everything end, and checks the members before and after each kind of restart. */
+  void settleAndCheck() {
+    world.time().runUntil(() -> started.stream().allMatch(CompletableFuture::isDone));
+    await(time().after(SETTLING_TIME));
+    checkStores();
+    restartAll("restarts every member", SimulatedNode::store);
+    restartAll("restarts every member without its store", node -> Nodes.emptyStore());
+  }
+
+  private void restartAll(String description, Function<SimulatedNode, LossyStore> store) {
+    record("check", description);
+    nodes.all().forEach(SimulatedNode::kill);
+    nodes.all().forEach(node -> nodes.start(node.self(), store.apply(node)));
+    checkStores();
+  }
+
+  private void checkStores() {
+    awaitReady();
+    time()
+        .runUntil(
+            () ->
+                nodes.all().stream().map(it -> it.replica().applier().applied()).distinct().count()
+                    == 1);
+    Invariants.checkStores(nodes.all());
+  }
+
+  /** Waits until every member has caught up, could append an entry, and trusts its clock. */
+  private void awaitReady() {
+    nodes.all().forEach(node -> await(node.database().keys().active(Purpose.RAFT)));
+    time().runUntil(() -> nodes.all().stream().allMatch(node -> isReady(node.replica())));
+  }
+
+  private static boolean isReady(Replica member) {
+    return member.raftCipher().sealsUnder(member.cipher().ring().activeRaft())
+        && member.ports().clock().problem().isEmpty();
+  }
+}

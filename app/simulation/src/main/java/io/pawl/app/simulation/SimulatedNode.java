@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.simulation;
+
+import io.pawl.app.replica.Replica;
+import io.pawl.app.replica.clock.TrustedClock;
+import io.pawl.app.replica.cluster.ClockMonitor;
+import io.pawl.app.replica.database.Database;
+import io.pawl.app.replica.jobs.Task;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.DiskSpace;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Peers;
+import io.pawl.ports.store.StoreError;
+import io.pawl.ports.testkit.InMemoryCluster;
+import io.pawl.ports.testkit.InMemoryKek;
+import io.pawl.ports.testkit.InMemoryLog;
+import io.pawl.ports.testkit.LossyStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/** One process of a member, from its start to its exit. Only its store and its log outlive it. */
+public final class SimulatedNode {
+  private static final ClusterId CLUSTER = new ClusterId(1, 2);
+  private static final Duration SURVEY_INTERVAL = Duration.ofSeconds(1);
+  private static final String IN_MEMORY = "memory";
+
+  private final Member self;
+  private final LossyStore store;
+  private final SimulatedSystem system;
+  private final Replica replica;
+  private final Database database;
+  private BiConsumer<Proposal, CompletableFuture<Result>> listener = (proposal, result) -> {};
+
+  /**
+   * Starts a replica and its timers, as a {@code Node} does.
+   *
+   * @param isFirst whether it is the member that has initialized the cluster
+   */
+  SimulatedNode(
+      Catalog catalog,
+      Member self,
+      boolean isFirst,
+      LossyStore store,
+      SimulatedSystem system,
+      Function<BooleanSupplier, Peers> peers,
+      InMemoryCluster consensus) {
+    this.self = self;
+    this.store = store;
+    this.system = system;
+    TrustedClock clock = new TrustedClock(system);
+    Replica.Ports ports =
+        new Replica.Ports(
+            new InMemoryKek(1), peers.apply(() -> log().isReachable()), system, system, clock);
+    replica =
+        Replica.open(
+            new Replica.Settings(
+                catalog,
+                CLUSTER,
+                self.name(),
+                isFirst,
+                ports,
+                0,
+                version -> {},
+                this::status,
+                () -> {}),
+            store,
+            log -> consensus.start(self, log.applier(), log.cipher(), log.notReadyReason()));
+    database = new Database(() -> replica, system);
+
+    ClockMonitor clocks = new ClockMonitor(self, clock, system, replica.cluster());
+    repeat(new Task(ClockMonitor.STARTUP_INTERVAL, clocks::surveyIfUnchecked));
+    repeat(
+        new Task(
+            SURVEY_INTERVAL, () -> replica.cluster().memberStatuses().thenAccept(clocks::observe)));
+    repeat(new Task(Replica.KEY_CHECK_INTERVAL, replica::maintainKeys));
+    replica.jobs().forEach(this::repeat);
+  }
+
+  /** What {@code Node.database()} returns. Once this process has exited, its calls fail. */
+  public Database database() {
+    return database;
+  }
+
+  /** For a server that is attached below the database, as Pawl's secret store is. */
+  public Replica replica() {
+    return replica;
+  }
+
+  /** Runs a task periodically, until this process exits. */
+  public void repeat(Task task) {
+    system.repeat(task);
+  }
+
+  /** Runs a task shortly, unless this process exits first. */
+  public void execute(Runnable task) {
+    system.execute(task);
+  }
+
+  /** Reports each proposal of this process, whether or not it is ever appended. */
+  public void onProposal(BiConsumer<Proposal, CompletableFuture<Result>> listener) {
+    this.listener = listener;
+  }
+
+  void report(Proposal proposal, CompletableFuture<Result> result) {
+    listener.accept(proposal, result);
+  }
+
+  /** Completes when this process crashes or is stopped. */
+  public CompletableFuture<Void> exit() {
+    return system.exit().copy();
+  }
+
+  public boolean isRunning() {
+    return !system.exit().isDone();
+  }
+
+  /** Ends this process, without syncing its store. */
+  void kill() {
+    replica.close();
+    system.exit().complete(null);
+    database.abort(StoreError.STORE_CLOSED.fault("%s has crashed.", this));
+  }
+
+  Member self() {
+    return self;
+  }
+
+  LossyStore store() {
+    return store;
+  }
+
+  SimulatedSystem system() {
+    return system;
+  }
+
+  InMemoryLog log() {
+    return (InMemoryLog) replica.log();
+  }
+
+  private MemberStatus status() {
+    return new MemberStatus(
+        self,
+        CLUSTER,
+        log().status(),
+        log().leader().map(Member::node),
+        replica.applier().revision(),
+        IN_MEMORY,
+        new MemberStatus.Versions(
+            "simulated", replica.catalog().supportedVersion(), replica.applier().clusterVersion()),
+        IN_MEMORY,
+        List.of(replica.ports().kek().id()),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(
+            new MemberStatus.Clock(
+                Instant.ofEpochMilli(system.millis()),
+                replica.ports().clock().problem().isEmpty())),
+        new DiskSpace(Long.MAX_VALUE, 0),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  /** The node's name, such as {@code n1}. */
+  @Override
+  public String toString() {
+    return self.node();
+  }
+}

@@ -1,0 +1,261 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.simulation;
+
+import static com.google.common.base.Preconditions.checkState;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.reflect.Reflection;
+import io.pawl.app.replica.Ledger;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.registry.Ciphertext;
+import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.seal.Receipts;
+import io.pawl.domain.seal.Sealer;
+import io.pawl.domain.seal.SecretBytes;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.writer.Incarnation;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.Registration;
+import io.pawl.ports.peers.Peers;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import net.jqwik.api.lifecycle.PerProperty;
+import net.jqwik.api.lifecycle.PropertyExecutionResult;
+
+/** Shows that each of the simulation's checks finds a bug, and that its failures shrink. */
+final class PlantedBugsProperties {
+  private static final int MAX_SHRUNK_SIZE = 3;
+  private static final Bytes KEY = Bytes.utf8("key");
+  private static final Scenario<String> ONE_STEP =
+      new Scenario<>(0, List.of(new Scenario.Step<>(List.of(), "the action")));
+
+  private static final Catalog CATALOG =
+      Ledger.catalogWith(
+          schema -> {
+            schema.command(0x81, in -> new Stamp());
+            schema.command(0x82, in -> new FirstOnly());
+          });
+
+  private final Simulation simulation = Simulation.of(CATALOG, 3);
+
+  private record Stamp() implements Command {
+    @Override
+    public StoredResult decide(Transaction tx) {
+      tx.add(Ledger.WRITES, System.nanoTime());
+      return tx.done();
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) {
+      out.u8(0x81);
+    }
+  }
+
+  /** Passes its local trial unless another has been applied, so only a race exposes it. */
+  private record FirstOnly() implements Command {
+    @Override
+    public StoredResult decide(Transaction tx) {
+      checkState(tx.counter(Ledger.WRITES) == 0, "A bug.");
+      tx.add(Ledger.WRITES, 1);
+      return tx.done();
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) {
+      out.u8(0x82);
+    }
+  }
+
+  @Property(seed = "1")
+  @PerProperty(Diverges.class)
+  void a_command_that_reads_the_clock(@ForAll("scenarios") Scenario<String> scenario) {
+    simulation.run(
+        scenario, (cluster, any) -> cluster.attempt(db -> db.write(cipher -> new Stamp())));
+  }
+
+  @Property(seed = "1")
+  @PerProperty(CannotStart.class)
+  void a_retirement_that_ignores_the_members_logs(@ForAll("scenarios") Scenario<String> scenario) {
+    simulation
+        .withPeers(
+            peers ->
+                Reflection.newProxy(
+                    Peers.class,
+                    (proxy, method, arguments) ->
+                        method.getName().equals("needsKey")
+                            ? completedFuture(false)
+                            : method.invoke(peers, arguments)))
+        .run(scenario, (cluster, value) -> cluster.attempt(db -> Ledger.put(db, "key", value)));
+  }
+
+  @Provide
+  Arbitrary<Scenario<String>> scenarios() {
+    return Scenario.of(Arbitraries.of("a", "b"));
+  }
+
+  static final class Diverges extends FailsInFewSteps {
+    Diverges() {
+      super("has diverged: it applied [Stamp] differently");
+    }
+  }
+
+  static final class CannotStart extends FailsInFewSteps {
+    CannotStart() {
+      super("could not restart");
+    }
+  }
+
+  private abstract static class FailsInFewSteps implements PerProperty.Lifecycle {
+    private final String message;
+
+    FailsInFewSteps(String message) {
+      this.message = message;
+    }
+
+    @Override
+    public void onSuccess() {
+      throw new AssertionError("The simulation has missed the bug.");
+    }
+
+    @Override
+    public PropertyExecutionResult onFailure(PropertyExecutionResult result) {
+      assertThat(result.throwable().orElseThrow()).hasMessageContainingAll(message, "Timeline");
+      Scenario<?> shrunk = (Scenario<?>) result.falsifiedParameters().orElseThrow().get(0);
+      assertThat(shrunk.steps()).hasSizeLessThanOrEqualTo(MAX_SHRUNK_SIZE);
+      assertThat(shrunk.steps().stream().flatMap(step -> step.incidents().stream()))
+          .hasSizeLessThanOrEqualTo(MAX_SHRUNK_SIZE);
+      return result.mapToSuccessful();
+    }
+  }
+
+  @Example
+  void a_command_that_throws_only_in_a_race() {
+    assertFinds(
+        "halted at entry",
+        cluster -> {
+          cluster.start(db -> db.write(cipher -> new FirstOnly()));
+          cluster.start(db -> db.write(cipher -> new FirstOnly()));
+        });
+  }
+
+  @Example
+  void a_command_that_the_catalog_lacks() {
+    assertFinds(
+        "Declare it in a slice",
+        cluster -> cluster.start(db -> db.write(cipher -> new Undeclared())));
+  }
+
+  private record Undeclared() implements Command {
+    @Override
+    public StoredResult decide(Transaction tx) {
+      return tx.done();
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) {
+      out.u8(0xff);
+    }
+  }
+
+  @Example
+  void a_writer_that_reuses_its_epoch() {
+    assertFinds(
+        "A nonce was used twice",
+        cluster -> {
+          putWithFirstNonce(cluster, keysOf(cluster));
+          putWithFirstNonce(cluster, keysOf(cluster));
+        });
+  }
+
+  @Example
+  void a_ciphertext_that_does_not_decrypt() {
+    assertFinds(
+        "cannot decrypt a row of table entry",
+        cluster -> {
+          Keystore wrong = new Keystore(keysOf(cluster).cluster());
+          wrong.add(
+              new KeyBinding(wrong.cluster(), activeKey(cluster), Purpose.STORAGE),
+              SecretBytes.filledBy(cluster.random()::nextBytes));
+          putWithFirstNonce(cluster, wrong);
+        });
+  }
+
+  @Example
+  void a_row_that_only_one_member_has() {
+    assertFinds(
+        "have different rows",
+        cluster -> cluster.anyNode().store().commit(Map.of(KEY, Optional.of(KEY))));
+  }
+
+  /** The member has applied the command, so only a replay of its log decodes it again. */
+  @Example
+  void a_decoder_that_stops_working() {
+    AtomicBoolean isBroken = new AtomicBoolean();
+    Catalog catalog =
+        Ledger.catalogWith(
+            schema ->
+                schema.command(
+                    0x82,
+                    in -> {
+                      in.require(!isBroken.get(), "A bug.");
+                      return new FirstOnly();
+                    }));
+
+    assertThatThrownBy(
+            () ->
+                Simulation.of(catalog, 1)
+                    .run(
+                        ONE_STEP,
+                        (cluster, any) -> {
+                          cluster.call(db -> db.write(cipher -> new FirstOnly()));
+                          isBroken.set(true);
+                        }))
+        .hasMessageContainingAll("n1 halted at entry", "without its store");
+  }
+
+  private static Keystore keysOf(SimulatedCluster cluster) {
+    return cluster.anyNode().replica().keys().keystore();
+  }
+
+  private static DekId activeKey(SimulatedCluster cluster) {
+    return cluster.call(db -> db.keys().active(Purpose.STORAGE));
+  }
+
+  private static void putWithFirstNonce(SimulatedCluster cluster, Keystore keys) {
+    Registration unregistered =
+        new Registration(
+            activeKey(cluster), new NodeId(1), new LocalEpoch(0), new Incarnation.Present(1, 1));
+    Sealer sealer =
+        new Sealer(
+            keys,
+            new Receipts(keys.cluster()).redeem(unregistered, 1),
+            cluster.random()::nextBytes);
+    Ciphertext entry = Ledger.ENTRIES.seal(cluster.anyNode().replica().state(), sealer, KEY, KEY);
+    cluster.attempt(db -> db.write(cipher -> new Ledger.Put(entry)));
+  }
+
+  private void assertFinds(String problem, Consumer<SimulatedCluster> action) {
+    assertThatThrownBy(() -> simulation.run(ONE_STEP, (cluster, any) -> action.accept(cluster)))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContainingAll(problem, "test  the action");
+  }
+}

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.testkit;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+import static java.util.stream.Collectors.partitioningBy;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.LogCipher;
+import io.pawl.ports.log.LogError;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** Seals and appends the entries of one term, and responds once its process has applied them. */
+final class InMemoryLeader {
+  private final long term;
+  private final InMemoryLogDisk disk;
+  private final LogCipher cipher;
+  private final Runnable onAppend;
+  private final long firstIndex;
+  private final List<Pending> queue = new ArrayList<>();
+  private final Map<LogPosition, List<Pending>> appended = new HashMap<>();
+
+  private record Pending(Proposal proposal, CompletableFuture<Result> result) {}
+
+  /** Starts the term with a configuration, as Ratis does. */
+  InMemoryLeader(long term, InMemoryLogDisk disk, LogCipher cipher, Runnable onAppend) {
+    this.term = term;
+    this.disk = disk;
+    this.cipher = cipher;
+    this.onAppend = onAppend;
+    this.firstIndex = disk.last().index() + 1;
+    appendConfiguration();
+  }
+
+  void appendConfiguration() {
+    append(/* isConfiguration= */ true, cipher::macConfiguration);
+  }
+
+  /** Queues a proposal for the next {@link #flush}. */
+  CompletableFuture<Result> add(Proposal proposal) {
+    Pending pending = new Pending(proposal, new CompletableFuture<>());
+    queue.add(pending);
+    return pending.result();
+  }
+
+  /** Appends one entry for the queued prerequisites, and one for all other proposals. */
+  void flush() {
+    Map<Boolean, List<Pending>> isPrerequisite =
+        queue.stream().collect(partitioningBy(it -> cipher.isPrerequisite(it.proposal())));
+    queue.clear();
+    append(requireNonNull(isPrerequisite.get(true)), cipher::mac);
+    append(requireNonNull(isPrerequisite.get(false)), entry -> sealer());
+  }
+
+  private BinaryOperator<byte[]> sealer() {
+    if (!cipher.canSeal()) {
+      throw LogError.NO_LEADER.fault("The leader cannot encrypt log entries yet.");
+    }
+    return cipher::seal;
+  }
+
+  private void append(
+      List<Pending> batch, Function<List<Proposal>, BinaryOperator<byte[]>> protection) {
+    if (batch.isEmpty()) {
+      return;
+    }
+    List<Proposal> entry = batch.stream().map(Pending::proposal).toList();
+    try {
+      BinaryOperator<byte[]> protect = protection.apply(entry);
+      byte[] content = Proposal.encode(entry).toArray();
+      append(/* isConfiguration= */ false, context -> protect.apply(content, context));
+      appended.put(disk.last(), batch);
+    } catch (Fault fault) {
+      batch.forEach(
+          it -> it.result().complete(new Result.Refused(fault.sentinel(), fault.detail())));
+    }
+  }
+
+  private void append(boolean isConfiguration, UnaryOperator<byte[]> envelopeForContext) {
+    LogPosition position = new LogPosition(term, disk.last().index() + 1);
+    byte[] envelope = envelopeForContext.apply(InMemoryLogDisk.Entry.contextOf(position));
+    disk.append(new InMemoryLogDisk.Entry(position, isConfiguration, Bytes.wrap(envelope)));
+    onAppend.run();
+  }
+
+  /** Completes the proposals of an applied entry, if it is of this term. */
+  void respond(LogPosition entry, List<Result> results) {
+    List<Pending> batch = requireNonNullElse(appended.remove(entry), List.of());
+    for (int i = 0; i < batch.size(); i++) {
+      batch.get(i).result().complete(results.get(i));
+    }
+  }
+
+  /** Once this entry is applied, so is everything that earlier leaders have acknowledged. */
+  long firstIndex() {
+    return firstIndex;
+  }
+
+  InMemoryLogDisk disk() {
+    return disk;
+  }
+}
