@@ -41,7 +41,7 @@
     <!-- Brings JUnit, jqwik and AssertJ. -->
     <dependency>
       <groupId>io.pawl</groupId>
-      <artifactId>pawl-testkit</artifactId>
+      <artifactId>pawl-simulation</artifactId>
       <version>${pawl.version}</version>
       <scope>test</scope>
     </dependency>
