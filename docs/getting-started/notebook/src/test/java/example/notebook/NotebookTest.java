@@ -3,10 +3,9 @@ package example.notebook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Lists;
 import io.pawl.app.simulation.Scenario;
 import io.pawl.app.simulation.Simulation;
-import java.util.ArrayList;
-import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
@@ -17,7 +16,7 @@ final class NotebookTest {
   @Property(tries = 100)
   void a_note_is_the_last_acknowledged_one_or_in_doubt(@ForAll("edits") Scenario<String> edits) {
     // The first is the last acknowledged text. The others are in doubt.
-    List<String> possible = new ArrayList<>(List.of("no note"));
+    var possible = Lists.newArrayList("no note");
     Simulation.of(Notebook.CATALOG, 3)
         .run(
             edits,
@@ -25,7 +24,8 @@ final class NotebookTest {
               switch (cluster.attempt(db -> new Notebook(db).write("title", text))) {
                 case SUCCEEDED -> possible.set(0, text);
                 case IN_DOUBT -> possible.add(text);
-                case FAILED -> {}
+                case UNAVAILABLE -> {}
+                case REFUSED -> throw new AssertionError("The write was refused.");
               }
             },
             cluster ->

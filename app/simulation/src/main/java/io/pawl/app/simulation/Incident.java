@@ -15,11 +15,13 @@ import net.jqwik.api.Tuple;
  * interrupt a call, and ends by itself. It is skipped if its member is down by then.
  *
  * @param member counts from 1, and wraps around in a smaller cluster
+ * @param duration until the fault ends, or from a rotation to the retirement. A snapshot and a
+ *     leader change ignore it
  */
 public record Incident(Kind kind, int member, Duration duration) {
   /** What happens to the member. Shrinking prefers the earlier kinds. */
   public enum Kind {
-    /** The cluster elects a leader, which may be the same one. */
+    /** The cluster elects a leader, which may be the same one. The member plays no part. */
     LEADER_CHANGE,
     /** It takes a snapshot, and purges some or all of its log. */
     SNAPSHOT,

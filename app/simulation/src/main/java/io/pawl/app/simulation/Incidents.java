@@ -147,7 +147,7 @@ final class Incidents {
               return true;
             });
     nodes.start(node.self(), node.store());
-    SimulatedNode clone = nodes.startClone(node.self(), new LossyStore(copy));
+    SimulatedNode clone = nodes.launch(node.self(), new LossyStore(copy));
     clones.add(clone);
     return end.thenRun(
         () -> {

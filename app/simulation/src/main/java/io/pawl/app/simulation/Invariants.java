@@ -12,11 +12,13 @@ import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.registry.EnvelopeOwner;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.KeyTable;
+import io.pawl.domain.row.Table;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.MacEnvelope;
@@ -37,12 +39,12 @@ final class Invariants {
   private final Map<NonceUse, Envelope> envelopes = new HashMap<>();
 
   /** The state after each entry, on the first member that applied it. */
-  private final Map<LogPosition, Outcome> outcomes = new HashMap<>();
+  private final Map<LogPosition, Applied> firstApplied = new HashMap<>();
 
   /** Leaves out the salt, which would hide a failure of the writer registry. */
   private record NonceUse(DekId key, Nonce nonce) {}
 
-  private record Outcome(SimulatedNode node, AppliedEntry state) {}
+  private record Applied(SimulatedNode node, AppliedEntry state) {}
 
   Invariants(World world) {
     this.world = world;
@@ -54,8 +56,7 @@ final class Invariants {
       public void proposed(Proposal proposal, CompletableFuture<Result> result) {
         envelopesOf(proposal.command(), node.replica().storedState())
             .forEach(Invariants.this::checkNonce);
-        var unused =
-            result.thenAccept(it -> world.record(node, nameOf(proposal) + ": " + describe(it)));
+        var unused = result.thenAccept(it -> recordUnlessDone(node, proposal, it));
         node.report(proposal, result);
       }
 
@@ -114,14 +115,15 @@ final class Invariants {
 
   private void checkDeterminism(SimulatedNode node, Applier.Entry entry) {
     AppliedEntry state = node.replica().applier().lastApplied();
-    Outcome first = outcomes.computeIfAbsent(entry.position(), any -> new Outcome(node, state));
-    if (!first.state().equals(state)) {
+    List<String> commands = Lists.transform(entry.proposals(), Invariants::nameOf);
+    Applied first = firstApplied.putIfAbsent(entry.position(), new Applied(node, state));
+    if (first == null) {
+      world.record(node, "applies entry %s: %s".formatted(entry.position().index(), commands));
+    } else if (!first.state().equals(state)) {
       throw new AssertionError(
-          ("%s has diverged: it applied %s differently than %s did before. A command must depend"
-                  + " only on its fields and the state, never on a clock, randomness, hash order"
-                  + " or a static field.")
-              .formatted(
-                  node, Lists.transform(entry.proposals(), Invariants::nameOf), first.node()));
+          ("%s has diverged: it applied %s differently than %s did earlier. A command"
+                  + " must depend only on its fields and the state.")
+              .formatted(node, commands, first.node()));
     }
   }
 
@@ -139,6 +141,8 @@ final class Invariants {
   /** Checks members that have applied the same entries, however they came by their rows. */
   static void checkStores(List<SimulatedNode> nodes) {
     Map<Bytes, Bytes> expected = rowsOf(nodes.get(0));
+    Slices slices = nodes.get(0).replica().catalog().slices();
+    expected.forEach((key, row) -> slices.tableOf(key).ifPresent(it -> checkDecodes(it, key, row)));
     for (SimulatedNode node : nodes) {
       MapDifference<Bytes, Bytes> difference = Maps.difference(expected, rowsOf(node));
       if (!difference.areEqual()) {
@@ -150,6 +154,14 @@ final class Invariants {
       expected.forEach(
           (key, row) ->
               envelopesIn(cipher.state(), key, row).forEach(it -> checkDecrypts(node, it)));
+    }
+  }
+
+  private static void checkDecodes(Table table, Bytes key, Bytes row) {
+    try {
+      var unused = table.decoder().apply(key.suffix(table.prefix().length()), row);
+    } catch (RuntimeException e) {
+      throw new AssertionError("Table %s cannot decode its row. %s".formatted(table.name(), e), e);
     }
   }
 
@@ -172,12 +184,11 @@ final class Invariants {
     return proposal.command().getClass().getSimpleName();
   }
 
-  private static String describe(Result result) {
-    if (result instanceof Result.Done done) {
-      return "done at revision " + done.revision();
+  private void recordUnlessDone(SimulatedNode node, Proposal proposal, Result result) {
+    if (result instanceof Result.Refused refused) {
+      world.record(node, nameOf(proposal) + " is refused with " + refused.sentinel());
+    } else if (result instanceof Result.Unknown) {
+      world.record(node, nameOf(proposal) + " gets no response");
     }
-    return result instanceof Result.Refused refused
-        ? "refused with " + refused.sentinel()
-        : "no response";
   }
 }

@@ -54,11 +54,13 @@ final class Nodes {
 
   /** Starts a process that takes over its member's name. */
   void start(Member member, LossyStore store) {
-    latest.put(member.node(), startClone(member, store));
+    latest.put(member.node(), launch(member, store));
   }
 
-  /** Starts a process that the other members' requests do not reach. */
-  SimulatedNode startClone(Member member, LossyStore store) {
+  /**
+   * Starts a process. Unless it takes over its name, the other members' requests do not reach it.
+   */
+  SimulatedNode launch(Member member, LossyStore store) {
     SimulatedNode node;
     try {
       node =

@@ -8,6 +8,7 @@ import io.pawl.app.replica.database.Database;
 import io.pawl.app.replica.jobs.Threads;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.Purpose;
 import io.pawl.ports.testkit.LossyStore;
@@ -23,8 +24,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster of one run. Virtual time passes only inside {@link #await}, {@link #call} and {@link
- * #attempt}, so never {@code join} a future that may be incomplete: it would wait forever.
+ * The cluster of one run. While an action runs, virtual time passes only inside {@link #await},
+ * {@link #call} and {@link #attempt}, so it must never {@code join} a future.
  */
 public final class SimulatedCluster {
   /** Long enough for the last delayed proposal to arrive. */
@@ -34,14 +35,16 @@ public final class SimulatedCluster {
   private final Nodes nodes;
   private final Incidents incidents;
 
-  /** The incidents and the calls that {@link #settleAndCheck} must wait for. */
+  /** The incidents and the calls that {@link #settle} must wait for. */
   private final List<CompletableFuture<?>> started = new ArrayList<>();
 
-  /** What a client knows about a call that has ended. */
+  /** What a client knows about one call of a {@link Database} that has ended. */
   public enum Outcome {
     SUCCEEDED,
-    /** It had no effect, because it was refused or no quorum was reachable. */
-    FAILED,
+    /** It had no effect, because the state machine has refused it. */
+    REFUSED,
+    /** It had no effect, because its node has crashed or could not reach a quorum. */
+    UNAVAILABLE,
     /** It may have taken effect, or may still do so, even after a later call. */
     IN_DOUBT
   }
@@ -71,7 +74,8 @@ public final class SimulatedCluster {
 
   /**
    * Starts a call on a random node, so that it overlaps with later ones. The run fails if it ends
-   * with a sign of corruption, or with any exception other than a {@link Fault}.
+   * with a sign of corruption, or with any exception other than a {@link Fault}. So an assertion
+   * belongs in {@code call}: a stage that is added to the returned future would swallow it.
    */
   @CanIgnoreReturnValue
   public CompletableFuture<Outcome> start(Function<Database, CompletableFuture<?>> call) {
@@ -84,7 +88,10 @@ public final class SimulatedCluster {
   private Outcome failed(SimulatedNode node, Throwable thrown) {
     Sentinel error = Incidents.expected(thrown);
     record(node, "call fails with " + error);
-    return error == CoreError.OUTCOME_UNKNOWN ? Outcome.IN_DOUBT : Outcome.FAILED;
+    if (error == CoreError.OUTCOME_UNKNOWN) {
+      return Outcome.IN_DOUBT;
+    }
+    return error.kind().retry() == Kind.Retry.NEVER ? Outcome.REFUSED : Outcome.UNAVAILABLE;
   }
 
   /** Starts an incident. The future completes once it has ended. */
@@ -143,10 +150,14 @@ public final class SimulatedCluster {
     return world.timeline();
   }
 
-  /** Lets everything end, and checks the members before and after each kind of restart. */
-  void settleAndCheck() {
-    world.time().runUntil(() -> started.stream().allMatch(CompletableFuture::isDone));
+  /** Lets all incidents and calls end. */
+  void settle() {
+    time().runUntil(() -> started.stream().allMatch(CompletableFuture::isDone));
     await(time().after(SETTLING_TIME));
+  }
+
+  /** Checks the members before and after each kind of restart. */
+  void checkMembers() {
     checkStores();
     restartAll("restarts every member", SimulatedNode::store);
     restartAll("restarts every member without its store", node -> Nodes.emptyStore());

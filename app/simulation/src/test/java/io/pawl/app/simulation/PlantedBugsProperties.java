@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkState;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import com.google.common.reflect.Reflection;
 import io.pawl.app.replica.Ledger;
@@ -38,6 +39,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.lifecycle.PerProperty;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 
@@ -85,14 +87,14 @@ final class PlantedBugsProperties {
     }
   }
 
-  @Property(seed = "1")
+  @Property(seed = "1", shrinking = ShrinkingMode.FULL)
   @PerProperty(Diverges.class)
   void a_command_that_reads_the_clock(@ForAll("scenarios") Scenario<String> scenario) {
     simulation.run(
         scenario, (cluster, any) -> cluster.attempt(db -> db.write(cipher -> new Stamp())));
   }
 
-  @Property(seed = "1")
+  @Property(seed = "1", shrinking = ShrinkingMode.FULL)
   @PerProperty(CannotStart.class)
   void a_retirement_that_ignores_the_members_logs(@ForAll("scenarios") Scenario<String> scenario) {
     simulation
@@ -157,14 +159,21 @@ final class PlantedBugsProperties {
         });
   }
 
+  /** Twice, because a run that ends after one encryption must not affect the next. */
   @Example
   void a_command_that_the_catalog_lacks() {
-    assertFinds(
-        "Declare it in a slice",
-        cluster -> cluster.start(db -> db.write(cipher -> new Undeclared())));
+    for (int run = 0; run < 2; run++) {
+      assertFinds(
+          "Declare it in a slice",
+          cluster ->
+              cluster.start(
+                  db ->
+                      db.write(
+                          cipher -> new Undeclared(cipher.encrypt(Ledger.ENTRIES, KEY, KEY)))));
+    }
   }
 
-  private record Undeclared() implements Command {
+  private record Undeclared(Ciphertext entry) implements Command {
     @Override
     public StoredResult decide(Transaction tx) {
       return tx.done();
@@ -174,6 +183,22 @@ final class PlantedBugsProperties {
     public void writeTo(ByteWriter out) {
       out.u8(0xff);
     }
+  }
+
+  @Example
+  void a_test_that_joins_a_future() {
+    assertFinds("Use cluster.await", cluster -> cluster.anyNode().database().members().join());
+  }
+
+  @Example
+  void a_failure_that_verification_does_not_wait_for() {
+    assertThatThrownBy(
+            () ->
+                simulation.run(
+                    ONE_STEP,
+                    (cluster, any) -> {},
+                    cluster -> cluster.start(db -> db.read(view -> fail("Too late.")))))
+        .hasMessageContaining("Too late.");
   }
 
   @Example
@@ -230,6 +255,18 @@ final class PlantedBugsProperties {
                           isBroken.set(true);
                         }))
         .hasMessageContainingAll("n1 halted at entry", "without its store");
+  }
+
+  @Example
+  void a_row_that_its_table_cannot_decode() {
+    Simulation single = Simulation.of(CATALOG, 1);
+    Map<Bytes, Optional<Bytes>> notANumber = Map.of(Ledger.WRITES, Optional.of(KEY));
+
+    assertThatThrownBy(
+            () ->
+                single.run(
+                    ONE_STEP, (cluster, any) -> cluster.anyNode().store().commit(notANumber)))
+        .hasMessageContaining("cannot decode its row");
   }
 
   private static Keystore keysOf(SimulatedCluster cluster) {
