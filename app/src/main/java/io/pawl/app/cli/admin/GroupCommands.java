@@ -7,7 +7,6 @@ import io.pawl.app.cli.admin.Results.Changed;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.MountPaths;
-import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient;
@@ -20,19 +19,27 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
     description = "Give policies to the groups of an identity provider.",
-    footer = "pawl group list",
-    subcommands = {
-      GroupCommands.ListAll.class,
-      GroupCommands.Put.class,
-      GroupCommands.Delete.class
-    })
-public final class GroupCommands extends PawlCommand {
+    footer = "pawl group list")
+public final class GroupCommands extends Noun {
   private static final String GROUPS = "identity/group/name/";
+
+  @Override
+  List<CommandSpec> verbs() {
+    return List.of(
+        verb(new ListAll()),
+        verb(new Put()),
+        verb(
+            "delete",
+            new Verbs.Delete(new NamedGroup()),
+            "Delete a group and its alias. Existing tokens lose its policies immediately.",
+            "pawl group delete billing"));
+  }
 
   private static final class NamedGroup extends Resource {
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of the group.")
@@ -157,16 +164,6 @@ public final class GroupCommands extends PawlCommand {
                 + e.detail(),
             e);
       }
-    }
-  }
-
-  @Command(
-      name = "delete",
-      description = "Delete a group and its alias. Existing tokens lose its policies immediately.",
-      footer = "pawl group delete billing")
-  static final class Delete extends Verbs.Delete {
-    Delete() {
-      super(new NamedGroup());
     }
   }
 }

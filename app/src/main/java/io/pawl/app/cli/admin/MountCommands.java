@@ -3,23 +3,40 @@ package io.pawl.app.cli.admin;
 
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.cli.command.MountPaths;
-import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.client.VaultApiClient;
 import io.pawl.app.client.VaultApiClient.Data;
+import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 
-@Command(
-    description = "Manage KV and transit mounts.",
-    footer = "pawl mount list",
-    subcommands = {
-      MountCommands.ListAll.class,
-      MountCommands.Add.class,
-      MountCommands.Tune.class,
-      MountCommands.Config.class,
-      MountCommands.Remove.class
-    })
-public final class MountCommands extends PawlCommand {
+@Command(description = "Manage KV and transit mounts.", footer = "pawl mount list")
+public final class MountCommands extends Noun {
+  @Override
+  List<CommandSpec> verbs() {
+    return List.of(
+        verb(
+            "list",
+            new MountVerbs.ListAll("sys/mounts", "secret"),
+            "List the mounts that you have access to.",
+            "pawl mount list"),
+        verb(
+            "add",
+            new MountVerbs.Add(path -> "sys/mounts/" + MountPaths.mount(path)),
+            "Add a mount of type kv-v2, kv-v1 or transit. It takes the fields of `tune`.",
+            "pawl mount add kv-v2 --path billing"),
+        verb(
+            "tune",
+            new Verbs.Configure(new NamedMount("sys/mounts/"), "/tune"),
+            "Show or change a mount's description and TTLs.",
+            "pawl mount tune billing description=Invoices"),
+        verb(new Config()),
+        verb(
+            "remove",
+            new MountVerbs.Remove(new NamedMount("sys/mounts/")),
+            "Remove a mount, and permanently delete its values or keys.",
+            "pawl mount remove billing --yes"));
+  }
 
   private static final class NamedMount extends Resource {
     @Parameters(index = "0", paramLabel = "PATH", description = "Path of the mount.")
@@ -39,36 +56,6 @@ public final class MountCommands extends PawlCommand {
   }
 
   @Command(
-      name = "list",
-      description = "List the mounts that you have access to.",
-      footer = "pawl mount list")
-  static final class ListAll extends MountVerbs.ListAll {
-    ListAll() {
-      super("sys/mounts", "secret");
-    }
-  }
-
-  @Command(
-      name = "add",
-      description = "Add a mount of type kv-v2, kv-v1 or transit. It takes the fields of `tune`.",
-      footer = "pawl mount add kv-v2 --path billing")
-  static final class Add extends MountVerbs.Add {
-    Add() {
-      super(path -> "sys/mounts/" + MountPaths.mount(path));
-    }
-  }
-
-  @Command(
-      name = "tune",
-      description = "Show or change a mount's description and TTLs.",
-      footer = "pawl mount tune billing description=Invoices")
-  static final class Tune extends Verbs.Configure {
-    Tune() {
-      super(new NamedMount("sys/mounts/"), "/tune");
-    }
-  }
-
-  @Command(
       name = "config",
       description = "Show or change a kv-v2 mount's retention and check-and-set settings.",
       footer = "pawl mount config billing max_versions=20")
@@ -84,16 +71,6 @@ public final class MountCommands extends PawlCommand {
       if (!found.object("options").string("version").equals("2")) {
         throw usageError(mount.path() + " is not a kv-v2 mount, so it has no such settings.");
       }
-    }
-  }
-
-  @Command(
-      name = "remove",
-      description = "Remove a mount, and permanently delete its values or keys.",
-      footer = "pawl mount remove billing --yes")
-  static final class Remove extends MountVerbs.Remove {
-    Remove() {
-      super(new NamedMount("sys/mounts/"));
     }
   }
 }

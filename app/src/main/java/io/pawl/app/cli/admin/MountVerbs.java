@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 final class MountVerbs {
   private MountVerbs() {}
 
-  abstract static class ListAll extends ClusterCommand {
+  static final class ListAll extends ClusterCommand {
     private final String table;
     private final String visibleSection;
 
@@ -54,7 +54,7 @@ final class MountVerbs {
     }
 
     @Override
-    protected final Stream<Listing> run(PawlClient pawl, Console console) {
+    protected Stream<Listing> run(PawlClient pawl, Console console) {
       Data all = read(pawl.vaultApi());
       Stream<String> paths = all.fields().keySet().stream().map(Object::toString);
       return Stream.of(new Listing(paths.map(path -> Row.of(path, all.object(path))).toList()));
@@ -73,7 +73,7 @@ final class MountVerbs {
     }
   }
 
-  abstract static class Add extends FieldsCommand {
+  static final class Add extends FieldsCommand {
     @Parameters(index = "0", paramLabel = "TYPE", description = "One of the types above.")
     private String type = "";
 
@@ -88,7 +88,7 @@ final class MountVerbs {
     }
 
     @Override
-    protected final Stream<Changed> run(PawlClient pawl, Console console) {
+    protected Stream<Changed> run(PawlClient pawl, Console console) {
       String target = locate.apply(path == null ? type : path);
       Map<String, Object> config = fields(console);
       Object description = Objects.requireNonNullElse(config.remove("description"), "");
@@ -98,7 +98,7 @@ final class MountVerbs {
     }
   }
 
-  abstract static class Remove extends Verbs.Delete {
+  static final class Remove extends Verbs.Delete {
     @Option(names = "--yes", description = "Confirm the removal, which cannot be undone.")
     private boolean yes;
 
@@ -107,7 +107,7 @@ final class MountVerbs {
     }
 
     @Override
-    protected final void checkUsage() {
+    protected void checkUsage() {
       if (!yes) {
         throw usageError(
             "Nothing was removed. To delete it permanently with all its data, run again with --yes.");

@@ -7,26 +7,32 @@ import io.pawl.app.cli.admin.Results.Names;
 import io.pawl.app.cli.admin.Results.Text;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
-import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.ValueInput;
 import io.pawl.app.client.PawlClient;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 
-@Command(
-    description = "Manage policies.",
-    footer = "pawl policy list",
-    subcommands = {
-      PolicyCommands.ListAll.class,
-      PolicyCommands.Get.class,
-      PolicyCommands.Put.class,
-      PolicyCommands.Delete.class
-    })
-public final class PolicyCommands extends PawlCommand {
+@Command(description = "Manage policies.", footer = "pawl policy list")
+public final class PolicyCommands extends Noun {
   private static final String POLICIES = "sys/policies/acl/";
+
+  @Override
+  List<CommandSpec> verbs() {
+    return List.of(
+        verb(new ListAll()),
+        verb(new Get()),
+        verb(new Put()),
+        verb(
+            "delete",
+            new Verbs.Delete(new NamedPolicy()),
+            "Delete a policy.",
+            "pawl policy delete billing"));
+  }
 
   private static final class NamedPolicy extends Resource {
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of the policy.")
@@ -73,13 +79,6 @@ public final class PolicyCommands extends PawlCommand {
     protected Stream<Changed> run(PawlClient pawl, Console console) {
       pawl.vaultApi().write(policy.path(), Map.of("policy", input.readText(console)));
       return Stream.of(new Changed("stored", policy.path()));
-    }
-  }
-
-  @Command(name = "delete", description = "Delete a policy.", footer = "pawl policy delete billing")
-  static final class Delete extends Verbs.Delete {
-    Delete() {
-      super(new NamedPolicy());
     }
   }
 }

@@ -7,27 +7,37 @@ import io.pawl.app.cli.admin.Results.Text;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.MountPaths;
-import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient.Data;
 import io.pawl.domain.fault.CoreError;
+import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 
-@Command(
-    description = "Manage the roles of login methods.",
-    footer = "pawl role list approle",
-    subcommands = {
-      RoleCommands.ListAll.class,
-      RoleCommands.Get.class,
-      RoleCommands.Put.class,
-      RoleCommands.Delete.class,
-      RoleCommands.PrintRoleId.class,
-      RoleCommands.CreateSecretId.class
-    })
-public final class RoleCommands extends PawlCommand {
+@Command(description = "Manage the roles of login methods.", footer = "pawl role list approle")
+public final class RoleCommands extends Noun {
+  @Override
+  List<CommandSpec> verbs() {
+    return List.of(
+        verb(new ListAll()),
+        verb(
+            "get", new Verbs.Get(new NamedRole()), "Show a role.", "pawl role get approle/billing"),
+        verb(
+            "put",
+            new Verbs.Post(new NamedRole(), "", "stored"),
+            "Create a role, or change some of its fields.",
+            "pawl role put approle/billing token_policies=billing token_ttl=1h"),
+        verb(
+            "delete",
+            new Verbs.Delete(new NamedRole()),
+            "Delete a role. Its tokens stay valid until they expire.",
+            "pawl role delete approle/billing"),
+        verb(new PrintRoleId()),
+        verb(new CreateSecretId()));
+  }
 
   private static final class NamedRole extends Resource {
     @Parameters(
@@ -64,33 +74,6 @@ public final class RoleCommands extends PawlCommand {
     protected Stream<Names> run(PawlClient pawl, Console console) {
       String roles = "auth/%s/role".formatted(MountPaths.loginMethod(method));
       return Stream.of(new Names(MissingMounts.checkedList(pawl.vaultApi(), roles)));
-    }
-  }
-
-  @Command(name = "get", description = "Show a role.", footer = "pawl role get approle/billing")
-  static final class Get extends Verbs.Get {
-    Get() {
-      super(new NamedRole());
-    }
-  }
-
-  @Command(
-      name = "put",
-      description = "Create a role, or change some of its fields.",
-      footer = "pawl role put approle/billing token_policies=billing token_ttl=1h")
-  static final class Put extends Verbs.Post {
-    Put() {
-      super(new NamedRole(), "", "stored");
-    }
-  }
-
-  @Command(
-      name = "delete",
-      description = "Delete a role. Its tokens stay valid until they expire.",
-      footer = "pawl role delete approle/billing")
-  static final class Delete extends Verbs.Delete {
-    Delete() {
-      super(new NamedRole());
     }
   }
 

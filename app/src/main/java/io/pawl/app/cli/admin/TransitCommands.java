@@ -8,36 +8,63 @@ import io.pawl.app.cli.admin.Results.Text;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.MountPaths;
-import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.ValueInput;
 import io.pawl.app.cli.command.ValueOutput;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient.Data;
 import io.pawl.domain.wire.Bytes;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
     description = "Manage transit keys, and encrypt small messages with them.",
-    footer = "pawl transit list",
-    subcommands = {
-      TransitCommands.ListAll.class,
-      TransitCommands.Get.class,
-      TransitCommands.Create.class,
-      TransitCommands.Config.class,
-      TransitCommands.Rotate.class,
-      TransitCommands.Trim.class,
-      TransitCommands.Delete.class,
-      TransitCommands.Encrypt.class,
-      TransitCommands.Decrypt.class,
-      TransitCommands.Rewrap.class
-    })
-public final class TransitCommands extends PawlCommand {
+    footer = "pawl transit list")
+public final class TransitCommands extends Noun {
+  @Override
+  List<CommandSpec> verbs() {
+    return List.of(
+        verb(new ListAll()),
+        verb(
+            "get",
+            new Verbs.Get(new NamedKey()),
+            "Show a key's versions and settings.",
+            "pawl transit get orders"),
+        verb(
+            "create",
+            new Verbs.Post(new NamedKey(), "", "stored"),
+            "Create a key, unless it exists.",
+            "pawl transit create orders"),
+        verb(
+            "config",
+            new Verbs.Post(new NamedKey(), "/config", "configured"),
+            "Change a key's settings.",
+            "pawl transit config orders auto_rotate_period=30d"),
+        verb(
+            "rotate",
+            new Verbs.Post(new NamedKey(), "/rotate", "rotated"),
+            "Add a version to a key, and encrypt under it from now on.",
+            "pawl transit rotate orders"),
+        verb(
+            "trim",
+            new Verbs.Post(new NamedKey(), "/trim", "trimmed"),
+            "Destroy a key's oldest versions.",
+            "pawl transit trim orders min_available_version=2"),
+        verb(
+            "delete",
+            new Verbs.Delete(new NamedKey()),
+            "Destroy a key, once it is configured with deletion_allowed=true.",
+            "pawl transit delete orders"),
+        verb(new Encrypt()),
+        verb(new Decrypt()),
+        verb(new Rewrap()));
+  }
 
   private static final class MountOption {
     @Option(
@@ -98,66 +125,6 @@ public final class TransitCommands extends PawlCommand {
     protected Stream<Names> run(PawlClient pawl, Console console) {
       return Stream.of(
           new Names(MissingMounts.checkedList(pawl.vaultApi(), mount.resolve("keys"))));
-    }
-  }
-
-  @Command(
-      name = "get",
-      description = "Show a key's versions and settings.",
-      footer = "pawl transit get orders")
-  static final class Get extends Verbs.Get {
-    Get() {
-      super(new NamedKey());
-    }
-  }
-
-  @Command(
-      name = "create",
-      description = "Create a key, unless it exists.",
-      footer = "pawl transit create orders")
-  static final class Create extends Verbs.Post {
-    Create() {
-      super(new NamedKey(), "", "stored");
-    }
-  }
-
-  @Command(
-      name = "config",
-      description = "Change a key's settings.",
-      footer = "pawl transit config orders auto_rotate_period=30d")
-  static final class Config extends Verbs.Post {
-    Config() {
-      super(new NamedKey(), "/config", "configured");
-    }
-  }
-
-  @Command(
-      name = "rotate",
-      description = "Add a version to a key, and encrypt under it from now on.",
-      footer = "pawl transit rotate orders")
-  static final class Rotate extends Verbs.Post {
-    Rotate() {
-      super(new NamedKey(), "/rotate", "rotated");
-    }
-  }
-
-  @Command(
-      name = "trim",
-      description = "Destroy a key's oldest versions.",
-      footer = "pawl transit trim orders min_available_version=2")
-  static final class Trim extends Verbs.Post {
-    Trim() {
-      super(new NamedKey(), "/trim", "trimmed");
-    }
-  }
-
-  @Command(
-      name = "delete",
-      description = "Destroy a key, once it is configured with deletion_allowed=true.",
-      footer = "pawl transit delete orders")
-  static final class Delete extends Verbs.Delete {
-    Delete() {
-      super(new NamedKey());
     }
   }
 

@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 
-/** Base classes for the commands that work alike for every {@link Resource}. */
+/** The commands that work alike for every {@link Resource}. */
 final class Verbs {
   private Verbs() {}
 
-  abstract static class Get extends ClusterCommand {
+  static final class Get extends ClusterCommand {
     @Mixin private final Resource resource;
 
     Get(Resource resource) {
@@ -25,13 +25,13 @@ final class Verbs {
     }
 
     @Override
-    protected final Stream<Description> run(PawlClient pawl, Console console) {
+    protected Stream<Description> run(PawlClient pawl, Console console) {
       return Stream.of(new Description(resource.read(pawl.vaultApi()).fields()));
     }
   }
 
   /** Sends fields to the resource's path, followed by a suffix. */
-  abstract static class Post extends FieldsCommand {
+  static final class Post extends FieldsCommand {
     @Mixin private final Resource resource;
     private final String suffix;
     private final String outcome;
@@ -43,7 +43,7 @@ final class Verbs {
     }
 
     @Override
-    protected final Stream<Changed> run(PawlClient pawl, Console console) {
+    protected Stream<Changed> run(PawlClient pawl, Console console) {
       MissingMounts.checkedWrite(
           pawl.vaultApi().warningTo(console::warn), resource.path() + suffix, fields(console));
       return Stream.of(new Changed(outcome, resource.path()));
@@ -51,7 +51,7 @@ final class Verbs {
   }
 
   /** Changes settings, or shows them if no field is given. */
-  abstract static class Configure extends FieldsCommand {
+  static class Configure extends FieldsCommand {
     @Mixin private final Resource resource;
     private final String suffix;
 
@@ -76,7 +76,7 @@ final class Verbs {
     }
   }
 
-  abstract static class Delete extends ClusterCommand {
+  static class Delete extends ClusterCommand {
     @Mixin private final Resource resource;
 
     Delete(Resource resource) {

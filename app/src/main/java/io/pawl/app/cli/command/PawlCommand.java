@@ -43,7 +43,7 @@ public abstract class PawlCommand {
    * without printing anything. The caller closes the stream.
    *
    * <p>A noun, such as {@code backup}, does not override this method, and takes no parameters,
-   * which could swallow a misspelled verb. It lists its verbs as subcommands in its annotation.
+   * which could swallow a misspelled verb. Its verbs are its subcommands.
    *
    * @throws IOException if a file cannot be read
    */
