@@ -39,14 +39,7 @@ public final class KeyWrap {
 
   /** A key check value: eight hex digits that identify a KEK without revealing it. */
   public static String id(SecretBytes kek) {
-    byte[] key = kek.toArray(SecretAccess.granted());
-    try {
-      return id(XaesGcm.newAes(), new SecretKeySpec(key, "AES"));
-    } catch (GeneralSecurityException failure) {
-      throw XaesGcm.bug(failure);
-    } finally {
-      Arrays.fill(key, (byte) 0);
-    }
+    return withKey(kek, key -> id(XaesGcm.newAes(), key));
   }
 
   /** The key check value of a KEK in a hardware token, computed with an AES-ECB cipher. */
@@ -57,6 +50,13 @@ public final class KeyWrap {
 
   /** Wraps a DEK. The caller must pass a new random nonce for each call. */
   public static WrappedDek wrap(SecretBytes kek, KeyBinding binding, SecretBytes dek, Bytes nonce) {
+    return withKey(kek, key -> wrap(XaesGcm.newGcm(), key, binding, dek, nonce));
+  }
+
+  /** Wraps a DEK under a KEK in a hardware token, with that token's AES-GCM cipher. */
+  public static WrappedDek wrap(
+      Cipher gcm, SecretKey kek, KeyBinding binding, SecretBytes dek, Bytes nonce)
+      throws GeneralSecurityException {
     checkArgument(
         nonce.length() == NONCE_LENGTH,
         "A nonce must be %s bytes long, not %s.",
@@ -64,11 +64,9 @@ public final class KeyWrap {
         nonce.length());
     byte[] plaintext = dek.toArray(SecretAccess.granted());
     try {
-      Bytes sealed =
-          Bytes.copyOf(cipher(Cipher.ENCRYPT_MODE, kek, binding, nonce).doFinal(plaintext));
-      return new WrappedDek(nonce.concat(sealed));
-    } catch (GeneralSecurityException failure) {
-      throw XaesGcm.bug(failure);
+      XaesGcm.init(
+          gcm, Cipher.ENCRYPT_MODE, kek, nonce.toArray(), binding.associatedData().toArray());
+      return new WrappedDek(nonce.concat(Bytes.wrap(gcm.doFinal(plaintext))));
     } finally {
       Arrays.fill(plaintext, (byte) 0);
     }
@@ -80,43 +78,44 @@ public final class KeyWrap {
    */
   public static Optional<SecretBytes> unwrap(
       SecretBytes kek, KeyBinding binding, WrappedDek wrapped) {
-    // Checked first, so that a closed KEK is reported for every input.
     checkState(!kek.isClosed(), "The KEK is closed.");
+    return withKey(kek, key -> unwrap(XaesGcm.newGcm(), key, binding, wrapped));
+  }
+
+  /** Unwraps a DEK under a KEK in a hardware token, with that token's AES-GCM cipher. */
+  public static Optional<SecretBytes> unwrap(
+      Cipher gcm, SecretKey kek, KeyBinding binding, WrappedDek wrapped)
+      throws GeneralSecurityException {
     if (wrapped.bytes().length() != LENGTH) {
       return Optional.empty();
     }
-    byte[] array = wrapped.bytes().toArray();
-    Bytes nonce = wrapped.bytes().prefix(NONCE_LENGTH);
+    byte[] nonce = wrapped.bytes().prefix(NONCE_LENGTH).toArray();
+    XaesGcm.init(gcm, Cipher.DECRYPT_MODE, kek, nonce, binding.associatedData().toArray());
+    byte[] dek = {};
     try {
-      Cipher cipher = cipher(Cipher.DECRYPT_MODE, kek, binding, nonce);
-      return Optional.of(copyAndZero(cipher.doFinal(array, NONCE_LENGTH, LENGTH - NONCE_LENGTH)));
+      dek = gcm.doFinal(wrapped.bytes().suffix(NONCE_LENGTH).toArray());
+      return Optional.of(SecretBytes.copyOf(dek, SecretAccess.granted()));
     } catch (AEADBadTagException mismatch) {
       return Optional.empty();
-    } catch (GeneralSecurityException failure) {
-      throw XaesGcm.bug(failure);
-    }
-  }
-
-  private static Cipher cipher(int mode, SecretBytes kek, KeyBinding binding, Bytes nonce)
-      throws GeneralSecurityException {
-    byte[] key = kek.toArray(SecretAccess.granted());
-    try {
-      return XaesGcm.init(
-          XaesGcm.newGcm(),
-          mode,
-          new SecretKeySpec(key, "AES"),
-          nonce.toArray(),
-          binding.associatedData().toArray());
-    } finally {
-      Arrays.fill(key, (byte) 0);
-    }
-  }
-
-  private static SecretBytes copyAndZero(byte[] dek) {
-    try {
-      return SecretBytes.copyOf(dek, SecretAccess.granted());
     } finally {
       Arrays.fill(dek, (byte) 0);
+    }
+  }
+
+  /** An operation of a cipher under a key. */
+  @FunctionalInterface
+  public interface KeyOperation<T> {
+    T run(SecretKey kek) throws GeneralSecurityException;
+  }
+
+  private static <T> T withKey(SecretBytes kek, KeyOperation<T> operation) {
+    byte[] key = kek.toArray(SecretAccess.granted());
+    try {
+      return operation.run(new SecretKeySpec(key, "AES"));
+    } catch (GeneralSecurityException failure) {
+      throw XaesGcm.bug(failure);
+    } finally {
+      Arrays.fill(key, (byte) 0);
     }
   }
 }
