@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Reads unsigned big-endian integers and byte sequences. Reading past the end or a failed {@link
@@ -59,6 +60,15 @@ public final class ByteReader {
     int value = u8(field);
     require(value <= 1, "Field %s must be 0 or 1, not %02x.", field, value);
     return value == 1;
+  }
+
+  /** Reads a byte that is the code of one of the constants. */
+  public <T> T constant(String field, T[] constants, Function<T, Integer> codeOf) {
+    int code = u8(field);
+    return Stream.of(constants)
+        .filter(constant -> codeOf.apply(constant) == code)
+        .findFirst()
+        .orElseThrow(() -> malformed.fault("Unknown %s %s.", field, code));
   }
 
   /** Reads a byte sequence. The length is validated first, so it may come from untrusted input. */

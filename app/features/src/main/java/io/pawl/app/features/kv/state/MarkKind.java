@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.kv.state;
 
-import java.util.Arrays;
-
 /** What a {@link ValueChange.Mark} does to the versions. */
 public enum MarkKind {
   DELETE(1),
@@ -18,12 +16,5 @@ public enum MarkKind {
 
   public int code() {
     return code;
-  }
-
-  static MarkKind ofCode(int code) {
-    return Arrays.stream(values())
-        .filter(kind -> kind.code == code)
-        .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("Unknown mark %s.".formatted(code)));
   }
 }

@@ -247,7 +247,7 @@ public sealed interface ValueChange {
       case 5 ->
           new Mark(
               name,
-              MarkKind.ofCode(in.u8("mark")),
+              in.constant("mark", MarkKind.values(), MarkKind::code),
               in.list(in.u8("count"), each -> each.u64("version")));
       case 6 -> new Configure(name, readPermitted(in), ValueCodec.readUpdate(in));
       default -> throw CoreError.ENTRY_MALFORMED.fault("Unknown value change kind %02x.", kind);

@@ -5,14 +5,19 @@ import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.app.features.kv.state.ValueChange.Condition;
 import io.pawl.app.features.kv.state.ValueChange.Mark;
 import io.pawl.app.features.kv.state.ValueChange.Put;
 import io.pawl.app.features.kv.state.ValueChange.Reencrypt;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.wire.Decoded;
+import java.util.List;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,12 +54,19 @@ class ValueChangeTest {
   @CsvSource({"DELETE, 1", "RESTORE, 2", "DESTROY, 3"})
   void a_mark_has_a_stable_wire_code(MarkKind kind, int code) {
     assertThat(kind.code()).isEqualTo(code);
-    assertThat(MarkKind.ofCode(code)).isEqualTo(kind);
   }
 
   @Test
   void an_unknown_mark_code_is_rejected() {
-    assertThatIllegalArgumentException().isThrownBy(() -> MarkKind.ofCode(4));
+    ByteWriter out = new ByteWriter();
+    new Mark(NAME, MarkKind.DESTROY, List.of()).writeTo(out);
+    Bytes mark = out.toBytes();
+    Bytes unknown = new ByteWriter().bytes(mark.prefix(mark.length() - 2)).u8(4).u8(0).toBytes();
+
+    assertThatThrownBy(
+            () ->
+                Decoded.parse(unknown, CoreError.ENTRY_MALFORMED, ValueChange::read).orElseThrow())
+        .hasMessageContaining("Unknown mark 4.");
   }
 
   @Test

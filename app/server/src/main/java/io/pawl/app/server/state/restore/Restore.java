@@ -5,8 +5,6 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * The restore that is under way. A cluster has at most one.
@@ -58,17 +56,8 @@ public record Restore(long id, DekId key, Phase phase, long updatedAt, long back
     return new Restore(
         in.u64("id"),
         new DekId(in.u32("dek_id")),
-        readConstant(in, "phase", Phase.values(), phase -> phase.code),
+        in.constant("phase", Phase.values(), phase -> phase.code),
         in.u64("updated_at"),
         in.u64("backup_revision"));
-  }
-
-  static <T> T readConstant(
-      ByteReader in, String field, T[] constants, Function<T, Integer> codeOf) {
-    int code = in.u8(field);
-    return Stream.of(constants)
-        .filter(constant -> codeOf.apply(constant) == code)
-        .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("Unknown %s %s.".formatted(field, code)));
   }
 }

@@ -274,9 +274,7 @@ public sealed interface RestoreChange extends Command {
               in.optional("is_last", last -> last.u64("backup_revision")),
               Row.readAll(in),
               slices);
-      case 3 ->
-          new Step(
-              in.u64("id"), Restore.readConstant(in, "action", Action.values(), it -> it.code));
+      case 3 -> new Step(in.u64("id"), in.constant("action", Action.values(), it -> it.code));
       case 4 -> new MergingCommit(in.u64("id"), RestoreTable.readMounts(in));
       default -> throw CoreError.ENTRY_MALFORMED.fault("Unknown restore change %s.", kind);
     };
