@@ -33,8 +33,6 @@ public sealed interface LoginChange extends Command {
   /** The limit for an encoded binding or configuration. Every login decodes them. */
   int MAX_BYTES = 64 << 10;
 
-  long mountId();
-
   /** Creates or replaces a role. Existing tokens keep their policies and lifetimes. */
   record PutRole(long mountId, Role role) implements LoginChange {
     public PutRole {
