@@ -12,7 +12,8 @@ import net.jqwik.api.Tuple;
 
 /**
  * A fault or an operator's intervention. It begins within a few milliseconds, so that it can
- * interrupt a call, and ends by itself. It is skipped if its member is down by then.
+ * interrupt a call, and ends by itself. It is skipped if its member is down by then, or has another
+ * incident of the same kind.
  *
  * @param member counts from 1, and wraps around in a smaller cluster
  * @param duration until the fault ends, or from a rotation to the retirement. A snapshot and a
@@ -76,12 +77,8 @@ public record Incident(Kind kind, int member, Duration duration) {
     Arbitrary<Long> millis =
         Arbitraries.frequencyOf(
             Tuple.of(1, Arbitraries.just(0L)),
-            Tuple.of(3, Arbitraries.longs().between(0, MAX_SHORT_MILLIS)),
-            Tuple.of(
-                2,
-                Arbitraries.longs()
-                    .between(0, MAX_MILLIS)
-                    .withDistribution(RandomDistribution.uniform())));
+            Tuple.of(3, upTo(MAX_SHORT_MILLIS)),
+            Tuple.of(2, upTo(MAX_MILLIS)));
     return Combinators.combine(
             Arbitraries.of(kinds),
             Arbitraries.integers()
@@ -89,5 +86,9 @@ public record Incident(Kind kind, int member, Duration duration) {
                 .withDistribution(RandomDistribution.uniform()),
             millis.map(Duration::ofMillis))
         .as(Incident::new);
+  }
+
+  private static Arbitrary<Long> upTo(long max) {
+    return Arbitraries.longs().between(0, max).withDistribution(RandomDistribution.uniform());
   }
 }

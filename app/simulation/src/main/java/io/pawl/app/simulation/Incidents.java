@@ -5,9 +5,13 @@ import static io.pawl.domain.fault.Kind.CORRUPT;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.base.Throwables;
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
 import io.pawl.app.replica.database.Keys;
 import io.pawl.app.replica.jobs.Threads;
+import io.pawl.app.replica.keys.StorageCipher;
 import io.pawl.app.simulation.Incident.Kind;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.Purpose;
@@ -34,27 +38,35 @@ final class Incidents {
 
   private final World world;
   private final Nodes nodes;
+  private final Nonces nonces;
   private final List<SimulatedNode> clones = new ArrayList<>();
+  private final SetMultimap<SimulatedNode, Kind> underWay = HashMultimap.create();
   private boolean isReplacing;
 
-  Incidents(World world, Nodes nodes) {
+  Incidents(World world, Nodes nodes, Nonces nonces) {
+    this.nonces = nonces;
     this.world = world;
     this.nodes = nodes;
   }
 
   CompletableFuture<?> inject(Incident incident) {
-    return world
-        .time()
-        .after(world.upTo(MAX_ONSET))
-        .thenCompose(
-            elapsed -> {
-              SimulatedNode node = nodes.all().get((incident.member() - 1) % nodes.all().size());
-              if (!node.isRunning() || (incident.kind() == Kind.REPLACEMENT && !canReplace())) {
-                return completedFuture(null);
-              }
-              world.record(node, incident.kind() + " begins");
-              return begin(incident.kind(), node, incident.duration())
-                  .thenRun(() -> world.record(node, incident.kind() + " ends"));
+    return world.time().after(world.upTo(MAX_ONSET)).thenCompose(elapsed -> strike(incident));
+  }
+
+  private CompletableFuture<Void> strike(Incident incident) {
+    SimulatedNode node = nodes.all().get((incident.member() - 1) % nodes.all().size());
+    Kind kind = incident.kind();
+    if (!node.isRunning()
+        || (kind == Kind.REPLACEMENT && !canReplace())
+        || !underWay.put(node, kind)) {
+      return completedFuture(null);
+    }
+    world.record(node, kind + " begins");
+    return begin(kind, node, incident.duration())
+        .thenRun(
+            () -> {
+              underWay.remove(node, kind);
+              world.record(node, kind + " ends");
             });
   }
 
@@ -122,6 +134,9 @@ final class Incidents {
   static Sentinel expected(Throwable thrown) {
     Throwable cause = Threads.causeOf(thrown);
     if (cause instanceof Fault fault && fault.sentinel().kind() != CORRUPT) {
+      if (fault.sentinel() == CoreError.OUTCOME_UNKNOWN && fault.getCause() != null) {
+        var unused = expected(fault.getCause()); // A retry may have run into a bug.
+      }
       return fault.sentinel();
     }
     Throwables.throwIfUnchecked(cause);
@@ -149,11 +164,23 @@ final class Incidents {
     nodes.start(node.self(), node.store());
     SimulatedNode clone = nodes.launch(node.self(), new LossyStore(copy));
     clones.add(clone);
+    // Otherwise, the two would rarely need an epoch under the storage key at the same time.
+    List.of(nodes.named(node.self().node()), clone).forEach(this::encryptOnce);
     return end.thenRun(
         () -> {
           clones.remove(clone);
           clone.kill();
         });
+  }
+
+  private void encryptOnce(SimulatedNode node) {
+    StorageCipher cipher = node.replica().cipher();
+    var unused =
+        node.database()
+            .keys()
+            .active(Purpose.STORAGE)
+            .thenCompose(key -> cipher.encrypt(Bytes.EMPTY, Bytes.EMPTY, Threads.DIRECT))
+            .thenAccept(envelope -> nonces.used(node, envelope));
   }
 
   private boolean canReplace() {

@@ -6,7 +6,6 @@ import com.google.common.collect.MapDifference;
 import com.google.common.collect.Maps;
 import io.pawl.app.replica.keys.StorageCipher;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Result;
@@ -18,11 +17,10 @@ import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.registry.EnvelopeOwner;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.KeyTable;
+import io.pawl.domain.registry.Register;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.seal.BoundEnvelope;
-import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.MacEnvelope;
-import io.pawl.domain.seal.Nonce;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.testkit.InMemoryLog;
@@ -36,17 +34,15 @@ import java.util.stream.Stream;
 /** Watches every process, adds what it does to the timeline, and checks the core's guarantees. */
 final class Invariants {
   private final World world;
-  private final Map<NonceUse, Envelope> envelopes = new HashMap<>();
+  private final Nonces nonces;
 
   /** The state after each entry, on the first member that applied it. */
   private final Map<LogPosition, Applied> firstApplied = new HashMap<>();
 
-  /** Leaves out the salt, which would hide a failure of the writer registry. */
-  private record NonceUse(DekId key, Nonce nonce) {}
-
   private record Applied(SimulatedNode node, AppliedEntry state) {}
 
-  Invariants(World world) {
+  Invariants(World world, Nonces nonces) {
+    this.nonces = nonces;
     this.world = world;
   }
 
@@ -55,8 +51,8 @@ final class Invariants {
       @Override
       public void proposed(Proposal proposal, CompletableFuture<Result> result) {
         envelopesOf(proposal.command(), node.replica().storedState())
-            .forEach(Invariants.this::checkNonce);
-        var unused = result.thenAccept(it -> recordUnlessDone(node, proposal, it));
+            .forEach(envelope -> nonces.used(node, envelope));
+        var unused = result.thenAccept(it -> responded(node, proposal, it));
         node.report(proposal, result);
       }
 
@@ -68,7 +64,7 @@ final class Invariants {
       @Override
       public void appended(Bytes envelope) {
         if (!MacEnvelope.isOne(envelope.toArray())) {
-          checkNonce(envelope);
+          nonces.used(node, envelope);
         }
       }
 
@@ -99,18 +95,6 @@ final class Invariants {
   private static Stream<BoundEnvelope> envelopesIn(State state, Bytes key, Bytes row) {
     return state.slices().implementing(EnvelopeOwner.class).stream()
         .flatMap(owner -> owner.envelopeIn(key, row).stream());
-  }
-
-  private void checkNonce(Bytes encoded) {
-    Envelope envelope = Envelope.decode(encoded).orElseThrow();
-    Envelope first =
-        envelopes.computeIfAbsent(new NonceUse(envelope.dek(), envelope.nonce()), any -> envelope);
-    if (!first.equals(envelope)) {
-      world.fail(
-          new AssertionError(
-              "A nonce was used twice under key %s: %s."
-                  .formatted(envelope.dek(), envelope.nonce())));
-    }
   }
 
   private void checkDeterminism(SimulatedNode node, Applier.Entry entry) {
@@ -184,11 +168,13 @@ final class Invariants {
     return proposal.command().getClass().getSimpleName();
   }
 
-  private void recordUnlessDone(SimulatedNode node, Proposal proposal, Result result) {
+  private void responded(SimulatedNode node, Proposal proposal, Result result) {
     if (result instanceof Result.Refused refused) {
       world.record(node, nameOf(proposal) + " is refused with " + refused.sentinel());
     } else if (result instanceof Result.Unknown) {
       world.record(node, nameOf(proposal) + " gets no response");
+    } else if (proposal.command() instanceof Register register) {
+      nonces.registered(node, register.registration());
     }
   }
 }

@@ -10,26 +10,37 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.KeyState;
 import io.pawl.domain.key.Purpose;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.testkit.LossyStore;
 import io.pawl.ports.testkit.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster of one run. While an action runs, virtual time passes only inside {@link #await},
- * {@link #call} and {@link #attempt}, so it must never {@code join} a future.
+ * {@link #call} and {@link #attempt}, so it must never {@code join} a future. A wait lasts at least
+ * until any compaction has ended.
  */
 public final class SimulatedCluster {
   /** Long enough for the last delayed proposal to arrive. */
   private static final Duration SETTLING_TIME = Duration.ofSeconds(5);
+
+  /** Without incidents, anything that takes longer is stuck. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final World world;
   private final Nodes nodes;
@@ -51,8 +62,9 @@ public final class SimulatedCluster {
 
   SimulatedCluster(World world, Nodes.Setup setup) {
     this.world = world;
-    this.nodes = new Nodes(world, setup, new Invariants(world));
-    this.incidents = new Incidents(world, nodes);
+    Nonces nonces = new Nonces(world);
+    this.nodes = new Nodes(world, setup, new Invariants(world, nonces));
+    this.incidents = new Incidents(world, nodes, nonces);
     awaitReady();
   }
 
@@ -156,11 +168,36 @@ public final class SimulatedCluster {
     await(time().after(SETTLING_TIME));
   }
 
-  /** Checks the members before and after each kind of restart. */
+  /** Checks the members before and after each kind of restart, and that keys can be retired. */
   void checkMembers() {
     checkStores();
     restartAll("restarts every member", SimulatedNode::store);
     restartAll("restarts every member without its store", node -> Nodes.emptyStore());
+    Stream.of(Purpose.values()).forEach(this::retireOldestKey);
+    interruptInstallation(anyNode());
+  }
+
+  private void retireOldestKey(Purpose purpose) {
+    call(db -> db.keys().list()).keys().stream()
+        .filter(it -> it.key().purpose() == purpose && it.state() != KeyState.ACTIVE)
+        .map(it -> it.key().id())
+        .findFirst()
+        .ifPresent(
+            key -> {
+              record("check", "retires key " + key);
+              call(db -> db.keys().retire(key));
+            });
+  }
+
+  /** Such a crash leaves rows but no position, and the next installation must remove them. */
+  private void interruptInstallation(SimulatedNode node) {
+    record("check", "restarts %s as if it had crashed while installing a snapshot".formatted(node));
+    await(node.log().takeSnapshot());
+    node.kill();
+    Bytes stale = Bytes.utf8("~stale");
+    node.store().commit(Map.of(State.APPLIED, Optional.empty(), stale, Optional.of(Bytes.EMPTY)));
+    nodes.start(node.self(), node.store());
+    checkStores();
   }
 
   private void restartAll(String description, Function<SimulatedNode, LossyStore> store) {
@@ -172,18 +209,27 @@ public final class SimulatedCluster {
 
   private void checkStores() {
     awaitReady();
-    time()
-        .runUntil(
-            () ->
-                nodes.all().stream().map(it -> it.replica().applier().applied()).distinct().count()
-                    == 1);
+    awaitAll(
+        "apply the same entries",
+        member ->
+            member.applier().applied().equals(nodes.all().get(0).replica().applier().applied()));
     Invariants.checkStores(nodes.all());
   }
 
   /** Waits until every member has caught up, could append an entry, and trusts its clock. */
   private void awaitReady() {
     nodes.all().forEach(node -> await(node.database().keys().active(Purpose.RAFT)));
-    time().runUntil(() -> nodes.all().stream().allMatch(node -> isReady(node.replica())));
+    awaitAll("register an epoch and trust its clock", SimulatedCluster::isReady);
+  }
+
+  private void awaitAll(String goal, Predicate<Replica> condition) {
+    Supplier<Optional<SimulatedNode>> straggler =
+        () -> nodes.all().stream().filter(node -> !condition.test(node.replica())).findFirst();
+    CompletableFuture<Void> timeout = time().after(TIMEOUT);
+    time().runUntil(() -> timeout.isDone() || straggler.get().isEmpty());
+    if (straggler.get().isPresent()) {
+      throw new AssertionError("%s does not %s.".formatted(straggler.get().get(), goal));
+    }
   }
 
   private static boolean isReady(Replica member) {

@@ -9,15 +9,19 @@ import static org.assertj.core.api.Assertions.fail;
 
 import com.google.common.reflect.Reflection;
 import io.pawl.app.replica.Ledger;
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
+import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.registry.Ciphertext;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.domain.registry.Register;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.seal.NonceSequence;
 import io.pawl.domain.seal.Receipts;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.seal.SecretBytes;
@@ -28,11 +32,13 @@ import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.Registration;
 import io.pawl.ports.peers.Peers;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -97,15 +103,7 @@ final class PlantedBugsProperties {
   @Property(seed = "1", shrinking = ShrinkingMode.FULL)
   @PerProperty(CannotStart.class)
   void a_retirement_that_ignores_the_members_logs(@ForAll("scenarios") Scenario<String> scenario) {
-    simulation
-        .withPeers(
-            peers ->
-                Reflection.newProxy(
-                    Peers.class,
-                    (proxy, method, arguments) ->
-                        method.getName().equals("needsKey")
-                            ? completedFuture(false)
-                            : method.invoke(peers, arguments)))
+    withNeedsKey(false)
         .run(scenario, (cluster, value) -> cluster.attempt(db -> Ledger.put(db, "key", value)));
   }
 
@@ -206,8 +204,38 @@ final class PlantedBugsProperties {
     assertFinds(
         "A nonce was used twice",
         cluster -> {
-          putWithFirstNonce(cluster, keysOf(cluster));
-          putWithFirstNonce(cluster, keysOf(cluster));
+          SimulatedNode node = cluster.anyNode();
+          register(cluster, node);
+          putWithFirstNonce(cluster, node, node.replica().keys().keystore());
+          putWithFirstNonce(cluster, node, node.replica().keys().keystore());
+        });
+  }
+
+  @Example
+  void a_writer_that_does_not_register() {
+    assertFinds(
+        "has encrypted without a grant",
+        cluster -> {
+          SimulatedNode node = cluster.anyNode();
+          putWithFirstNonce(cluster, node, node.replica().keys().keystore());
+        });
+  }
+
+  @Example
+  void an_epoch_that_two_processes_share() {
+    assertFinds(
+        "Two processes were granted",
+        cluster -> {
+          SimulatedNode node = cluster.anyNode();
+          register(cluster, node);
+          int member = Integer.parseInt(node.toString().substring(1));
+          cluster.await(cluster.inject(new Incident(Incident.Kind.CRASH, member, Duration.ZERO)));
+          register(
+              cluster,
+              Stream.generate(cluster::anyNode)
+                  .filter(it -> it.self().equals(node.self()))
+                  .findFirst()
+                  .orElseThrow());
         });
   }
 
@@ -216,12 +244,25 @@ final class PlantedBugsProperties {
     assertFinds(
         "cannot decrypt a row of table entry",
         cluster -> {
-          Keystore wrong = new Keystore(keysOf(cluster).cluster());
+          SimulatedNode node = cluster.anyNode();
+          Keystore wrong = new Keystore(node.replica().keys().keystore().cluster());
           wrong.add(
-              new KeyBinding(wrong.cluster(), activeKey(cluster), Purpose.STORAGE),
+              new KeyBinding(wrong.cluster(), registrationOf(node).dek(), Purpose.STORAGE),
               SecretBytes.filledBy(cluster.random()::nextBytes));
-          putWithFirstNonce(cluster, wrong);
+          register(cluster, node);
+          putWithFirstNonce(cluster, node, wrong);
         });
+  }
+
+  @Example
+  void a_key_that_can_never_be_retired() {
+    assertThatThrownBy(
+            () ->
+                withNeedsKey(true)
+                    .run(
+                        ONE_STEP,
+                        (cluster, any) -> cluster.call(db -> db.keys().rotate(Purpose.STORAGE))))
+        .hasMessageContaining("KEY_IN_LOG");
   }
 
   @Example
@@ -269,25 +310,44 @@ final class PlantedBugsProperties {
         .hasMessageContaining("cannot decode its row");
   }
 
-  private static Keystore keysOf(SimulatedCluster cluster) {
-    return cluster.anyNode().replica().keys().keystore();
+  /** A cluster whose members give the same response, whatever their logs need. */
+  private Simulation withNeedsKey(boolean response) {
+    return simulation.withPeers(
+        peers ->
+            Reflection.newProxy(
+                Peers.class,
+                (proxy, method, arguments) ->
+                    method.getName().equals("needsKey")
+                        ? completedFuture(response)
+                        : method.invoke(peers, arguments)));
   }
 
-  private static DekId activeKey(SimulatedCluster cluster) {
-    return cluster.call(db -> db.keys().active(Purpose.STORAGE));
+  private static Registration registrationOf(SimulatedNode node) {
+    return new Registration(
+        KeyTable.activeStorageKey(node.replica().state()).orElseThrow(),
+        NodeId.of(node.self().name()),
+        new LocalEpoch(0),
+        new Incarnation.Present(1, 1));
   }
 
-  private static void putWithFirstNonce(SimulatedCluster cluster, Keystore keys) {
-    Registration unregistered =
-        new Registration(
-            activeKey(cluster), new NodeId(1), new LocalEpoch(0), new Incarnation.Present(1, 1));
-    Sealer sealer =
-        new Sealer(
-            keys,
-            new Receipts(keys.cluster()).redeem(unregistered, 1),
-            cluster.random()::nextBytes);
-    Ciphertext entry = Ledger.ENTRIES.seal(cluster.anyNode().replica().state(), sealer, KEY, KEY);
-    cluster.attempt(db -> db.write(cipher -> new Ledger.Put(entry)));
+  private static void register(SimulatedCluster cluster, SimulatedNode node) {
+    cluster.await(node.database().members()); // Waits for a leader.
+    propose(cluster, node, new Register(registrationOf(node)));
+  }
+
+  private static void putWithFirstNonce(
+      SimulatedCluster cluster, SimulatedNode node, Keystore keys) {
+    NonceSequence nonces = new Receipts(keys.cluster()).redeem(registrationOf(node), 1);
+    Sealer sealer = new Sealer(keys, nonces, cluster.random()::nextBytes);
+    propose(
+        cluster,
+        node,
+        new Ledger.Put(Ledger.ENTRIES.seal(node.replica().state(), sealer, KEY, KEY)));
+  }
+
+  private static void propose(SimulatedCluster cluster, SimulatedNode node, Command command) {
+    RequestId id = node.replica().ports().entropy().requestId(0);
+    cluster.await(node.replica().propose(new Proposal(id, command)));
   }
 
   private void assertFinds(String problem, Consumer<SimulatedCluster> action) {

@@ -39,7 +39,7 @@ public final class VirtualTime implements Scheduler {
    * Runs tasks until the condition holds. Reentrant: tasks and the condition may wait too.
    *
    * @throws AssertionError if that takes more than an hour of virtual time, or a task has ever
-   *     thrown one
+   *     failed
    */
   public void runUntil(BooleanSupplier condition) {
     long deadline = nanos + MAX_WAIT.toNanos();
@@ -56,6 +56,8 @@ public final class VirtualTime implements Scheduler {
         task.action().run();
       } catch (AssertionError e) {
         failure = Optional.of(failure.orElse(e));
+      } catch (RuntimeException e) {
+        failure = Optional.of(failure.orElse(new AssertionError(e)));
       }
     }
     if (failure.isPresent()) {

@@ -2,6 +2,7 @@
 package io.pawl.app.features.simulation;
 
 import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.Multiset;
@@ -18,11 +19,14 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import io.pawl.ports.log.LogError;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -44,6 +48,15 @@ final class Run {
   /** Long enough for abandoned attempts to stop retrying. */
   private static final Duration SETTLING_TIME = Duration.ofSeconds(25);
 
+  /** These make a run much longer, and concern the core more than the server. */
+  private static final Set<Incident.Kind> COSTLY =
+      EnumSet.of(
+          Incident.Kind.SNAPSHOT,
+          Incident.Kind.STORAGE_KEY_ROTATION,
+          Incident.Kind.RAFT_KEY_ROTATION,
+          Incident.Kind.PARTITION,
+          Incident.Kind.REPLACEMENT);
+
   private static final Map<Sentinel, Event> REFUSALS =
       Map.of(
           LogError.NO_LEADER, Event.PROPOSAL_WITHOUT_LEADER,
@@ -52,9 +65,9 @@ final class Run {
           CoreError.WRITER_CLONED, Event.CLONE_REJECTED);
 
   final Multiset<Event> events = EnumMultiset.create(Event.class);
-  final List<String> timeline = new ArrayList<>();
 
   private final Map<SimulatedNode, InMemoryMember> servers = new HashMap<>();
+  private @Nullable SimulatedCluster cluster;
   private @Nullable Workload workload;
   private long acknowledgedRevision;
 
@@ -65,13 +78,23 @@ final class Run {
    */
   static Run of(long seed) {
     Run run = new Run();
-    Simulation.of(Server.catalogOf(FEATURES), MEMBERS)
-        .onStart(run::attachServer)
-        .run(
-            new Scenario<>(seed, List.of(new Scenario.Step<>(List.of(), "the workload"))),
-            (cluster, action) -> run.perform(new World(cluster, run.events)),
-            run::verify);
-    return run;
+    try {
+      Simulation.of(Server.catalogOf(FEATURES), MEMBERS)
+          .onStart(run::attachServer)
+          .run(
+              new Scenario<>(seed, List.of(new Scenario.Step<>(List.of(), "the workload"))),
+              (cluster, action) -> run.perform(new World(cluster, run.events)),
+              cluster -> run.verify());
+      return run;
+    } catch (AssertionError e) {
+      Path file = Path.of("target", "simulation-" + seed + ".log").toAbsolutePath();
+      assertDoesNotThrow(() -> Files.write(file, run.timeline()));
+      throw new AssertionError("Replay with -Dpawl.seed=%s. Timeline: %s".formatted(seed, file), e);
+    }
+  }
+
+  List<String> timeline() {
+    return cluster == null ? List.of() : cluster.timeline();
   }
 
   private void attachServer(SimulatedNode node) {
@@ -82,6 +105,7 @@ final class Run {
   }
 
   private void perform(World world) {
+    cluster = world.cluster();
     Client client = new Client(world, servers);
     Operator operator = new Operator(world, client);
     workload = new Workload(world, client, operator);
@@ -104,19 +128,18 @@ final class Run {
   private static CompletableFuture<Void> injectWhile(World world, BooleanSupplier condition) {
     return CompletableFuture.allOf(
         Stream.of(Incident.Kind.values())
-            .filter(kind -> world.oneIn(3))
+            .filter(kind -> world.oneIn(COSTLY.contains(kind) ? 5 : 2))
             .map(kind -> world.repeat(condition, MAX_PAUSE, () -> inject(world, kind)))
             .toArray(CompletableFuture<?>[]::new));
   }
 
   private static CompletableFuture<?> inject(World world, Incident.Kind kind) {
     Duration duration = world.upTo(world.oneIn(4) ? MAX_LONG_INCIDENT : MAX_SHORT_INCIDENT);
-    return world
-        .cluster()
-        .inject(new Incident(kind, 1 + world.random().nextInt(MEMBERS), duration));
+    int running = Integer.parseInt(world.cluster().anyNode().toString().substring(1));
+    return world.cluster().inject(new Incident(kind, running, duration));
   }
 
-  private void verify(SimulatedCluster cluster) {
+  private void verify() {
     List<History> histories = requireNonNull(workload).histories();
     histories.forEach(History::checkExactlyOnce);
     histories.forEach(History::checkLinearizability);
@@ -124,7 +147,6 @@ final class Run {
     histories.stream()
         .flatMap(History::appliedInDoubt)
         .forEach(call -> events.add(Event.IN_DOUBT_WRITE_APPLIED));
-    timeline.addAll(cluster.timeline());
   }
 
   private void observe(CompletableFuture<Result> response) {

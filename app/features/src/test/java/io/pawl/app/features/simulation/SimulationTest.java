@@ -23,7 +23,7 @@ final class SimulationTest {
         .allMatch(
             kind ->
                 runs.stream()
-                    .flatMap(run -> run.timeline.stream())
+                    .flatMap(run -> run.timeline().stream())
                     .anyMatch(line -> line.endsWith(kind + " ends")));
   }
 
@@ -41,8 +41,8 @@ final class SimulationTest {
     // In parallel, to show that runs share no state.
     List<Run> runs = LongStream.of(seed, seed, seed + 1).parallel().mapToObj(Run::of).toList();
 
-    assertThat(runs.get(0).timeline)
-        .isEqualTo(runs.get(1).timeline)
-        .isNotEqualTo(runs.get(2).timeline);
+    assertThat(runs.get(0).timeline())
+        .isEqualTo(runs.get(1).timeline())
+        .isNotEqualTo(runs.get(2).timeline());
   }
 }
