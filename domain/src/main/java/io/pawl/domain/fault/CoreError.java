@@ -41,6 +41,14 @@ public enum CoreError implements Sentinel {
           + " effect.",
       "Retry the request."),
   INPUT_MALFORMED(Kind.INVALID, "The input is invalid.", "Correct the input and retry."),
+  WRITE_LIMIT_EXCEEDED(
+      Kind.REQUEST_TOO_LARGE,
+      "The request exceeds a limit of the store. It had no effect.",
+      "Use shorter keys or smaller rows, or split the change into several requests."),
+  ENTRY_FULL(
+      Kind.OVERLOADED,
+      "The request shared a log entry with others that wrote too much. It had no effect.",
+      "Retry the request."),
   ENTRY_MALFORMED(
       Kind.CORRUPT,
       "A log entry is malformed.",

@@ -3,7 +3,7 @@ package io.pawl.domain.fault;
 
 import static io.pawl.domain.fault.RefusalCode.code;
 
-/** The refusals of the writer registry, the key ring and sealed tables. */
+/** The refusals of the writer registry, the key ring, sealed tables and the write limits. */
 public enum CoreRefusal implements RefusalCode {
   KEY_REPLACED(
       code(6).withNumbers("key", "active"),
@@ -77,7 +77,19 @@ public enum CoreRefusal implements RefusalCode {
   WRONG_TABLE(
       code(135),
       CoreError.INPUT_MALFORMED,
-      "Put a ciphertext into the table that it was encrypted for.");
+      "Put a ciphertext into the table that it was encrypted for."),
+  ROW_KEY_LENGTH(
+      code(136).withNumbers("length", "limit"),
+      CoreError.WRITE_LIMIT_EXCEEDED,
+      "The key of a row is {length} bytes long, but must have 1 to {limit}."),
+  ROW_TOO_LARGE(
+      code(137).withNumbers("length", "limit"),
+      CoreError.WRITE_LIMIT_EXCEEDED,
+      "A row is {length} bytes long. The limit is {limit}."),
+  CHANGES_TOO_LARGE(
+      code(138).withNumbers("limit"),
+      CoreError.WRITE_LIMIT_EXCEEDED,
+      "The changes to the store exceed the limit of {limit} bytes.");
 
   private final Format format;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
+import io.pawl.domain.fault.CoreRefusal;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.row.Table;
 import java.util.List;
@@ -13,6 +14,7 @@ final class MachineSlice implements Slice {
     schema.command(Command.Upgrade.OPCODE, Command.Upgrade::read);
     schema.command(ExpireResults.OPCODE, ExpireResults::read);
     schema.guard(Guard.None.KIND, in -> Guard.NONE);
+    schema.refusals(CoreRefusal.values());
     schema.tables(
         Table.Content.CLUSTER,
         List.of(

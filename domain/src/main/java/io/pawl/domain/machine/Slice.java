@@ -9,7 +9,11 @@ public interface Slice {
   /** Declares its commands, tables and refusals. Each {@link Catalog} calls this once. */
   void declare(Schema schema);
 
-  /** Removes what has aged out. Runs whenever another {@code interval} revisions have passed. */
+  /**
+   * Removes what has aged out. Runs whenever another {@code interval} revisions have passed, as
+   * part of that revision's command. It has no effect if together they exceed the {@link
+   * WriteLimits}.
+   */
   default void cleanUp(Transaction tx, int interval) {}
 
   /** Adapts the state of a backup to a new cluster. */

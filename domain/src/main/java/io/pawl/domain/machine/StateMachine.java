@@ -4,6 +4,7 @@ package io.pawl.domain.machine;
 import static com.google.common.base.Preconditions.checkState;
 
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
@@ -18,7 +19,6 @@ import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +38,7 @@ import java.util.function.Consumer;
 public final class StateMachine {
 
   private static final int CLEANUP_INTERVAL = 1000;
+  private static final long UNLIMITED = Long.MAX_VALUE;
 
   private final State committed;
   private final WriteBuffer pending;
@@ -56,7 +57,7 @@ public final class StateMachine {
 
   /** The writes of everything that has been applied. An empty value deletes its key. */
   public Map<Bytes, Optional<Bytes>> pendingWrites() {
-    return Collections.unmodifiableMap(pending.writes());
+    return pending.writes();
   }
 
   /** Applies a log entry that has no lineage. */
@@ -65,7 +66,8 @@ public final class StateMachine {
   }
 
   /**
-   * Applies a log entry. Each proposal sees the effects of those before it.
+   * Applies a log entry. Each proposal sees the effects of those before it. One whose writes do not
+   * fit in the same commit as theirs gets {@code ENTRY_FULL}, and is decided when it is retried.
    *
    * @param lineage is only recorded: see {@link AppliedEntry}
    * @return one result per proposal
@@ -87,7 +89,7 @@ public final class StateMachine {
   /**
    * Turns the state of a backup into the initial state of a new cluster. Clients may have seen
    * later revisions and epochs than the backup contains, so the revision jumps ahead and new keys
-   * become active.
+   * become active. The writes may be too many for one commit.
    *
    * @param adapt activates the new keys, and makes any other changes that must precede serving
    * @param keepCredentials whether the backup's credentials stay valid, although some may have been
@@ -96,7 +98,7 @@ public final class StateMachine {
    */
   public void restore(Consumer<Transaction> adapt, boolean keepCredentials) {
     long revision = state.revision() + Transaction.REVISIONS_SKIPPED_BY_RESTORE;
-    Transaction tx = new Transaction(pending, state.slices(), revision);
+    Transaction tx = new Transaction(pending, state.slices(), revision, UNLIMITED);
     adapt.accept(tx);
     state.slices().tables().stream()
         .filter(table -> table.content() == Table.Content.CREDENTIALS && !keepCredentials)
@@ -172,46 +174,86 @@ public final class StateMachine {
 
   /** Decides a command as if it came next, without changing the state. */
   public static Decision dryRun(State state, Command command) {
-    return run(state, command, state.revision() + 1);
+    WriteBuffer effects = new WriteBuffer(state);
+    StoredResult result = run(command, effects, state.slices(), state.revision() + 1);
+    return new Decision(result, effects.writes());
   }
 
-  private static Decision run(State state, Command command, long revision) {
-    WriteBuffer scratch = new WriteBuffer(state);
-    Transaction tx = new Transaction(scratch, state.slices(), revision);
-    StoredResult returned = command.decide(tx);
-    StoredResult result = tx.refusal().orElse(returned);
-    return new Decision(result, result instanceof Done ? scratch.writes() : Map.of());
-  }
-
-  private Result decide(Proposal proposal) {
-    long revision = state.revision() + 1;
-    Decision decision = run(state, proposal.command(), revision);
-    if (decision.result() instanceof Refusal refusal) {
-      refusal.checkDeclaredIn(state.slices().refusals());
+  private static StoredResult run(
+      Command command, WriteBuffer effects, Slices slices, long revision) {
+    Transaction tx = new Transaction(effects, slices, revision, WriteLimits.MAX_TOTAL_BYTES);
+    StoredResult result;
+    try {
+      StoredResult returned = command.decide(tx);
+      result = tx.refusal().orElse(returned);
+    } catch (Fault fault) {
+      rethrowUnlessOverLimit(fault);
+      result = tx.refusal().orElseThrow(() -> fault);
     }
-    Result result = decision.result().toResult();
-    if (result instanceof Refused refused && refused.sentinel() == CoreError.KEY_REPLACED) {
-      // Do not store this refusal: the member re-encrypts and retries with the same request id.
-      return result;
-    }
-    pending.writes().putAll(decision.writes());
-    Transaction tx = new Transaction(pending, state.slices(), revision);
-    ResultTable.put(tx, proposal.id(), decision.result());
-    if (!decision.writes().containsKey(State.REVISION)) {
-      tx.put(State.REVISION, Rows.u64(revision));
-    }
-    if (revision % CLEANUP_INTERVAL == 0) {
-      cleanUp(tx);
+    if (!(result instanceof Done)) {
+      effects.clear();
     }
     return result;
   }
 
-  private void cleanUp(Transaction tx) {
-    slices().forEach(slice -> slice.cleanUp(tx, CLEANUP_INTERVAL));
-    checkState(tx.refusal().isEmpty(), "A cleanup cannot be refused.");
-    // A scan misses the results of the current entry, so the bound must exclude them too.
-    // Removing more results than an interval adds lets the cleanup catch up with a backlog.
-    ResultTable.removeBefore(tx, ResultTable.oldestRetained(committed), 2 * CLEANUP_INTERVAL);
+  private static void rethrowUnlessOverLimit(Fault fault) {
+    if (fault.sentinel() != CoreError.WRITE_LIMIT_EXCEEDED) {
+      throw fault;
+    }
+  }
+
+  private Result decide(Proposal proposal) {
+    long revision = state.revision() + 1;
+    WriteBuffer effects = new WriteBuffer(pending);
+    StoredResult decided = run(proposal.command(), effects, state.slices(), revision);
+    if (decided instanceof Refusal refusal) {
+      refusal.checkDeclaredIn(state.slices().refusals());
+    }
+    Result result = decided.toResult();
+    if (result instanceof Refused refused && refused.sentinel() == CoreError.KEY_REPLACED) {
+      // Do not store this refusal: the member re-encrypts and retries with the same request id.
+      return result;
+    }
+    Transaction tx = new Transaction(effects, state.slices(), revision, UNLIMITED);
+    ResultTable.put(tx, proposal.id(), decided);
+    if (!effects.writes().containsKey(State.REVISION)) {
+      tx.put(State.REVISION, Rows.u64(revision));
+    }
+    if (revision % CLEANUP_INTERVAL == 0) {
+      cleanUpSlices(effects, revision);
+      // A scan misses the results of the current entry, so the bound must exclude them too.
+      // Removing more results than an interval adds lets the cleanup catch up with a backlog.
+      ResultTable.removeBefore(tx, ResultTable.oldestRetained(committed), 2 * CLEANUP_INTERVAL);
+    }
+    if (!hasRoomFor(effects)) {
+      // Do not store this refusal either, or the outcome would depend on the batching.
+      return new Refused(CoreError.ENTRY_FULL, "");
+    }
+    effects.writes().forEach(pending::put);
+    return result;
+  }
+
+  /** The first proposal of an entry always fits, so a retry can succeed. */
+  private boolean hasRoomFor(WriteBuffer effects) {
+    return pending.size() == 0
+        || pending.size() + effects.size() <= WriteLimits.MAX_TOTAL_BYTES
+        || !WriteLimits.areEnforcedIn(state);
+  }
+
+  private void cleanUpSlices(WriteBuffer effects, long revision) {
+    for (Slice slice : slices()) {
+      WriteBuffer cleanup = new WriteBuffer(effects);
+      long room = WriteLimits.MAX_TOTAL_BYTES - effects.size();
+      Transaction tx = new Transaction(cleanup, state.slices(), revision, room);
+      try {
+        slice.cleanUp(tx, CLEANUP_INTERVAL);
+        checkState(tx.refusal().isEmpty(), "A cleanup cannot be refused.");
+        cleanup.writes().forEach(effects::put);
+      } catch (Fault fault) {
+        // Skipping the cleanup leaves old rows behind, whereas failing would halt every member.
+        rethrowUnlessOverLimit(fault);
+      }
+    }
   }
 
   /** Records the position and digest. Call it last, so that the digest covers all other writes. */
@@ -221,7 +263,7 @@ public final class StateMachine {
     if (lineage != 0) {
       row.u64(lineage);
     }
-    pending.writes().put(State.APPLIED, Optional.of(row.toBytes()));
+    pending.put(State.APPLIED, Optional.of(row.toBytes()));
   }
 
   private List<Slice> slices() {

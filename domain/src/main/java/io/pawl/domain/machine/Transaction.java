@@ -18,6 +18,9 @@ import java.util.Optional;
  *
  * <p>Point reads see all earlier writes. Scans miss those of the current log entry, so a decision
  * must not depend on a scan: it would vary with the way that proposals are batched.
+ *
+ * <p>From cluster version 4, a write beyond the {@link WriteLimits} refuses the command. It also
+ * throws, so that the command ends before it can exhaust the heap.
  */
 public final class Transaction extends State {
   /** Far more than a cluster is likely to commit between a backup and its restore. */
@@ -25,12 +28,15 @@ public final class Transaction extends State {
 
   private final WriteBuffer buffer;
   private final long newRevision;
+  private final long maxBytes;
   private Optional<StoredResult> refusal = Optional.empty();
 
-  Transaction(WriteBuffer buffer, Slices slices, long newRevision) {
+  /** Creates a transaction whose buffer may grow to {@code maxBytes}. */
+  Transaction(WriteBuffer buffer, Slices slices, long newRevision, long maxBytes) {
     super(buffer, slices);
     this.buffer = buffer;
     this.newRevision = newRevision;
+    this.maxBytes = maxBytes;
   }
 
   /** The revision at which this transaction takes effect. */
@@ -57,11 +63,20 @@ public final class Transaction extends State {
   }
 
   public void put(Bytes key, Bytes row) {
-    buffer.writes().put(key, Optional.of(row));
+    write(key, Optional.of(row));
   }
 
   public void remove(Bytes key) {
-    buffer.writes().put(key, Optional.empty());
+    write(key, Optional.empty());
+  }
+
+  private void write(Bytes key, Optional<Bytes> row) {
+    buffer.put(key, row);
+    Optional<Refusal> excess = WriteLimits.check(key, row, buffer.size(), maxBytes);
+    if (excess.isPresent() && WriteLimits.areEnforcedIn(this)) {
+      refuse(excess.get());
+      var unused = excess.get().toResult().orThrow();
+    }
   }
 
   /** Adds to a {@linkplain #counter counter}. */

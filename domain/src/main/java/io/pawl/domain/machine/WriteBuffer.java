@@ -3,19 +3,43 @@ package io.pawl.domain.machine;
 
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 
-/**
- * Uncommitted writes on top of other rows. Point reads see them, and scans do not.
- *
- * @param writes an empty value deletes its key
- */
-record WriteBuffer(OrderedBytes base, Map<Bytes, Optional<Bytes>> writes) implements OrderedBytes {
+/** Uncommitted writes on top of other rows. Point reads see them, and scans do not. */
+final class WriteBuffer implements OrderedBytes {
+  private final OrderedBytes base;
+  private final Map<Bytes, Optional<Bytes>> writes = new LinkedHashMap<>();
+  private long size;
+
   WriteBuffer(OrderedBytes base) {
-    this(base, new LinkedHashMap<>());
+    this.base = base;
+  }
+
+  /** An empty value deletes its key. */
+  Map<Bytes, Optional<Bytes>> writes() {
+    return Collections.unmodifiableMap(writes);
+  }
+
+  /** The total {@linkplain WriteLimits#sizeOf size} of the writes. */
+  long size() {
+    return size;
+  }
+
+  void put(Bytes key, Optional<Bytes> row) {
+    Optional<Bytes> replaced = writes.put(key, row);
+    size += WriteLimits.sizeOf(key, row);
+    if (replaced != null) {
+      size -= WriteLimits.sizeOf(key, replaced);
+    }
+  }
+
+  void clear() {
+    writes.clear();
+    size = 0;
   }
 
   @Override

@@ -4,7 +4,6 @@ package io.pawl.domain.registry;
 import static io.pawl.domain.machine.CommandHeader.requireCurrentFormat;
 
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.CoreRefusal;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
@@ -43,7 +42,6 @@ public final class RegistrySlice implements Slice {
         in -> new AutoRotate(RegistryCodec.readDekId(requireCurrentFormat(in)), readRotation(in)));
     schema.tables(Table.Content.CLUSTER, KeyTable.tables());
     schema.tables(Table.Content.CLUSTER, WriterTable.tables());
-    schema.refusals(CoreRefusal.values());
   }
 
   private static Bootstrap readBootstrapWithVersion(ByteReader in) {

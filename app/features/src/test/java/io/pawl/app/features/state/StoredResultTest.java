@@ -93,6 +93,7 @@ class StoredResultTest {
   private static final Mount MOUNT = new Mount("a/", 0, KvMounts.V2, Mount.Settings.UNSET);
   private static final Token TOKEN = TestState.token(0, 0, Optional.empty());
   private static final Command V3 = new Command.Upgrade(ClusterVersion.V3, List.of());
+  private static final Command V4 = new Command.Upgrade(ClusterVersion.V4, List.of());
   private static final Command BEGIN = new RestoreChange.Begin();
   private static final Command COMMIT = new RestoreChange.Step(3, RestoreChange.Action.COMMIT);
 
@@ -201,6 +202,11 @@ class StoredResultTest {
                   new Catalog(List.of(new RegistrySlice(), SealedTable.named("a")))),
               "0087",
               putIntoOtherTable());
+      case "ROW_KEY_LENGTH" ->
+          empty("0088 0000000000000000 00000000000003c0", V4, store(Bytes.EMPTY, 0));
+      case "ROW_TOO_LARGE" ->
+          empty("0089 0000000001036641 0000000001036640", V4, store(Rows.u64(1), 17_000_001));
+      case "CHANGES_TOO_LARGE" -> empty("008a 0000000007800000", V4, storeLargeRows(8));
       case "KEY_ALREADY_ROTATED" ->
           bootstrapped(
               "0086 0000000000000008",
@@ -351,6 +357,15 @@ class StoredResultTest {
     Bytes envelope = UnencryptedEnvelope.of(STORAGE, Bytes.EMPTY);
     Bytes encoded = new ByteWriter().string("a").blob(Bytes.EMPTY).blob(envelope).toBytes();
     return new Edit(tx -> SealedTable.named("b").put(tx, Rows.parse(encoded, Ciphertext::read)));
+  }
+
+  private static Command store(Bytes key, int rowBytes) {
+    return new Edit(tx -> tx.put(key, Bytes.wrap(new byte[rowBytes])));
+  }
+
+  private static Command storeLargeRows(int count) {
+    Bytes row = Bytes.wrap(new byte[16 << 20]);
+    return new Edit(tx -> LongStream.range(0, count).forEach(n -> tx.put(Rows.u64(n), row)));
   }
 
   private static Command undo() {

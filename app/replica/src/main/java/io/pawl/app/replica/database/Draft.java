@@ -12,6 +12,7 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.registry.Ciphertext;
 import io.pawl.domain.registry.EnvelopeOwner;
 import io.pawl.domain.registry.Register;
@@ -21,6 +22,8 @@ import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Builds an application's command, and keeps it out of the log if it would harm the cluster. */
@@ -72,7 +75,18 @@ final class Draft implements Database.Encryptor {
                             member.ports().entropy().requestId(member.state().revision()),
                             command)));
     trial.pendingWrites().forEach((key, row) -> row.ifPresent(it -> checkRow(name, key, it)));
+    requireWithinLimits(trial.pendingWrites());
     return command;
+  }
+
+  /** Before cluster version 4, the members would pass any writes on to their engines. */
+  private static void requireWithinLimits(Map<Bytes, Optional<Bytes>> writes) {
+    long totalBytes = 0;
+    for (Map.Entry<Bytes, Optional<Bytes>> write : writes.entrySet()) {
+      totalBytes += WriteLimits.sizeOf(write.getKey(), write.getValue());
+      WriteLimits.check(write.getKey(), write.getValue(), totalBytes, WriteLimits.MAX_TOTAL_BYTES)
+          .ifPresent(refusal -> refusal.toResult().orThrow());
+    }
   }
 
   /** Returns the command as the members will see it. */

@@ -68,6 +68,7 @@ final class DatabaseTest {
             schema.command(
                 0x83,
                 in -> new Wrapper(Ledger.CATALOG.decodeCommand(in.blob("inner")).orElseThrow()));
+            schema.command(0x84, in -> new Grow());
             schema.tables(List.of(Table.index(DRAFTS)));
           });
 
@@ -260,6 +261,43 @@ final class DatabaseTest {
     assertRejected(cipher -> new Wrapper(upgrade), "upgrade()");
   }
 
+  /** Writes a key that grows with each write, and is too long the second time. */
+  private record Grow() implements Command {
+    @Override
+    public StoredResult decide(Transaction tx) {
+      tx.put(DRAFTS.concat(Bytes.wrap(new byte[500 * (int) tx.counter(Ledger.WRITES)])), KEY);
+      tx.add(Ledger.WRITES, 1);
+      return tx.done();
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) {
+      out.u8(0x84);
+    }
+  }
+
+  @Test
+  void a_command_that_exceeds_the_write_limits_only_after_its_trial_is_refused() {
+    member.log.script.add(
+        proposal -> {
+          member.log.commitElsewhere(new Grow());
+          return member.log.commit(proposal);
+        });
+
+    assertThatThrownBy(() -> member.await(member.database.write(cipher -> new Grow())))
+        .hasMessageContaining("WRITE_LIMIT_EXCEEDED: The key of a row is 1006 bytes long");
+    assertThat(member.await(Ledger.get(member.database, "key"))).contains("old");
+  }
+
+  @Test
+  void before_cluster_version_4_the_trial_enforces_the_write_limits() {
+    Fixture old = new Fixture(ClusterVersion.V3);
+    old.await(old.database.write(cipher -> new Grow()));
+
+    assertThatThrownBy(() -> old.await(old.database.write(cipher -> new Grow())))
+        .hasMessageContaining("WRITE_LIMIT_EXCEEDED");
+  }
+
   private void assertRejected(Function<Database.Encryptor, Command> command, String advice) {
     LogPosition before = member.log.leader.applied();
     assertThatThrownBy(() -> member.await(member.database.write(command)))
@@ -276,7 +314,14 @@ final class DatabaseTest {
     final Database database = new Database(() -> replica, time);
 
     Fixture() {
-      log.commitElsewhere(replica.generator().bootstrap(replica.state()));
+      this(CATALOG.supportedVersion());
+    }
+
+    Fixture(ClusterVersion version) {
+      KeyChange.Bootstrap keys = replica.generator().bootstrap(replica.state());
+      log.commitElsewhere(
+          new KeyChange.Bootstrap(
+              keys.createdAt(), keys.storage(), keys.raft(), keys.cohort(), version));
       await(Ledger.put(database, "key", "old"));
     }
 

@@ -142,6 +142,10 @@ final class Coverage {
             AccessRefusal.POLICIES_FULL));
     // No feature has a sealed table. SealedTableProperties covers this refusal.
     required.remove(CoreRefusal.WRONG_TABLE);
+    // No feature exceeds the write limits. WriteLimitsTest covers these refusals.
+    required.removeAll(
+        List.of(
+            CoreRefusal.ROW_KEY_LENGTH, CoreRefusal.ROW_TOO_LARGE, CoreRefusal.CHANGES_TOO_LARGE));
     // A handover would end the run. SuccessionTest covers it.
     required.remove(opcode(SuccessionSlice.OPCODE));
     // RestoreProperties covers the restore of a running cluster.

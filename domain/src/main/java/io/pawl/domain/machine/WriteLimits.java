@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.machine;
+
+import io.pawl.domain.fault.CoreRefusal;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Refusal;
+import io.pawl.domain.wire.Bytes;
+import java.util.Optional;
+
+/**
+ * What a command may write, so that any storage engine can commit it (ADR 0048). The limits leave
+ * room for what the state machine and the store's encryption add. They decide results, so changing
+ * one needs a new cluster version.
+ */
+public final class WriteLimits {
+  /** The length of the longest key. The shortest has one byte. */
+  public static final int MAX_KEY_BYTES = 960;
+
+  /** Enough for a full key ring. */
+  public static final int MAX_ROW_BYTES = 17_000_000;
+
+  /**
+   * The total {@linkplain #sizeOf size} of a command's changes. It is enough to purge 1,000 values
+   * with 100 versions each.
+   */
+  public static final int MAX_TOTAL_BYTES = 120 << 20;
+
+  private static final int OVERHEAD_BYTES = 128;
+
+  private WriteLimits() {}
+
+  /** The size of a change. It includes a fixed overhead, which limits the number of changes. */
+  public static long sizeOf(Bytes key, Optional<Bytes> row) {
+    return (long) OVERHEAD_BYTES + key.length() + row.orElse(Bytes.EMPTY).length();
+  }
+
+  /**
+   * Returns the refusal for a change that exceeds a limit. Any key may be removed.
+   *
+   * @param totalBytes the size of all changes, including this one
+   * @param maxTotalBytes the limit for that size
+   */
+  public static Optional<Refusal> check(
+      Bytes key, Optional<Bytes> row, long totalBytes, long maxTotalBytes) {
+    if (row.isPresent() && (key.isEmpty() || key.length() > MAX_KEY_BYTES)) {
+      return Optional.of(Refusal.of(CoreRefusal.ROW_KEY_LENGTH, key.length(), MAX_KEY_BYTES));
+    }
+    if (row.isPresent() && row.get().length() > MAX_ROW_BYTES) {
+      return Optional.of(Refusal.of(CoreRefusal.ROW_TOO_LARGE, row.get().length(), MAX_ROW_BYTES));
+    }
+    return totalBytes > maxTotalBytes
+        ? Optional.of(Refusal.of(CoreRefusal.CHANGES_TOO_LARGE, maxTotalBytes))
+        : Optional.empty();
+  }
+
+  /** Whether the rules of a state's cluster version include these limits. */
+  static boolean areEnforcedIn(State state) {
+    return state.clusterVersion().isAtLeast(ClusterVersion.V4);
+  }
+}

@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.machine;
+
+import static io.pawl.domain.machine.WriteLimits.MAX_KEY_BYTES;
+import static io.pawl.domain.machine.WriteLimits.MAX_ROW_BYTES;
+import static io.pawl.domain.machine.WriteLimits.MAX_TOTAL_BYTES;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.collect.Maps;
+import io.pawl.domain.arbitrary.Edit;
+import io.pawl.domain.arbitrary.InMemoryMachine;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.row.Rows;
+import io.pawl.domain.wire.Bytes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.constraints.Size;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The rows of a test share their bytes, so that large commands need little time and memory. */
+class WriteLimitsTest {
+  private static final Bytes KEY = Bytes.utf8("key");
+  private static final int MIB = 1 << 20;
+
+  /** Makes a change of exactly 1 MiB under a key from {@link #keyOf}. */
+  private static final Bytes ROW =
+      bytes(MIB - (int) WriteLimits.sizeOf(keyOf(0, 0), Optional.empty()));
+
+  static Stream<Command> withinTheLimits() {
+    return Stream.of(
+        new Edit(tx -> tx.put(bytes(1), Bytes.EMPTY)),
+        new Edit(tx -> tx.put(bytes(MAX_KEY_BYTES), bytes(MAX_ROW_BYTES))),
+        new Edit(tx -> tx.remove(bytes(MAX_KEY_BYTES + 1))),
+        new Edit(writeMebibytes(0, 120).andThen(writeMebibytes(0, 1))));
+  }
+
+  static Stream<Command> beyondTheLimits() {
+    return Stream.of(
+        new Edit(tx -> tx.put(Bytes.EMPTY, KEY)),
+        new Edit(tx -> tx.put(bytes(MAX_KEY_BYTES + 1), KEY)),
+        new Edit(tx -> tx.put(KEY, bytes(MAX_ROW_BYTES + 1))),
+        new Edit(writeMebibytes(0, 120).andThen(tx -> tx.remove(KEY))));
+  }
+
+  @ParameterizedTest
+  @MethodSource("withinTheLimits")
+  void a_command_can_reach_each_limit(Command command) {
+    assertThat(at(ClusterVersion.V4).execute(command)).isInstanceOf(Result.Done.class);
+  }
+
+  @ParameterizedTest
+  @MethodSource("beyondTheLimits")
+  void a_command_beyond_a_limit_is_refused_from_cluster_version_4(Command command) {
+    InMemoryMachine machine = at(ClusterVersion.V4);
+
+    assertThat(outcomeOf(machine.execute(command))).isEqualTo("WRITE_LIMIT_EXCEEDED");
+    assertThat(machine.rows()).isEqualTo(machine.rows("!"));
+    assertThat(outcomeOf(at(ClusterVersion.V3).execute(command))).isEqualTo("done");
+  }
+
+  @Test
+  void an_endless_command_ends_at_the_limit() {
+    Command endless = new Edit(writeMebibytes(0, Integer.MAX_VALUE));
+
+    assertThat(outcomeOf(at(ClusterVersion.V4).execute(endless))).isEqualTo("WRITE_LIMIT_EXCEEDED");
+  }
+
+  @Test
+  void another_fault_of_a_command_is_not_taken_for_a_refusal() {
+    Command failing =
+        new Edit(
+            tx -> {
+              throw CoreError.STORED_VALUE_MALFORMED.fault("");
+            });
+
+    assertThatThrownBy(() -> at(ClusterVersion.V4).execute(failing))
+        .hasMessageStartingWith("STORED_VALUE_MALFORMED");
+  }
+
+  @Property(tries = 20)
+  void batching_changes_no_outcome_and_no_entry_exceeds_the_limit(
+      @ForAll @Size(max = 5) List<@IntRange(max = 130) Integer> mebibytes) {
+    InMemoryMachine machine = at(ClusterVersion.V4);
+    List<Proposal> queue = new ArrayList<>();
+    mebibytes.forEach(size -> queue.add(proposal(queue.size(), size)));
+    Map<Integer, String> outcomes = new HashMap<>();
+
+    for (int attempt = 0; attempt < mebibytes.size(); attempt++) {
+      StateMachine entry = new StateMachine(machine.view());
+      queue.forEach(entry::apply);
+      assertThat(sizeOf(entry.pendingWrites())).isLessThan(MAX_TOTAL_BYTES + 1024);
+      List<Result> results = machine.apply(queue);
+      for (int n = 0; n < results.size(); n++) {
+        outcomes.put(n, outcomeOf(results.get(n)));
+      }
+    }
+
+    assertThat(outcomes)
+        .isEqualTo(
+            Maps.toMap(
+                outcomes.keySet(), n -> mebibytes.get(n) > 120 ? "WRITE_LIMIT_EXCEEDED" : "done"));
+    assertThat(machine.rows("row"))
+        .hasSize(mebibytes.stream().mapToInt(size -> size > 120 ? 0 : size).sum());
+  }
+
+  @Test
+  void an_entry_has_no_limit_before_cluster_version_4() {
+    List<Proposal> entry = List.of(proposal(0, 100), proposal(1, 100), proposal(2, 1));
+
+    assertThat(at(ClusterVersion.V3).apply(entry))
+        .map(WriteLimitsTest::outcomeOf)
+        .containsOnly("done");
+    assertThat(at(ClusterVersion.V4).apply(entry))
+        .map(WriteLimitsTest::outcomeOf)
+        .containsExactly("done", "ENTRY_FULL", "done");
+  }
+
+  @Test
+  void a_cleanup_beyond_the_limits_is_skipped() {
+    InMemoryMachine machine =
+        at(
+            ClusterVersion.V4,
+            cleaning(writeMebibytes(1, 20)),
+            cleaning(tx -> tx.put(bytes(MAX_KEY_BYTES + 1), KEY)),
+            cleaning(writeMebibytes(2, 19)));
+    machine.skipTo(999);
+    StateMachine entry = new StateMachine(machine.view());
+
+    List<Result> results = entry.apply(new LogPosition(9, 9), List.of(proposal(0, 100)));
+
+    assertThat(results).map(WriteLimitsTest::outcomeOf).containsExactly("done");
+    assertThat(sizeOf(entry.pendingWrites()) / MIB).isEqualTo(119);
+    assertThat(entry.pendingWrites()).doesNotContainKey(bytes(MAX_KEY_BYTES + 1));
+  }
+
+  private static Slice cleaning(Consumer<Transaction> cleanup) {
+    return new Slice() {
+      @Override
+      public void declare(Schema schema) {}
+
+      @Override
+      public void cleanUp(Transaction tx, int interval) {
+        cleanup.accept(tx);
+      }
+    };
+  }
+
+  private static InMemoryMachine at(ClusterVersion version, Slice... slices) {
+    InMemoryMachine machine = new InMemoryMachine(new Catalog(List.of(slices)));
+    machine.execute(new Command.Upgrade(version, List.of())).orThrow();
+    return machine;
+  }
+
+  private static Proposal proposal(int number, int mebibytes) {
+    return new Proposal(new RequestId(0, 0, number), new Edit(writeMebibytes(number, mebibytes)));
+  }
+
+  private static Consumer<Transaction> writeMebibytes(int table, int count) {
+    return tx -> {
+      for (int n = 0; n < count; n++) {
+        tx.put(keyOf(table, n), ROW);
+      }
+    };
+  }
+
+  private static Bytes keyOf(int table, int row) {
+    return Bytes.utf8("row").concat(Rows.u64(table)).concat(Rows.u64(row));
+  }
+
+  private static long sizeOf(Map<Bytes, Optional<Bytes>> writes) {
+    return writes.entrySet().stream()
+        .mapToLong(write -> WriteLimits.sizeOf(write.getKey(), write.getValue()))
+        .sum();
+  }
+
+  private static String outcomeOf(Result result) {
+    return result instanceof Result.Refused refused ? refused.sentinel().toString() : "done";
+  }
+
+  private static Bytes bytes(int length) {
+    return Bytes.wrap(new byte[length]);
+  }
+}
