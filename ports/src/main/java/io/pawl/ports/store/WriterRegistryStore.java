@@ -37,6 +37,13 @@ import java.util.function.IntConsumer;
  * partial commit. An engine that cannot guarantee this must report {@code STORE_CORRUPTED} when it
  * is opened after a crash, and the member rebuilds the store.
  *
+ * <h2>Limits</h2>
+ *
+ * <p>A committed entry cannot be skipped, so an engine that rejects its changes halts the member,
+ * and does so again after every restart. An engine must therefore accept everything up to the
+ * limits below. They include the encryption's overhead. From cluster version 4, the state machine
+ * refuses commands that exceed its {@link io.pawl.domain.machine.WriteLimits}.
+ *
  * <h2>Memory</h2>
  *
  * <p>The memory that a commit needs may depend on the size of its changes, but not on the rows that
@@ -45,15 +52,29 @@ import java.util.function.IntConsumer;
  *
  * <h2>Concurrency and failures</h2>
  *
- * <p>One thread commits, while any number of threads read. Failures are reported as a {@link
- * io.pawl.domain.fault.Fault}: {@code STORE_CORRUPTED} if the files are corrupted, {@code
- * STORE_UNAVAILABLE} if they cannot be read or written, and {@code STORE_CLOSED} after {@link
- * #close}.
+ * <p>One thread commits, while any number of threads read. A scan's visitor may itself read, commit
+ * or throw. Failures are reported as a {@link io.pawl.domain.fault.Fault}: {@code STORE_CORRUPTED}
+ * if the files are corrupted, {@code STORE_UNAVAILABLE} if they cannot be read or written, and
+ * {@code STORE_CLOSED} after {@link #close}.
  *
  * <p>{@code docs/how-to/add-a-storage-engine.md} shows a complete engine and the contract tests it
  * must pass.
  */
 public interface WriterRegistryStore extends OrderedBytes, AutoCloseable {
+  /**
+   * The length of the longest key that is stored, looked up or used to start a scan. Only a scan
+   * may have an empty key.
+   */
+  int MAX_KEY_BYTES = 1 << 10;
+
+  /** The length of the largest row. Only the key ring can come close in the secret store. */
+  int MAX_ROW_BYTES = 17 << 20;
+
+  /** The total length of the keys and rows in the largest commit. */
+  int MAX_COMMIT_BYTES = 128 << 20;
+
+  /** The number of keys in the largest commit. */
+  int MAX_COMMIT_CHANGES = 1 << 20;
 
   /** A storage engine, discovered through {@link java.util.ServiceLoader}. */
   interface Engine {

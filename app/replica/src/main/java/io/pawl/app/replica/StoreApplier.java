@@ -251,7 +251,7 @@ public final class StoreApplier implements Applier {
 
   /**
    * Installs a backup as the initial state of this cluster, at no less than the minimum cluster
-   * version.
+   * version. This is not atomic, so the store must be discarded after a failure or a crash.
    *
    * @param keys generates the new active keys, whose ids must differ from those in the backup
    * @param amendments take effect as part of the restore, and must not be refused
@@ -273,7 +273,10 @@ public final class StoreApplier implements Applier {
           amendments.forEach(command -> command.decide(tx).toResult().orThrow());
         },
         keepCredentials);
-    store.commit(machine.pendingWrites());
+    // There is no limit to the number of credentials that are removed.
+    BatchWriter writer = new BatchWriter(store);
+    machine.pendingWrites().forEach(writer::put);
+    writer.commit();
     store.sync();
   }
 

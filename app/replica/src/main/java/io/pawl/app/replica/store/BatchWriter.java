@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.replica.store;
 
+import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
 import java.util.HashMap;
@@ -13,7 +14,7 @@ public final class BatchWriter {
 
   private final WriterRegistryStore store;
   private final Map<Bytes, Optional<Bytes>> rows = new HashMap<>();
-  private int bytes;
+  private long bytes;
 
   public BatchWriter(WriterRegistryStore store) {
     this.store = store;
@@ -21,7 +22,7 @@ public final class BatchWriter {
 
   public void put(Bytes key, Optional<Bytes> row) {
     rows.put(key, row);
-    bytes += key.length() + row.map(Bytes::length).orElse(0) + 100;
+    bytes += WriteLimits.sizeOf(key, row);
     if (bytes >= COMMIT_BYTES) {
       commit();
     }

@@ -165,7 +165,8 @@ public final class EncryptedStore implements WriterRegistryStore {
     Bytes storedKey = cipher.encryptKey(key);
     long keyHash = cipher.hashKey(storedKey);
     // During a commit, a scan may have shown a row that the index does not have yet.
-    if (!isCommitting && index.get(keyHash) == RowIndex.ABSENT) {
+    boolean mayBeUnindexed = isCommitting && fitsEngine(storedKey);
+    if (!mayBeUnindexed && index.get(keyHash) == RowIndex.ABSENT) {
       return Optional.empty();
     }
     Optional<Bytes> storedRow = store.get(storedKey);
@@ -173,6 +174,11 @@ public final class EncryptedStore implements WriterRegistryStore {
       storedRow = getBetweenCommits(keyHash, storedKey);
     }
     return storedRow.map(row -> cipher.decryptRow(key, row));
+  }
+
+  /** Clients can choose the keys that are looked up or removed, which therefore have any length. */
+  private static boolean fitsEngine(Bytes storedKey) {
+    return !storedKey.isEmpty() && storedKey.length() <= MAX_KEY_BYTES;
   }
 
   private Optional<Bytes> getBetweenCommits(long keyHash, Bytes storedKey) {
@@ -223,7 +229,11 @@ public final class EncryptedStore implements WriterRegistryStore {
       Bytes storedKey = cipher.encryptKey(key);
       Optional<Bytes> storedRow = change.getValue().map(row -> cipher.encryptRow(key, row));
       Indexed row = new Indexed(key, cipher.hashKey(storedKey), fingerprint(storedKey, storedRow));
-      sum += row.fingerprint() - index.get(row.keyHash());
+      long replaced = index.get(row.keyHash());
+      if (storedRow.isEmpty() && replaced == RowIndex.ABSENT && !fitsEngine(storedKey)) {
+        continue;
+      }
+      sum += row.fingerprint() - replaced;
       encrypted.put(storedKey, storedRow);
       indexed.add(row);
       if (RowCipher.isEncrypted(storedKey)) {
@@ -312,7 +322,8 @@ public final class EncryptedStore implements WriterRegistryStore {
       // A page in the middle of a secret table needs no scan of the engine.
       cipher.secretTableOf(from).ifPresent(table -> visitSecretRows(key -> key.startsWith(table)));
       if (!isStopped) {
-        store.scan(from, this);
+        // If this shortens the key, test() skips the rows in between.
+        store.scan(from.prefix(MAX_KEY_BYTES), this);
       }
       visitSecretRows(key -> true);
       if (from.isEmpty() && !isStopped) {
@@ -325,7 +336,7 @@ public final class EncryptedStore implements WriterRegistryStore {
       resumeCommits();
       if (storedKey.equals(DIGEST)) {
         expectedSum = Optional.of(readDigest(storedRow));
-      } else if (belongsToState(storedKey)) {
+      } else if (belongsToState(storedKey) && storedKey.compareTo(from) >= 0) {
         if (from.isEmpty()) {
           sum += cipher.fingerprint(storedKey, storedRow);
         }
