@@ -59,7 +59,9 @@ final class SqliteStore implements WriterRegistryStore {
   }
 
   private Connection connect() throws SQLException {
-    return DriverManager.getConnection("jdbc:sqlite:" + file.toUri());
+    // By default, the driver follows every insertion with a query for its row id.
+    return DriverManager.getConnection(
+        "jdbc:sqlite:" + file.toUri() + "?jdbc.get_generated_keys=false");
   }
 
   @Override
