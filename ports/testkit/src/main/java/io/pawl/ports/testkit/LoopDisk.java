@@ -26,18 +26,10 @@ final class LoopDisk implements AutoCloseable {
     this.root = root;
   }
 
-  /**
-   * Skips the calling test unless the user has opted in to mounting file systems. The reason is
-   * also printed, because build tools show only the number of skipped tests.
-   */
-  @SuppressWarnings("SystemOut")
-  static void assumeEnabled(Class<?> test) {
+  /** Skips the calling test unless the user has opted in to mounting file systems. */
+  static void assumeEnabled() {
     if (!Boolean.parseBoolean(System.getenv(OPT_IN))) {
-      String reason =
-          "%s skipped the power-loss rule, so durability is untested. Set %s=true to run it. %s"
-              .formatted(test.getSimpleName(), OPT_IN, REQUIREMENTS);
-      System.err.println("WARNING: " + reason);
-      abort(reason);
+      abort("Durability is untested. Set %s=true to run it. %s".formatted(OPT_IN, REQUIREMENTS));
     }
   }
 
@@ -82,7 +74,8 @@ final class LoopDisk implements AutoCloseable {
     run("umount", "--lazy", root.toString());
   }
 
-  private static void run(String... command) throws IOException {
+  /** Runs a system command, and throws if it fails. */
+  static void run(String... command) throws IOException {
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.onExit().join().exitValue() != 0) {

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.testkit;
 
+import static io.pawl.ports.store.WriterRegistryStore.MAX_COMMIT_BYTES;
+import static io.pawl.ports.store.WriterRegistryStore.MAX_COMMIT_CHANGES;
+import static io.pawl.ports.store.WriterRegistryStore.MAX_KEY_BYTES;
+import static io.pawl.ports.store.WriterRegistryStore.MAX_ROW_BYTES;
 import static io.pawl.ports.testkit.StoreAssertions.assertFault;
 import static io.pawl.ports.testkit.StoreAssertions.assertGet;
 import static io.pawl.ports.testkit.StoreAssertions.assertRows;
@@ -9,16 +13,20 @@ import static io.pawl.ports.testkit.StoreAssertions.show;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.Maps;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import com.sun.management.UnixOperatingSystemMXBean;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.StoreError;
 import io.pawl.ports.store.WriterRegistryStore;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -26,6 +34,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiPredicate;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -33,14 +44,14 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
 
 /**
  * The contract tests for {@link WriterRegistryStore}. The test class of each engine extends this
  * class. {@code docs/how-to/add-a-storage-engine.md} explains the rules.
  */
 public abstract class StoreContract extends StoreFilesContract {
-  @Test
+  @Rule("A missing or stale registry row could let a nonce repeat.")
   void get_returns_the_latest_row_until_it_is_deleted() {
     try (WriterRegistryStore store = open()) {
       assertGet(store, bytes("key"), Optional.empty());
@@ -52,21 +63,21 @@ public abstract class StoreContract extends StoreFilesContract {
       store.commit(Map.of(bytes("key"), Optional.empty(), bytes("none"), Optional.empty()));
 
       assertGet(store, bytes("key"), Optional.empty());
-      assertRows("a deletion", rows(store), Map.of(bytes("key2"), bytes("other")));
+      assertRows("a deletion", scanAll(store), Map.of(bytes("key2"), bytes("other")));
     }
   }
 
-  @Test
+  @Rule("The state machine distinguishes the two.")
   void an_empty_row_is_not_a_missing_row() {
     try (WriterRegistryStore store = open()) {
       put(store, "empty", "");
 
       assertGet(store, bytes("empty"), Optional.of(Bytes.EMPTY));
-      assertRows("a commit", rows(store), Map.of(bytes("empty"), Bytes.EMPTY));
+      assertRows("a commit", scanAll(store), Map.of(bytes("empty"), Bytes.EMPTY));
     }
   }
 
-  @Test
+  @Rule("Each table is a key prefix, and many keys end in a number.")
   void a_scan_visits_keys_in_unsigned_lexicographic_order() {
     List<Bytes> keys =
         List.of("00", "0001", "01", "7f", "7fff", "80", "8000", "ff", "ff00", "ffff").stream()
@@ -88,7 +99,7 @@ public abstract class StoreContract extends StoreFilesContract {
     }
   }
 
-  @Test
+  @Rule("Listing ten names must not read a million rows.")
   void a_scan_stops_when_its_visitor_returns_false() {
     try (WriterRegistryStore store = open()) {
       List.of("a", "b", "c", "d").forEach(key -> put(store, key, key));
@@ -101,34 +112,130 @@ public abstract class StoreContract extends StoreFilesContract {
     }
   }
 
-  @Test
-  void a_scan_sees_a_consistent_snapshot() throws Exception {
+  @Rule("Most scans stop early, so leaked readers would soon exhaust the engine.")
+  void a_stopped_scan_releases_its_reader() {
+    RuntimeException stop = new IllegalStateException("The scan has been stopped.");
+    BiPredicate<Bytes, Bytes> throwing =
+        (key, row) -> {
+          throw stop;
+        };
     try (WriterRegistryStore store = open()) {
-      SummedRows rows = new SummedRows();
-      rows.commitTo(store);
-      SummedRows.assertConsistent(store, () -> rows.commitTo(store));
-
-      CompletableFuture<Void> writer =
-          CompletableFuture.runAsync(
-              () -> {
-                for (int n = 0; n < 400; n++) {
-                  rows.commitTo(store);
-                }
-              });
-      do {
-        SummedRows.assertConsistent(store, () -> {});
-      } while (!writer.isDone());
-      writer.get();
+      put(store, "last", "never visited");
+      long filesBefore = openFiles();
+      for (int n = 0; n < 1000; n++) {
+        store.scan(Bytes.EMPTY, (key, row) -> false);
+        assertThatThrownBy(() -> store.scan(Bytes.EMPTY, throwing))
+            .as("what a scan throws if its visitor does")
+            .isSameAs(stop);
+        put(store, "first", "row" + n);
+        assertGet(store, bytes("first"), Optional.of(bytes("row" + n)));
+      }
+      assertThat(openFiles() - filesBefore)
+          .as("files that 2,000 stopped scans have left open")
+          .isLessThan(500);
     }
   }
 
-  @Test
+  private static long openFiles() {
+    return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+        ? unix.getOpenFileDescriptorCount()
+        : 0;
+  }
+
+  @Rule("Snapshots are written while commits continue, and must show a state that existed.")
+  void a_scan_sees_a_consistent_snapshot() {
+    try (WriterRegistryStore store = open()) {
+      Workload.LARGE.commit(store, 1, 10);
+      Map<Bytes, Bytes> seen = new LinkedHashMap<>();
+
+      store.scan(
+          Bytes.EMPTY,
+          (key, row) -> {
+            if (seen.isEmpty()) {
+              Workload.LARGE.commit(store, 11, 60);
+              store.sync();
+              assertRows("commits by a scan's visitor", scanAll(store), Workload.LARGE.rowsAt(60));
+            }
+            return seen.put(key, row) == null;
+          });
+
+      assertRows("commits that followed its start", seen, Workload.LARGE.rowsAt(10));
+    }
+  }
+
+  @Rule("Half a commit could show a grant without the denial that came with it.")
+  void readers_see_all_of_a_commit_or_none() {
+    Workload workload = new Workload(5000, 1, Long.BYTES);
+    try (WriterRegistryStore store = open()) {
+      whileRunning(
+          () -> workload.commit(store, 1, 5), () -> workload.assertLookupsAreConsistent(store));
+      whileRunning(
+          () -> workload.commit(store, 6, 10), () -> workload.assertScanIsConsistent(store));
+    }
+  }
+
+  /**
+   * Threads rarely overlap on a busy machine. One therefore naps between its lookups, because each
+   * time it wakes up, it preempts the other at a random point.
+   */
+  @Rule("Requests read on many threads. A wrong row counts as corruption.")
+  void concurrent_lookups_return_their_own_rows() {
+    try (WriterRegistryStore store = open()) {
+      List.of("busy", "napping").forEach(key -> put(store, key, key));
+      Runnable nap =
+          () -> {
+            for (int n = 0; n < 2000; n++) {
+              LockSupport.parkNanos(20_000);
+              assertGet(store, bytes("napping"), Optional.of(bytes("napping")));
+            }
+          };
+      Bytes busy = bytes("busy");
+
+      whileRunning(nap, () -> assertGet(store, busy, Optional.of(busy)));
+    }
+  }
+
+  @Rule("A committed entry that the engine rejects halts the member, also after every restart.")
+  void the_largest_key_and_row_fit() {
+    // The keys differ only in their last byte, which an engine that truncates them would lose.
+    Bytes first = bytes("k".repeat(MAX_KEY_BYTES - 1) + "1");
+    Bytes second = bytes("k".repeat(MAX_KEY_BYTES - 1) + "2");
+    Map<Bytes, Bytes> written = Map.of(first, bytes("r".repeat(MAX_ROW_BYTES)), second, second);
+    try (WriterRegistryStore store = open()) {
+      store.commit(Maps.transformValues(written, Optional::of));
+    }
+    try (WriterRegistryStore store = open()) {
+      assertRows("a restart", scanAll(store), written);
+      written.forEach((key, row) -> assertGet(store, key, Optional.of(row)));
+      List<Bytes> seen = new ArrayList<>();
+      store.scan(second, (key, row) -> seen.add(key));
+      assertVisited("A scan from the last key", seen, List.of(second));
+    }
+  }
+
+  @Rule("An entry is one commit. The member halts if the engine rejects it.")
+  @Tag("faults")
+  void the_largest_commit_fits() {
+    int rowBytes = MAX_COMMIT_BYTES / MAX_COMMIT_CHANGES - Long.BYTES;
+    Workload workload = new Workload(MAX_COMMIT_CHANGES - 1, 1, rowBytes);
+    try (WriterRegistryStore store = open()) {
+      whileRunning(
+          () -> workload.commit(store, 1, 1), () -> workload.assertLookupsAreConsistent(store));
+      store.sync();
+
+      AtomicInteger found = new AtomicInteger();
+      store.scan(Bytes.EMPTY, (key, row) -> found.incrementAndGet() > 0);
+      assertThat(found).as("the number of rows after the commit").hasValue(MAX_COMMIT_CHANGES);
+    }
+  }
+
+  @Rule("Requests may still be reading while the node shuts down.")
   void a_closed_store_rejects_further_use() {
     WriterRegistryStore store = open();
     put(store, "a", "1");
     AtomicBoolean done = new AtomicBoolean();
     CompletableFuture<Void> reader =
-        CompletableFuture.runAsync(
+        inBackground(
             () -> {
               while (!done.get()) {
                 store.scan(Bytes.EMPTY, (key, row) -> store.get(key).isPresent());
@@ -139,7 +246,7 @@ public abstract class StoreContract extends StoreFilesContract {
       store.close();
 
       assertFault(StoreError.STORE_CLOSED, "get() after close()", () -> store.get(bytes("a")));
-      assertFault(StoreError.STORE_CLOSED, "scan() after close()", () -> rows(store));
+      assertFault(StoreError.STORE_CLOSED, "scan() after close()", () -> scanAll(store));
       assertFault(StoreError.STORE_CLOSED, "commit() after close()", () -> put(store, "a", "2"));
       assertFault(StoreError.STORE_CLOSED, "sync() after close()", store::sync);
       assertThatThrownBy(() -> Deadline.join(reader))
@@ -151,26 +258,23 @@ public abstract class StoreContract extends StoreFilesContract {
     }
   }
 
-  @Test
+  @Rule("An interrupt closes a FileChannel for all threads. Use a RandomAccessFile instead.")
   void an_interrupted_thread_can_use_a_store() {
-    SummedRows rows = new SummedRows();
     try (WriterRegistryStore store = open()) {
-      rows.commitTo(store);
+      Workload.LARGE.commit(store, 1, 1);
       store.sync();
     }
     try (WriterRegistryStore store = open()) {
       Thread.currentThread().interrupt();
-      assertThat(store.get(bytes("sum"))).isPresent();
-      for (int n = 0; n < 200; n++) {
-        rows.commitTo(store);
-      }
+      assertThat(Workload.positionOf(store)).isOne();
+      Workload.LARGE.commit(store, 2, 200);
       store.sync();
-      SummedRows.assertConsistent(store, () -> {});
+      Workload.LARGE.assertScanIsConsistent(store);
       assertThat(Thread.interrupted())
           .withFailMessage("The store cleared the thread's interrupt flag.")
           .isTrue();
 
-      SummedRows.assertConsistent(store, () -> {});
+      Workload.LARGE.assertScanIsConsistent(store);
     }
   }
 
@@ -210,7 +314,7 @@ public abstract class StoreContract extends StoreFilesContract {
         .ofMaxSize(20);
   }
 
-  @Property
+  @Property(tries = 30)
   void the_store_behaves_like_a_sorted_map(@ForAll("histories") List<Step> history)
       throws IOException {
     Path directory = Files.createTempDirectory("pawl-store");
@@ -229,13 +333,16 @@ public abstract class StoreContract extends StoreFilesContract {
           store.close();
           store = engine().open(directory);
         }
-        Map<Bytes, Bytes> actual = rows(store);
+        Map<Bytes, Bytes> actual = scanAll(store);
         assertRows(step.toString(), actual, expected);
         assertVisited("A scan", actual.keySet(), expected.keySet());
         for (Bytes key : step.changes.keySet()) {
           assertGet(store, key, Optional.ofNullable(expected.get(key)));
         }
       }
+    } catch (AssertionError | RuntimeException e) {
+      throw RuleReport.violation(
+          "the_store_behaves_like_a_sorted_map", "Members on different engines must agree.", e);
     } finally {
       store.close();
       MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);

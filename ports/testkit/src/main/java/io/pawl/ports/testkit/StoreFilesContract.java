@@ -5,9 +5,12 @@ import static io.pawl.ports.testkit.StoreAssertions.assertFault;
 import static io.pawl.ports.testkit.StoreAssertions.assertGet;
 import static io.pawl.ports.testkit.StoreAssertions.assertRows;
 import static io.pawl.ports.testkit.StoreAssertions.assertSentinel;
+import static io.pawl.ports.testkit.StoreScenario.ENDLESS;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.fail;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
@@ -18,15 +21,18 @@ import io.pawl.ports.store.WriterRegistryStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The part of {@link StoreContract} that covers files, locking and crashes. */
+@ExtendWith(RuleReport.class)
 abstract class StoreFilesContract extends EngineFixture {
   private static final int CRASH_ROUNDS = Integer.getInteger("pawl.crash.rounds", 3);
 
@@ -48,14 +54,20 @@ abstract class StoreFilesContract extends EngineFixture {
     store.commit(Map.of(bytes(key), Optional.of(bytes(row))));
   }
 
-  /** Returns all rows in scan order. */
-  static Map<Bytes, Bytes> rows(WriterRegistryStore store) {
-    Map<Bytes, Bytes> rows = new LinkedHashMap<>();
-    store.scan(Bytes.EMPTY, (key, row) -> rows.put(key, row) == null);
-    return rows;
+  static CompletableFuture<Void> inBackground(Runnable task) {
+    return CompletableFuture.runAsync(task, started -> new Thread(started).start());
   }
 
-  @Test
+  /** Repeats {@code check} for as long as {@code task} runs on another thread. */
+  static void whileRunning(Runnable task, Runnable check) {
+    CompletableFuture<Void> running = inBackground(task);
+    do {
+      check.run();
+    } while (!running.isDone());
+    running.join();
+  }
+
+  @Rule("A clean restart should not need a snapshot.")
   void commits_survive_a_clean_restart() {
     open().close();
     try (WriterRegistryStore store = open()) {
@@ -64,20 +76,23 @@ abstract class StoreFilesContract extends EngineFixture {
       put(store, "b", "2");
     }
     try (WriterRegistryStore store = open()) {
-      assertRows("a restart", rows(store), Map.of(bytes("a"), bytes("1"), bytes("b"), bytes("2")));
+      assertRows(
+          "a restart", scanAll(store), Map.of(bytes("a"), bytes("1"), bytes("b"), bytes("2")));
       put(store, "a", "3");
     }
     try (WriterRegistryStore store = open()) {
-      assertRows("a restart", rows(store), Map.of(bytes("a"), bytes("3"), bytes("b"), bytes("2")));
+      assertRows(
+          "a restart", scanAll(store), Map.of(bytes("a"), bytes("3"), bytes("b"), bytes("2")));
     }
   }
 
-  @Test
+  @Rule("Every write overwrites rows, so their space must be reclaimed.")
   void overwritten_rows_do_not_fill_the_disk() {
     try (WriterRegistryStore store = open()) {
-      SummedRows rows = new SummedRows();
-      for (int n = 0; n < 400; n++) {
-        rows.commitTo(store);
+      for (int first = 1; first < 400; first += 10) {
+        Workload.LARGE.commit(store, first, first + 9);
+        // A reader that outlives its scan would keep the old rows alive.
+        store.scan(Bytes.EMPTY, (key, row) -> false);
       }
       assertThat(StoreFiles.sizeOf(directory) >> 20)
           .as("MiB on disk after writing 80 MiB, of which 8 MiB are live")
@@ -85,27 +100,34 @@ abstract class StoreFilesContract extends EngineFixture {
     }
   }
 
-  @Test
-  void a_small_commit_needs_little_memory(@TempDir Path scratch)
-      throws IOException, InterruptedException {
-    Path output = scratch.resolve("output");
-    Process process =
-        StoreProcess.builder(LowMemoryProcess.class, getClass(), directory, scratch)
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    try {
-      assertThat(process.waitFor())
-          .withFailMessage("A process with little free heap failed:%n%s", Files.readString(output))
-          .isZero();
-    } finally {
-      process.destroyForcibly();
+  @Rule("A small commit can touch gigabytes of rows, and would exhaust every member's heap.")
+  void a_small_commit_needs_little_memory() throws IOException {
+    var unused = runInProcess(StoreScenario.LOW_MEMORY);
+  }
+
+  @Rule("The member would skip an entry, or purge the log of one that is not on disk.")
+  @Tag("faults")
+  void a_failed_write_is_reported() throws IOException {
+    if (!Files.isExecutable(Path.of(StoreScenario.PRLIMIT))) {
+      abort("It needs Linux, and %s from util-linux.".formatted(StoreScenario.PRLIMIT));
+    }
+    long synced = runInProcess(StoreScenario.FAILING_WRITES);
+
+    var unused = verifyRecovery(directory, Workload.LARGE, "a failed write", synced);
+    if (synced == StoreScenario.COMMITS_TO_FILL_DISK) {
+      abort("No write failed, although files were limited to 1 MB.");
     }
   }
 
-  @Test
+  private long runInProcess(StoreScenario scenario) throws IOException {
+    try (StoreProcess process = StoreProcess.start(scenario, getClass(), directory)) {
+      return process.awaitSuccess();
+    }
+  }
+
+  @Rule("Two processes would corrupt the files.")
   void only_one_process_can_open_a_store() throws IOException {
-    try (StoreProcess process = StoreProcess.start(getClass(), directory)) {
+    try (StoreProcess process = StoreProcess.start(ENDLESS, getClass(), directory)) {
       process.awaitSync();
       assertFault(
           StoreError.STORE_LOCKED, "Opening a store that another process has open", this::open);
@@ -113,34 +135,33 @@ abstract class StoreFilesContract extends EngineFixture {
     Path other = Files.createDirectory(directory.resolve("other"));
     try (WriterRegistryStore store = engine().open(other)) {
       assertFault(StoreError.STORE_LOCKED, "Opening a store twice", () -> engine().open(other));
-      assertThat(rows(store)).isEmpty();
+      assertThat(scanAll(store)).isEmpty();
     }
   }
 
   /** The first process is killed while opening the store, and later ones while writing. */
-  @Test
+  @Rule("Replay cannot fill a gap, and synced commits may already be purged from the log.")
   void a_killed_process_loses_only_its_last_commits() throws IOException, InterruptedException {
     Random random = new Random();
     long synced = 0;
     for (int kill = 0; kill < CRASH_ROUNDS; kill++) {
-      try (StoreProcess process = StoreProcess.start(getClass(), directory)) {
+      try (StoreProcess process = StoreProcess.start(ENDLESS, getClass(), directory)) {
         if (kill > 0) {
           process.awaitSync();
         }
         MILLISECONDS.sleep(random.nextInt(100));
         synced = Math.max(synced, process.kill());
       }
-      if (!verifyRecovery(directory, "a process kill", synced)) {
+      if (!verifyRecovery(directory, Workload.SMALL, "a process kill", synced)) {
         return;
       }
     }
   }
 
-  /** The page cache outlives a killed process, so only this rule notices a missing fsync. */
-  @Test
+  @Rule("The page cache outlives a killed process, so no other rule notices a missing fsync.")
   @Tag("faults")
   void a_power_loss_loses_only_unsynced_commits() throws IOException {
-    LoopDisk.assumeEnabled(getClass());
+    LoopDisk.assumeEnabled();
     try (LoopDisk disk = LoopDisk.create(directory)) {
       assertSyncIsDurable(disk);
       assertCloseIsDurable(disk);
@@ -152,12 +173,12 @@ abstract class StoreFilesContract extends EngineFixture {
     Path crashed = disk.createDirectory("crashed");
     for (int round = 0; round < CRASH_ROUNDS; round++) {
       long synced;
-      try (StoreProcess process = StoreProcess.start(getClass(), crashed)) {
+      try (StoreProcess process = StoreProcess.start(ENDLESS, getClass(), crashed)) {
         process.awaitSync();
         synced = process.kill();
       }
       disk.losePower();
-      if (!verifyRecovery(crashed, "a power loss", synced)) {
+      if (!verifyRecovery(crashed, Workload.SMALL, "a power loss", synced)) {
         return;
       }
     }
@@ -170,29 +191,28 @@ abstract class StoreFilesContract extends EngineFixture {
     }
     disk.losePower();
     try (WriterRegistryStore store = engine().open(closed)) {
-      assertRows("close() and a power loss", rows(store), Map.of(bytes("a"), bytes("1")));
+      assertRows("close() and a power loss", scanAll(store), Map.of(bytes("a"), bytes("1")));
     } catch (Fault fault) {
       fail("A closed store did not survive a power loss. " + fault.detail(), fault);
     }
   }
 
   /**
-   * Checks that a store holds a prefix of a {@link StoreProcess}'s commits, including all that were
-   * synced.
+   * Checks that a store holds a prefix of a workload's commits, including all that were synced.
    *
    * @return false if the engine reported corruption instead, and is allowed to
    */
-  private boolean verifyRecovery(Path crashed, String crash, long synced) {
+  private boolean verifyRecovery(Path crashed, Workload workload, String crash, long synced) {
     try (WriterRegistryStore store = engine().open(crashed)) {
-      long commits = StoreProcess.commitsIn(store);
+      long commits = Workload.positionOf(store);
       assertThat(commits)
           .withFailMessage(
               "sync() returned after %d commits, but only %d survived %s.", synced, commits, crash)
           .isGreaterThanOrEqualTo(synced);
       assertRows(
           "recovering %d commits from %s".formatted(commits, crash),
-          rows(store),
-          StoreProcess.rowsAfter(commits));
+          scanAll(store),
+          workload.rowsAt(commits));
       return true;
     } catch (Fault fault) {
       if (survivesCrashes()) {
@@ -203,20 +223,19 @@ abstract class StoreFilesContract extends EngineFixture {
     }
   }
 
-  @Test
+  @Rule("A wrong row could let a nonce repeat. Only a report from open() triggers a rebuild.")
   void corruption_is_reported_or_harmless() throws IOException {
     Path intact = Files.createDirectory(directory.resolve("intact"));
-    SummedRows rows = new SummedRows();
-    for (int n = 0; n < 3; n++) {
+    for (int n = 1; n <= 3; n++) {
       try (WriterRegistryStore store = engine().open(intact)) {
-        rows.commitTo(store);
+        Workload.LARGE.commit(store, n, n);
         store.sync();
         put(store, "last", "row" + n);
       }
     }
     Map<Bytes, Bytes> expected;
     try (WriterRegistryStore store = engine().open(intact)) {
-      expected = rows(store);
+      expected = scanAll(store);
     }
     Random random = new Random();
     for (int round = 0; round < Integer.getInteger("pawl.damage.places", 80); round++) {
@@ -230,7 +249,7 @@ abstract class StoreFilesContract extends EngineFixture {
   /** The next open must report the corruption too, because that is what triggers a rebuild. */
   private void assertReportedOrHarmless(Path copy, String damage, Map<Bytes, Bytes> expected) {
     try (WriterRegistryStore store = engine().open(copy)) {
-      assertRows(damage + ", which the store did not report", rows(store), expected);
+      assertRows(damage + ", which the store did not report", scanAll(store), expected);
     } catch (RuntimeException e) {
       assertSentinel(StoreError.STORE_CORRUPTED, "After " + damage + ", the store", e);
       assertFault(
@@ -244,7 +263,7 @@ abstract class StoreFilesContract extends EngineFixture {
    * An engine without checksums may return wrong rows instead, which the scrub then fails to
    * decrypt.
    */
-  @Test
+  @Rule("Damage must be found while the other members' copies are intact.")
   void a_scrub_finds_corruption_behind_the_cache() throws IOException {
     Map<Bytes, Bytes> written = storeIncompressibleRows();
     boolean isDamaged = false;
@@ -278,12 +297,44 @@ abstract class StoreFilesContract extends EngineFixture {
         store.commit(Map.of(bytes("row" + n), Optional.of(Bytes.wrap(row))));
       }
       store.sync();
-      return rows(store);
+      return scanAll(store);
     }
   }
 
   private static Map<Bytes, Bytes> scrub(WriterRegistryStore store) {
     store.verifyFiles(length -> {});
-    return rows(store);
+    return scanAll(store);
+  }
+
+  @Rule("A scrub pauses often while the member serves, and a false alarm costs a rebuild.")
+  void a_scrub_does_not_disturb_commits() {
+    try (WriterRegistryStore store = open()) {
+      Runnable write =
+          () -> {
+            long next = Workload.positionOf(store) + 1;
+            Workload.LARGE.commit(store, next, next + 24);
+            store.sync();
+          };
+      write.run();
+      whileRunning(write, () -> store.verifyFiles(length -> {}));
+
+      AtomicBoolean hasPaused = new AtomicBoolean();
+      store.verifyFiles(
+          length -> {
+            if (!hasPaused.getAndSet(true)) {
+              Deadline.join(inBackground(write));
+            }
+          });
+
+      RuntimeException stop = new IllegalStateException("The scrub has been stopped.");
+      IntConsumer stopping =
+          length -> {
+            throw stop;
+          };
+      assertThat(catchThrowable(() -> store.verifyFiles(stopping)))
+          .as("what verifyFiles() throws if its callback does")
+          .isSameAs(hasPaused.get() ? stop : null);
+      Workload.LARGE.assertScanIsConsistent(store);
+    }
   }
 }

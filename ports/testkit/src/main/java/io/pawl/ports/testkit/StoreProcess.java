@@ -1,29 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.testkit;
 
-import static io.pawl.ports.testkit.EngineFixture.bytes;
-
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import com.google.common.primitives.Longs;
-import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A child process that opens a store, and then commits and syncs until it is killed. */
+/** A child process that opens a store, runs a {@link StoreScenario}, and never closes the store. */
 final class StoreProcess implements AutoCloseable {
-  private static final Bytes COMMITS = bytes("commits");
-  private static final int COMMITS_PER_SYNC = 100;
   private static final String LOG = "log";
 
   private final Process process;
@@ -38,11 +27,24 @@ final class StoreProcess implements AutoCloseable {
   }
 
   /** Starts the process, and returns when it is about to open the store. */
-  static StoreProcess start(Class<?> contract, Path directory) throws IOException {
+  static StoreProcess start(StoreScenario scenario, Class<?> contract, Path directory)
+      throws IOException {
     // A killed process leaves its extracted native libraries behind.
     Path scratch = Files.createTempDirectory("pawl-process");
     Process process =
-        builder(StoreProcess.class, contract, directory, scratch)
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Xmx192m",
+                "-Xmn16m",
+                "-Djava.io.tmpdir=" + scratch,
+                "-cp",
+                System.getProperty("java.class.path"),
+                StoreProcess.class.getName(),
+                scenario.name(),
+                contract.getName(),
+                directory.toString())
             .redirectError(scratch.resolve(LOG).toFile())
             .start();
     StoreProcess started = new StoreProcess(process, scratch);
@@ -50,46 +52,38 @@ final class StoreProcess implements AutoCloseable {
     return started;
   }
 
-  /** Prepares a JVM whose {@code main} method receives a contract class name and a directory. */
-  static ProcessBuilder builder(Class<?> main, Class<?> contract, Path directory, Path scratch) {
-    return new ProcessBuilder(
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-XX:TieredStopAtLevel=1",
-        "-XX:+UseSerialGC",
-        "-Xmx192m",
-        "-Xmn16m",
-        "-Djava.io.tmpdir=" + scratch,
-        "-cp",
-        System.getProperty("java.class.path"),
-        main.getName(),
-        contract.getName(),
-        directory.toString());
-  }
-
-  /** Returns the engine that a contract class tests. */
-  static WriterRegistryStore.Engine engineOf(String contract) throws ReflectiveOperationException {
-    var constructor =
-        Class.forName(contract).asSubclass(EngineFixture.class).getDeclaredConstructor();
-    constructor.setAccessible(true);
-    return constructor.newInstance().engine();
-  }
-
   /** Waits for the process to report its next sync. */
   void awaitSync() throws IOException {
     @Nullable String line = output.readLine();
     if (line == null) {
-      throw new AssertionError(
-          "The process that writes to the store exited:\n"
-              + Files.readString(scratch.resolve(LOG)));
+      throw failure();
     }
     synced = Long.parseLong(line);
+  }
+
+  /** Waits for the scenario to succeed, and returns the number of commits it had synced. */
+  long awaitSuccess() throws IOException {
+    long last = lastSync();
+    if (process.onExit().join().exitValue() != 0) {
+      throw failure();
+    }
+    return last;
   }
 
   /** Kills the process and returns the number of commits it had synced. */
   long kill() {
     // Process.destroyForcibly would also close the output.
     process.toHandle().destroyForcibly();
+    return lastSync();
+  }
+
+  private long lastSync() {
     return output.lines().mapToLong(Long::parseLong).max().orElse(synced);
+  }
+
+  private AssertionError failure() throws IOException {
+    return new AssertionError(
+        "The process that writes to the store failed:\n" + Files.readString(scratch.resolve(LOG)));
   }
 
   @Override
@@ -99,43 +93,18 @@ final class StoreProcess implements AutoCloseable {
     MoreFiles.deleteRecursively(scratch, RecursiveDeleteOption.ALLOW_INSECURE);
   }
 
-  static long commitsIn(WriterRegistryStore store) {
-    return store.get(COMMITS).map(row -> Longs.fromByteArray(row.toArray())).orElse(0L);
-  }
-
-  /** Returns the rows that the store should hold after the given number of commits. */
-  static NavigableMap<Bytes, Bytes> rowsAfter(long commits) {
-    NavigableMap<Bytes, Bytes> rows = new TreeMap<>();
-    for (long n = 1; n <= commits; n++) {
-      changes(n).forEach((key, row) -> rows.put(key, row.orElseThrow()));
-    }
-    return rows;
-  }
-
-  private static Map<Bytes, Optional<Bytes>> changes(long commit) {
-    Optional<Bytes> row = Optional.of(Bytes.wrap(Longs.toByteArray(commit)));
-    Map<Bytes, Optional<Bytes>> changes = new HashMap<>(Map.of(COMMITS, row));
-    for (long n = 1; n <= 10; n++) {
-      changes.put(bytes("row" + commit * n % 1000), row);
-    }
-    return changes;
-  }
-
-  /** Takes a contract class name and a directory. Prints the commit count after each sync. */
+  /** Takes the arguments of {@link #start}. Prints the number of commits after each sync. */
   @SuppressWarnings("SystemOut")
-  public static void main(String[] args) throws ReflectiveOperationException {
+  public static void main(String[] args) throws ReflectiveOperationException, IOException {
     PrintStream progress = System.out;
     // Keeps anything that the engine prints out of the progress reports.
     System.setOut(System.err);
-    WriterRegistryStore.Engine engine = engineOf(args[0]);
+    var contract = Class.forName(args[1]).asSubclass(EngineFixture.class).getDeclaredConstructor();
+    contract.setAccessible(true);
+    WriterRegistryStore.Engine engine = contract.newInstance().engine();
     progress.println(0);
-    WriterRegistryStore store = engine.open(Path.of(args[1]));
-    for (long n = commitsIn(store) + 1; true; n++) {
-      store.commit(changes(n));
-      if (n % COMMITS_PER_SYNC == 0) {
-        store.sync();
-        progress.println(n);
-      }
-    }
+    StoreScenario.valueOf(args[0]).run(engine.open(Path.of(args[2])), progress::println);
+    // An engine's threads must neither keep the process alive nor save anything.
+    Runtime.getRuntime().halt(0);
   }
 }

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiPredicate;
 import java.util.function.IntConsumer;
 
@@ -46,13 +45,8 @@ final class BrokenStores {
     }
   }
 
-  /**
-   * A correct engine, into which each subclass injects a defect that shows without a power loss.
-   */
+  /** A correct engine, into which each subclass injects a defect. */
   abstract static class Broken extends EngineUnderTest {
-    @Override
-    final void a_power_loss_loses_only_unsynced_commits() {}
-
     @Override
     public WriterRegistryStore open(Path directory) {
       return broken(correct(directory), FileStore.fileIn(directory));
@@ -67,7 +61,7 @@ final class BrokenStores {
     }
   }
 
-  /** Keeps its rows in memory, and therefore skips the tests that need files. */
+  /** Keeps its rows in memory, for the rules that need no files. */
   abstract static class BrokenInMemory extends Broken {
     private final Map<Path, InMemoryStore> stores = new HashMap<>();
 
@@ -75,21 +69,6 @@ final class BrokenStores {
     final WriterRegistryStore correct(Path directory) {
       return new GuardedStore(stores.computeIfAbsent(directory, missing -> new InMemoryStore()));
     }
-
-    @Override
-    void a_small_commit_needs_little_memory(Path scratch) {}
-
-    @Override
-    void only_one_process_can_open_a_store() {}
-
-    @Override
-    void a_killed_process_loses_only_its_last_commits() {}
-
-    @Override
-    void corruption_is_reported_or_harmless() {}
-
-    @Override
-    void a_scrub_finds_corruption_behind_the_cache() {}
   }
 
   @Breaks("get_returns_the_latest_row_until_it_is_deleted")
@@ -159,23 +138,6 @@ final class BrokenStores {
         @Override
         public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
           super.scan(from, (key, row) -> visitor.test(key, get(key).orElse(row)));
-        }
-      };
-    }
-  }
-
-  @Breaks("a_scan_sees_a_consistent_snapshot")
-  static final class CommitsRowByRow extends BrokenInMemory {
-    @Override
-    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
-      return new ForwardingStore(correct) {
-        @Override
-        public void commit(Map<Bytes, Optional<Bytes>> changes) {
-          changes.forEach(
-              (key, row) -> {
-                super.commit(Map.of(key, row));
-                LockSupport.parkNanos(1);
-              });
         }
       };
     }

@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.testkit;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,23 +19,27 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Event;
 
-/** Tests the contracts themselves: every contract test can fail, and only for its own rule. */
+/** Tests the contracts themselves: every rule can fail. */
 final class ContractsTest {
-  static final List<Class<?>> BROKEN =
-      Stream.of(BrokenStores.class, BrokenKeks.class).flatMap(ContractsTest::broken).toList();
+  static final List<Class<?>> BROKEN_STORES = broken(StoreContract.class).toList();
+  static final List<Class<?>> BROKEN_KEKS = broken(KekContract.class).toList();
 
   private static final String MODEL = "the_store_behaves_like_a_sorted_map";
 
@@ -41,21 +50,49 @@ final class ContractsTest {
           "jqwik.database", "",
           "jqwik.shrinking.default", "OFF");
 
-  private static Stream<Class<?>> broken(Class<?> enclosing) {
-    return Stream.of(enclosing.getDeclaredClasses())
-        .filter(type -> type.isAnnotationPresent(Breaks.class));
+  private final PrintStream standardError = System.err;
+  private final ByteArrayOutputStream warnings = new ByteArrayOutputStream();
+
+  @BeforeEach
+  void captureWarnings() {
+    System.setErr(new PrintStream(warnings, true, UTF_8));
+  }
+
+  @AfterEach
+  void restoreStandardError() {
+    System.setErr(standardError);
+  }
+
+  private static Stream<Class<?>> broken(Class<?> contract) {
+    return Stream.of(BrokenStores.class, StoresBrokenUnderLoad.class, BrokenKeks.class)
+        .flatMap(enclosing -> Stream.of(enclosing.getDeclaredClasses()))
+        .filter(type -> contract.isAssignableFrom(type) && type.isAnnotationPresent(Breaks.class));
   }
 
   @Tag("faults")
   @ParameterizedTest
-  @FieldSource("BROKEN")
-  void a_broken_implementation_fails_only_the_rule_it_violates(Class<?> broken) {
+  @FieldSource("BROKEN_STORES")
+  void a_broken_store_fails_the_rule_it_violates(Class<?> broken) {
     String rule = broken.getAnnotation(Breaks.class).value();
     if (rule.equals(BrokenStores.POWER_LOSS_RULE)) {
-      LoopDisk.assumeEnabled(broken);
+      LoopDisk.assumeEnabled();
     }
 
-    assertThat(failures(broken, "junit-jupiter")).containsOnlyKeys(rule);
+    assertThat(failures("junit-jupiter", selectMethod(broken, rule))).containsOnlyKeys(rule);
+  }
+
+  @Tag("faults")
+  @ParameterizedTest
+  @FieldSource("BROKEN_KEKS")
+  void a_broken_kek_fails_only_the_rule_it_violates(Class<?> broken) {
+    assertThat(failures("junit-jupiter", selectClass(broken)))
+        .containsOnlyKeys(broken.getAnnotation(Breaks.class).value());
+  }
+
+  private static Stream<Method> rulesOf(Class<?> contract) {
+    return AnnotationSupport.findAnnotatedMethods(
+        contract, Test.class, HierarchyTraversalMode.TOP_DOWN)
+        .stream();
   }
 
   /** The model-based property covers several rules, so it is checked separately. */
@@ -68,21 +105,44 @@ final class ContractsTest {
         BrokenStores.ForgetsUnsyncedCommits.class
       })
   void the_model_based_property_catches_a_broken_store(Class<?> broken) {
-    assertThat(failures(broken, "jqwik")).containsOnlyKeys(MODEL);
+    assertThat(failures("jqwik", selectClass(broken)))
+        .containsOnlyKeys(MODEL)
+        .allSatisfy((rule, message) -> assertThat(message).contains(MODEL, "Why it matters"));
   }
 
   @Test
-  void a_failure_shows_the_key_and_the_row() {
-    assertThat(failures(BrokenStores.KeepsRemovedRows.class, "junit-jupiter"))
-        .containsValue("get(\"key\") returned \"new\", but should return no row.");
+  void a_run_explains_its_failures_and_the_rules_that_it_left_out() {
+    String rule = "get_returns_the_latest_row_until_it_is_deleted";
+    Class<?> broken = BrokenStores.KeepsRemovedRows.class;
+
+    assertThat(failures("junit-jupiter", selectMethod(broken, rule)).get(rule))
+        .isEqualToNormalizingNewlines(
+            """
+            Rule %s failed: get("key") returned "new", but should return no row.
+            Why it matters: A missing or stale registry row could let a nonce repeat.\
+            """
+                .formatted(rule));
+    assertThat(failures("junit-jupiter", selectClass(Skipping.class))).isEmpty();
+    assertThat(warnings.toString(UTF_8))
+        .containsPattern("KeepsRemovedRows did not run .*the_largest_commit_fits.* by tag or name")
+        .contains("Skipping did not run a_rule. It needs a tape drive.")
+        .doesNotContain(rule);
+  }
+
+  @ExtendWith(RuleReport.class)
+  static final class Skipping {
+    @Rule("")
+    void a_rule() {
+      abort("It needs a tape drive.");
+    }
   }
 
   /** Runs a contract, and returns the failure message for each rule that was violated. */
-  private static Map<String, String> failures(Class<?> broken, String engine) {
+  private static Map<String, String> failures(String engine, DiscoverySelector rules) {
     return EngineTestKit.engine(engine)
         .enableImplicitConfigurationParameters(true)
         .configurationParameters(QUIET)
-        .selectors(selectClass(broken))
+        .selectors(rules)
         .execute()
         .testEvents()
         .failed()
@@ -104,28 +164,38 @@ final class ContractsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "io.pawl.ports.testkit.StoreContract, io.pawl.ports.testkit.BrokenStores,"
-        + " how-to/add-a-storage-engine.md",
-    "io.pawl.ports.testkit.KekContract, io.pawl.ports.testkit.BrokenKeks, reference/kek-contract.md"
+    "io.pawl.ports.testkit.StoreContract, how-to/add-a-storage-engine.md",
+    "io.pawl.ports.testkit.KekContract, reference/kek-contract.md"
   })
-  void every_rule_is_documented_and_has_a_broken_implementation(
-      Class<?> contract, Class<?> broken, String page) throws IOException {
-    Set<String> tests =
-        AnnotationSupport.findAnnotatedMethods(
-                contract, Test.class, HierarchyTraversalMode.TOP_DOWN)
-            .stream()
-            .map(Method::getName)
-            .collect(Collectors.toSet());
+  void every_rule_is_documented_and_has_a_broken_implementation(Class<?> contract, String page)
+      throws IOException {
+    Set<String> tests = rulesOf(contract).map(Method::getName).collect(Collectors.toSet());
     Set<String> documented =
         Pattern.compile("`([a-z]+(?:_[a-z]+){2,})`")
-            .matcher(Files.readString(Path.of("..", "..", "docs").resolve(page)))
+            .matcher(read(page))
             .results()
             .map(name -> name.group(1))
             .filter(name -> !name.equals(MODEL))
             .collect(Collectors.toSet());
 
-    assertThat(broken(broken).map(type -> type.getAnnotation(Breaks.class).value()).distinct())
+    assertThat(broken(contract).map(type -> type.getAnnotation(Breaks.class).value()).distinct())
         .containsExactlyInAnyOrderElementsOf(tests);
     assertThat(documented).isEqualTo(tests);
+  }
+
+  @Test
+  void every_rule_of_the_store_gives_its_documented_reason() throws IOException {
+    assertThat(read("how-to/add-a-storage-engine.md"))
+        .contains(
+            rulesOf(StoreContract.class)
+                .map(
+                    it ->
+                        "| `%s` | %s |"
+                            .formatted(it.getName(), it.getAnnotation(Rule.class).value()))
+                .toList());
+  }
+
+  private static String read(String page) throws IOException {
+    return Files.readString(Path.of("..", "..", "docs").resolve(page));
   }
 }

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.testkit;
 
-import static io.pawl.ports.testkit.EngineFixture.bytes;
-import static io.pawl.ports.testkit.StoreFilesContract.rows;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static io.pawl.ports.testkit.EngineFixture.scanAll;
 
-import com.google.common.base.Splitter;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.row.Rows;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.StoreError;
 import io.pawl.ports.store.WriterRegistryStore;
@@ -14,18 +13,25 @@ import io.pawl.ports.support.DirectoryLock;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.GuardedStore;
 import io.pawl.ports.support.ResourceStack;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntConsumer;
+import java.util.zip.Deflater;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
 
 /**
  * The correct store into which {@link BrokenStores} injects defects. It keeps its rows in memory,
- * and saves them to a checksummed file. The file is in a subdirectory, where the contract must find
- * it.
+ * and saves them to a compressed file, whose format has a checksum. The file is in a subdirectory,
+ * where the contract must find it.
  */
 final class FileStore extends ForwardingStore {
   private final Path file;
@@ -71,31 +77,28 @@ final class FileStore extends ForwardingStore {
     }
   }
 
-  private void load() throws IOException {
+  private void load() {
     if (Files.notExists(file)) {
       return;
     }
-    Splitter.on('\n')
-        .omitEmptyStrings()
-        .withKeyValueSeparator('=')
-        .split(readVerified())
-        .forEach((key, row) -> commit(Map.of(Bytes.ofHex(key), Optional.of(Bytes.ofHex(row)))));
+    Rows.parse(
+            readVerified(),
+            in -> in.listToEnd(each -> Map.of(each.blob("key"), Optional.of(each.blob("row")))))
+        .forEach(this::commit);
   }
 
-  private String readVerified() throws IOException {
-    String[] content = Files.readString(file, ISO_8859_1).split("\n", 2);
-    if (content.length < 2 || !content[0].equals(checksum(content[1]))) {
-      throw new Fault(StoreError.STORE_CORRUPTED, "Checksum mismatch in " + file + ".");
+  private Bytes readVerified() {
+    try (InputStream in = new InflaterInputStream(Files.newInputStream(file))) {
+      return Bytes.wrap(in.readAllBytes());
+    } catch (IOException e) {
+      throw new Fault(StoreError.STORE_CORRUPTED, file + " is corrupt.", e);
     }
-    return content[1];
   }
 
   @Override
   public void verifyFiles(IntConsumer pace) {
-    try {
+    if (Files.exists(file)) {
       pace.accept(readVerified().length());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 
@@ -105,17 +108,21 @@ final class FileStore extends ForwardingStore {
   }
 
   private void save(Saver saver) {
-    StringBuilder lines = new StringBuilder();
-    rows(this).forEach((key, row) -> lines.append(key.toHex() + "=" + row.toHex() + "\n"));
+    ByteArrayOutputStream content = new ByteArrayOutputStream();
+    Deflater deflater = new Deflater(Deflater.BEST_SPEED);
     try {
-      saver.save(file, bytes(checksum(lines) + "\n" + lines));
+      try (OutputStream out =
+          new BufferedOutputStream(new DeflaterOutputStream(content, deflater))) {
+        for (Map.Entry<Bytes, Bytes> row : scanAll(this).entrySet()) {
+          out.write(new ByteWriter().blob(row.getKey()).blob(row.getValue()).toBytes().toArray());
+        }
+      }
+      saver.save(file, Bytes.wrap(content.toByteArray()));
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      throw new Fault(StoreError.STORE_UNAVAILABLE, "Cannot write " + file + ".", e);
+    } finally {
+      deflater.end();
     }
-  }
-
-  private static String checksum(CharSequence lines) {
-    return String.valueOf(bytes(lines.toString()).crc32c());
   }
 
   @Override
