@@ -4,11 +4,11 @@ package io.pawl.app.simulation;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.LongStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.RandomDistribution;
-import net.jqwik.api.Tuple;
 
 /**
  * A fault or an operator's intervention. It begins within a few milliseconds, so that it can
@@ -57,11 +57,11 @@ public record Incident(Kind kind, int member, Duration duration) {
 
   public static final Duration MAX_CLOCK_SKEW = Duration.ofMillis(100);
 
-  /** Longer than a call retries, so that some calls fail. */
-  private static final long MAX_MILLIS = 40_000;
-
-  private static final long MAX_SHORT_MILLIS = 1000;
-  private static final int MAX_MEMBER = 15;
+  /** Few values, so that shrinking is quick. The last is longer than a call retries. */
+  private static final List<Duration> DURATIONS =
+      LongStream.of(0, 20, 100, 300, 1000, 3000, 10_000, 40_000)
+          .mapToObj(Duration::ofMillis)
+          .toList();
 
   public Incident {
     checkArgument(member > 0, "Members count from 1.");
@@ -72,23 +72,10 @@ public record Incident(Kind kind, int member, Duration duration) {
     return of(Kind.values());
   }
 
-  /** Generates incidents of some kinds. Most last less than a second. */
+  /** Generates incidents of some kinds, for up to five members. */
   public static Arbitrary<Incident> of(Kind... kinds) {
-    Arbitrary<Long> millis =
-        Arbitraries.frequencyOf(
-            Tuple.of(1, Arbitraries.just(0L)),
-            Tuple.of(3, upTo(MAX_SHORT_MILLIS)),
-            Tuple.of(2, upTo(MAX_MILLIS)));
     return Combinators.combine(
-            Arbitraries.of(kinds),
-            Arbitraries.integers()
-                .between(1, MAX_MEMBER)
-                .withDistribution(RandomDistribution.uniform()),
-            millis.map(Duration::ofMillis))
+            Arbitraries.of(kinds), Arbitraries.of(1, 2, 3, 4, 5), Arbitraries.of(DURATIONS))
         .as(Incident::new);
-  }
-
-  private static Arbitrary<Long> upTo(long max) {
-    return Arbitraries.longs().between(0, max).withDistribution(RandomDistribution.uniform());
   }
 }

@@ -32,6 +32,8 @@ import java.util.function.Function;
 public final class SimulatedNode {
   private static final ClusterId CLUSTER = new ClusterId(1, 2);
   private static final Duration SURVEY_INTERVAL = Duration.ofSeconds(1);
+  private static final int KEK_SEED = 1;
+  private static final List<String> KEK_IDS = List.of(new InMemoryKek(KEK_SEED).id());
   private static final String IN_MEMORY = "memory";
 
   private final Member self;
@@ -60,7 +62,11 @@ public final class SimulatedNode {
     TrustedClock clock = new TrustedClock(system);
     Replica.Ports ports =
         new Replica.Ports(
-            new InMemoryKek(1), peers.apply(() -> log().isReachable()), system, system, clock);
+            new InMemoryKek(KEK_SEED),
+            peers.apply(() -> log().isReachable()),
+            system,
+            system,
+            clock);
     replica =
         Replica.open(
             new Replica.Settings(
@@ -158,7 +164,7 @@ public final class SimulatedNode {
         new MemberStatus.Versions(
             "simulated", replica.catalog().supportedVersion(), replica.applier().clusterVersion()),
         IN_MEMORY,
-        List.of(replica.ports().kek().id()),
+        KEK_IDS,
         Optional.empty(),
         Optional.empty(),
         Optional.of(

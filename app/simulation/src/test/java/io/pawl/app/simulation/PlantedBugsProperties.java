@@ -93,14 +93,14 @@ final class PlantedBugsProperties {
     }
   }
 
-  @Property(seed = "1", shrinking = ShrinkingMode.FULL)
+  @Property(seed = "2", shrinking = ShrinkingMode.FULL)
   @PerProperty(Diverges.class)
   void a_command_that_reads_the_clock(@ForAll("scenarios") Scenario<String> scenario) {
     simulation.run(
         scenario, (cluster, any) -> cluster.attempt(db -> db.write(cipher -> new Stamp())));
   }
 
-  @Property(seed = "1", shrinking = ShrinkingMode.FULL)
+  @Property(seed = "2", shrinking = ShrinkingMode.FULL)
   @PerProperty(CannotStart.class)
   void a_retirement_that_ignores_the_members_logs(@ForAll("scenarios") Scenario<String> scenario) {
     withNeedsKey(false)
