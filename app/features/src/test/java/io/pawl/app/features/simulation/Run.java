@@ -128,7 +128,7 @@ final class Run {
   private static CompletableFuture<Void> injectWhile(World world, BooleanSupplier condition) {
     return CompletableFuture.allOf(
         Stream.of(Incident.Kind.values())
-            .filter(kind -> world.oneIn(COSTLY.contains(kind) ? 5 : 2))
+            .filter(kind -> world.oneIn(COSTLY.contains(kind) ? 4 : 2))
             .map(kind -> world.repeat(condition, MAX_PAUSE, () -> inject(world, kind)))
             .toArray(CompletableFuture<?>[]::new));
   }
