@@ -6,6 +6,6 @@ public final class TransactionViolations {
   private TransactionViolations() {}
 
   static Transaction create(WriteBuffer buffer, Slices slices) {
-    return new Transaction(buffer, slices, 1, 1);
+    return new Transaction(buffer, slices, 1, WriteBuffer::excess);
   }
 }

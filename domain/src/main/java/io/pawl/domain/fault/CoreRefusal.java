@@ -87,9 +87,9 @@ public enum CoreRefusal implements RefusalCode {
       CoreError.WRITE_LIMIT_EXCEEDED,
       "A row is {length} bytes long. The limit is {limit}."),
   CHANGES_TOO_LARGE(
-      code(138).withNumbers("limit"),
+      code(138).withNumbers("rows", "bytes"),
       CoreError.WRITE_LIMIT_EXCEEDED,
-      "The changes to the store exceed the limit of {limit} bytes.");
+      "The changes to the store exceed the limit of {rows} rows or {bytes} bytes.");
 
   private final Format format;
 

@@ -38,7 +38,6 @@ import java.util.function.Consumer;
 public final class StateMachine {
 
   private static final int CLEANUP_INTERVAL = 1000;
-  private static final long UNLIMITED = Long.MAX_VALUE;
 
   private final State committed;
   private final WriteBuffer pending;
@@ -98,7 +97,7 @@ public final class StateMachine {
    */
   public void restore(Consumer<Transaction> adapt, boolean keepCredentials) {
     long revision = state.revision() + Transaction.REVISIONS_SKIPPED_BY_RESTORE;
-    Transaction tx = new Transaction(pending, state.slices(), revision, UNLIMITED);
+    Transaction tx = new Transaction(pending, state.slices(), revision, any -> Optional.empty());
     adapt.accept(tx);
     state.slices().tables().stream()
         .filter(table -> table.content() == Table.Content.CREDENTIALS && !keepCredentials)
@@ -181,7 +180,7 @@ public final class StateMachine {
 
   private static StoredResult run(
       Command command, WriteBuffer effects, Slices slices, long revision) {
-    Transaction tx = new Transaction(effects, slices, revision, WriteLimits.MAX_TOTAL_BYTES);
+    Transaction tx = new Transaction(effects, slices, revision, WriteBuffer::excess);
     StoredResult result;
     try {
       StoredResult returned = command.decide(tx);
@@ -214,7 +213,7 @@ public final class StateMachine {
       // Do not store this refusal: the member re-encrypts and retries with the same request id.
       return result;
     }
-    Transaction tx = new Transaction(effects, state.slices(), revision, UNLIMITED);
+    Transaction tx = new Transaction(effects, state.slices(), revision, any -> Optional.empty());
     ResultTable.put(tx, proposal.id(), decided);
     if (!effects.writes().containsKey(State.REVISION)) {
       tx.put(State.REVISION, Rows.u64(revision));
@@ -235,16 +234,15 @@ public final class StateMachine {
 
   /** The first proposal of an entry always fits, so a retry can succeed. */
   private boolean hasRoomFor(WriteBuffer effects) {
-    return pending.size() == 0
-        || pending.size() + effects.size() <= WriteLimits.MAX_TOTAL_BYTES
+    return pending.writes().isEmpty()
+        || pending.excessWith(effects).isEmpty()
         || !WriteLimits.areEnforcedIn(state);
   }
 
   private void cleanUpSlices(WriteBuffer effects, long revision) {
     for (Slice slice : slices()) {
       WriteBuffer cleanup = new WriteBuffer(effects);
-      long room = WriteLimits.MAX_TOTAL_BYTES - effects.size();
-      Transaction tx = new Transaction(cleanup, state.slices(), revision, room);
+      Transaction tx = new Transaction(cleanup, state.slices(), revision, effects::excessWith);
       try {
         slice.cleanUp(tx, CLEANUP_INTERVAL);
         checkState(tx.refusal().isEmpty(), "A cleanup cannot be refused.");

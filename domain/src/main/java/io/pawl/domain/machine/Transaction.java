@@ -11,6 +11,7 @@ import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The only way to change the state. The {@link StateMachine} creates one for each command, and
@@ -28,15 +29,19 @@ public final class Transaction extends State {
 
   private final WriteBuffer buffer;
   private final long newRevision;
-  private final long maxBytes;
+  private final Function<WriteBuffer, Optional<Refusal>> checkTotal;
   private Optional<StoredResult> refusal = Optional.empty();
 
-  /** Creates a transaction whose buffer may grow to {@code maxBytes}. */
-  Transaction(WriteBuffer buffer, Slices slices, long newRevision, long maxBytes) {
+  /** Creates a transaction whose buffer may grow until {@code checkTotal} refuses it. */
+  Transaction(
+      WriteBuffer buffer,
+      Slices slices,
+      long newRevision,
+      Function<WriteBuffer, Optional<Refusal>> checkTotal) {
     super(buffer, slices);
     this.buffer = buffer;
     this.newRevision = newRevision;
-    this.maxBytes = maxBytes;
+    this.checkTotal = checkTotal;
   }
 
   /** The revision at which this transaction takes effect. */
@@ -72,7 +77,7 @@ public final class Transaction extends State {
 
   private void write(Bytes key, Optional<Bytes> row) {
     buffer.put(key, row);
-    Optional<Refusal> excess = WriteLimits.check(key, row, buffer.size(), maxBytes);
+    Optional<Refusal> excess = WriteLimits.check(key, row).or(() -> checkTotal.apply(buffer));
     if (excess.isPresent() && WriteLimits.areEnforcedIn(this)) {
       refuse(excess.get());
       var unused = excess.get().toResult().orThrow();

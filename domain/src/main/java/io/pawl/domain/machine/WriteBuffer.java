@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
+import io.pawl.domain.log.Refusal;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
 import java.util.Collections;
@@ -24,9 +25,14 @@ final class WriteBuffer implements OrderedBytes {
     return Collections.unmodifiableMap(writes);
   }
 
-  /** The total {@linkplain WriteLimits#sizeOf size} of the writes. */
-  long size() {
-    return size;
+  /** The refusal for these writes, if their total exceeds the {@link WriteLimits}. */
+  Optional<Refusal> excess() {
+    return WriteLimits.checkTotal(writes.size(), size);
+  }
+
+  /** Like {@link #excess}, for the writes of both buffers. A key that both write counts twice. */
+  Optional<Refusal> excessWith(WriteBuffer other) {
+    return WriteLimits.checkTotal(writes.size() + other.writes.size(), size + other.size);
   }
 
   void put(Bytes key, Optional<Bytes> row) {

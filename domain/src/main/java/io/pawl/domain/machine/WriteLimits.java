@@ -25,31 +25,33 @@ public final class WriteLimits {
    */
   public static final int MAX_TOTAL_BYTES = 120 << 20;
 
+  /** The number of rows that a command changes. Each needs heap, even if it is empty. */
+  public static final int MAX_CHANGES = 400_000;
+
   private static final int OVERHEAD_BYTES = 128;
 
   private WriteLimits() {}
 
-  /** The size of a change. It includes a fixed overhead, which limits the number of changes. */
+  /** The size of a change. It includes a fixed overhead, which covers the encryption. */
   public static long sizeOf(Bytes key, Optional<Bytes> row) {
     return (long) OVERHEAD_BYTES + key.length() + row.orElse(Bytes.EMPTY).length();
   }
 
-  /**
-   * Returns the refusal for a change that exceeds a limit. Any key may be removed.
-   *
-   * @param totalBytes the size of all changes, including this one
-   * @param maxTotalBytes the limit for that size
-   */
-  public static Optional<Refusal> check(
-      Bytes key, Optional<Bytes> row, long totalBytes, long maxTotalBytes) {
+  /** Returns the refusal for a change that exceeds a limit. Any key may be removed. */
+  public static Optional<Refusal> check(Bytes key, Optional<Bytes> row) {
     if (row.isPresent() && (key.isEmpty() || key.length() > MAX_KEY_BYTES)) {
       return Optional.of(Refusal.of(CoreRefusal.ROW_KEY_LENGTH, key.length(), MAX_KEY_BYTES));
     }
     if (row.isPresent() && row.get().length() > MAX_ROW_BYTES) {
       return Optional.of(Refusal.of(CoreRefusal.ROW_TOO_LARGE, row.get().length(), MAX_ROW_BYTES));
     }
-    return totalBytes > maxTotalBytes
-        ? Optional.of(Refusal.of(CoreRefusal.CHANGES_TOO_LARGE, maxTotalBytes))
+    return Optional.empty();
+  }
+
+  /** Returns the refusal for changes that are too many, or too large together. */
+  public static Optional<Refusal> checkTotal(int changes, long bytes) {
+    return changes > MAX_CHANGES || bytes > MAX_TOTAL_BYTES
+        ? Optional.of(Refusal.of(CoreRefusal.CHANGES_TOO_LARGE, MAX_CHANGES, MAX_TOTAL_BYTES))
         : Optional.empty();
   }
 

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -131,6 +132,18 @@ class WriteLimitsTest {
   }
 
   @Test
+  void the_number_of_changes_is_limited_for_a_command_and_for_its_entry() {
+    InMemoryMachine machine = at(ClusterVersion.V4);
+    assertThat(outcomeOf(machine.execute(removeRows(400_001)))).isEqualTo("WRITE_LIMIT_EXCEEDED");
+    StateMachine entry = new StateMachine(machine.view());
+
+    assertThat(List.of(400_000, 1))
+        .map(count -> entry.apply(new Proposal(new RequestId(0, 0, count), removeRows(count))))
+        .map(WriteLimitsTest::outcomeOf)
+        .containsExactly("done", "ENTRY_FULL");
+  }
+
+  @Test
   void a_cleanup_beyond_the_limits_is_skipped() {
     InMemoryMachine machine =
         at(
@@ -176,6 +189,10 @@ class WriteLimitsTest {
         tx.put(keyOf(table, n), ROW);
       }
     };
+  }
+
+  private static Command removeRows(int count) {
+    return new Edit(tx -> IntStream.range(0, count).forEach(n -> tx.remove(Bytes.utf8("" + n))));
   }
 
   private static Bytes keyOf(int table, int row) {

@@ -48,6 +48,7 @@ import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -129,8 +130,9 @@ class LargestWritesTest {
     versions.forEach(version -> state.execute(write(put(0))).orThrow());
     Command destroy = write(new ValueChange.Mark(NAME, MarkKind.DESTROY, versions));
 
+    Map<Bytes, Optional<Bytes>> writes = StateMachine.dryRun(state.view(), destroy).writes();
     long perValue =
-        StateMachine.dryRun(state.view(), destroy).writes().entrySet().stream()
+        writes.entrySet().stream()
             .mapToLong(change -> WriteLimits.sizeOf(change.getKey(), change.getValue()))
             .sum();
 
@@ -139,6 +141,8 @@ class LargestWritesTest {
     long watches = 2 * ChangeTable.RETENTION * WriteLimits.sizeOf(changeKey, Optional.empty());
     assertThat(Write.MAX_CHANGES * perValue + watches)
         .isBetween(110L << 20, (long) WriteLimits.MAX_TOTAL_BYTES);
+    assertThat(Write.MAX_CHANGES * writes.size() + 2L * ChangeTable.RETENTION)
+        .isBetween(300_000L, (long) WriteLimits.MAX_CHANGES);
   }
 
   private static ValueChange put(int length) {

@@ -206,7 +206,8 @@ class StoredResultTest {
           empty("0088 0000000000000000 00000000000003c0", V4, store(Bytes.EMPTY, 0));
       case "ROW_TOO_LARGE" ->
           empty("0089 0000000001036641 0000000001036640", V4, store(Rows.u64(1), 17_000_001));
-      case "CHANGES_TOO_LARGE" -> empty("008a 0000000007800000", V4, storeLargeRows(8));
+      case "CHANGES_TOO_LARGE" ->
+          empty("008a 0000000000061a80 0000000007800000", V4, storeLargeRows(8));
       case "KEY_ALREADY_ROTATED" ->
           bootstrapped(
               "0086 0000000000000008",

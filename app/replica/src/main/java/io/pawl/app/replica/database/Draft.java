@@ -7,11 +7,13 @@ import static com.google.common.primitives.Bytes.indexOf;
 import io.pawl.app.replica.Replica;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.KeyRingCodec;
+import io.pawl.domain.log.Refusal;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.machine.StateMachine.Decision;
 import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.registry.Ciphertext;
 import io.pawl.domain.registry.EnvelopeOwner;
@@ -75,18 +77,25 @@ final class Draft implements Database.Encryptor {
                             member.ports().entropy().requestId(member.state().revision()),
                             command)));
     trial.pendingWrites().forEach((key, row) -> row.ifPresent(it -> checkRow(name, key, it)));
-    requireWithinLimits(trial.pendingWrites());
+    if (excessOf(trial.pendingWrites()).isPresent()) {
+      // Before cluster version 4, the members would pass any writes on to their engines. Only the
+      // command's own count against it, but the trial includes its result, and perhaps a cleanup.
+      Decision alone =
+          member.applier().withoutChanges(() -> StateMachine.dryRun(member.state(), command));
+      excessOf(alone.writes()).ifPresent(refusal -> refusal.toResult().orThrow());
+    }
     return command;
   }
 
-  /** Before cluster version 4, the members would pass any writes on to their engines. */
-  private static void requireWithinLimits(Map<Bytes, Optional<Bytes>> writes) {
-    long totalBytes = 0;
-    for (Map.Entry<Bytes, Optional<Bytes>> write : writes.entrySet()) {
-      totalBytes += WriteLimits.sizeOf(write.getKey(), write.getValue());
-      WriteLimits.check(write.getKey(), write.getValue(), totalBytes, WriteLimits.MAX_TOTAL_BYTES)
-          .ifPresent(refusal -> refusal.toResult().orThrow());
-    }
+  private static Optional<Refusal> excessOf(Map<Bytes, Optional<Bytes>> writes) {
+    long bytes =
+        writes.entrySet().stream()
+            .mapToLong(write -> WriteLimits.sizeOf(write.getKey(), write.getValue()))
+            .sum();
+    return writes.entrySet().stream()
+        .flatMap(write -> WriteLimits.check(write.getKey(), write.getValue()).stream())
+        .findFirst()
+        .or(() -> WriteLimits.checkTotal(writes.size(), bytes));
   }
 
   /** Returns the command as the members will see it. */

@@ -24,6 +24,8 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Schema;
+import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.registry.Ciphertext;
 import io.pawl.domain.registry.KeyChange;
@@ -291,11 +293,35 @@ final class DatabaseTest {
 
   @Test
   void before_cluster_version_4_the_trial_enforces_the_write_limits() {
-    Fixture old = new Fixture(ClusterVersion.V3);
+    Fixture old = new Fixture(CATALOG, ClusterVersion.V3);
     old.await(old.database.write(cipher -> new Grow()));
 
     assertThatThrownBy(() -> old.await(old.database.write(cipher -> new Grow())))
         .hasMessageContaining("WRITE_LIMIT_EXCEEDED");
+  }
+
+  @Test
+  void the_trial_does_not_charge_a_cleanup_to_the_command() {
+    Slice oversizedCleanup =
+        new Slice() {
+          @Override
+          public void declare(Schema schema) {
+            schema.tables(List.of(Table.index(DRAFTS)));
+          }
+
+          @Override
+          public void cleanUp(Transaction tx, int interval) {
+            tx.put(DRAFTS.concat(Bytes.wrap(new byte[1000])), KEY);
+          }
+        };
+    Fixture old = new Fixture(Ledger.catalogWith(oversizedCleanup), ClusterVersion.V3);
+    while (old.log.leader.revision() < 999) {
+      old.log.commitElsewhere(new Command.Noop());
+    }
+
+    old.await(Ledger.put(old.database, "key", "new"));
+
+    assertThat(old.log.leader.revision()).isEqualTo(1000);
   }
 
   private void assertRejected(Function<Database.Encryptor, Command> command, String advice) {
@@ -309,15 +335,18 @@ final class DatabaseTest {
   /** A follower that has written one entry. */
   private static final class Fixture {
     final VirtualTime time = new VirtualTime();
-    final ScriptedLog log = new ScriptedLog(CATALOG);
-    final Replica replica = open();
-    final Database database = new Database(() -> replica, time);
+    final ScriptedLog log;
+    final Replica replica;
+    final Database database;
 
     Fixture() {
-      this(CATALOG.supportedVersion());
+      this(CATALOG, CATALOG.supportedVersion());
     }
 
-    Fixture(ClusterVersion version) {
+    Fixture(Catalog catalog, ClusterVersion version) {
+      log = new ScriptedLog(catalog);
+      replica = open(catalog);
+      database = new Database(() -> replica, time);
       KeyChange.Bootstrap keys = replica.generator().bootstrap(replica.state());
       log.commitElsewhere(
           new KeyChange.Bootstrap(
@@ -325,7 +354,7 @@ final class DatabaseTest {
       await(Ledger.put(database, "key", "old"));
     }
 
-    private Replica open() {
+    private Replica open(Catalog catalog) {
       Peers peers =
           Reflection.newProxy(Peers.class, (proxy, method, arguments) -> fail("No peers."));
       Replica.Ports ports =
@@ -333,7 +362,7 @@ final class DatabaseTest {
               new InMemoryKek(1), peers, new SystemEntropy(), time, new TrustedClock(time));
       return Replica.open(
           new Replica.Settings(
-              CATALOG,
+              catalog,
               TestStates.CLUSTER,
               new NodeName("n1"),
               false,

@@ -16,6 +16,7 @@ import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.RegistrySlice;
@@ -95,8 +96,7 @@ final class StoreLimitsTest {
     // A mebibyte is more than the results, their cleanup, the position and the digest need.
     long entryBytes = WriteLimits.MAX_TOTAL_BYTES + (1 << 20);
     assertThat(entryBytes).isLessThan(MAX_COMMIT_BYTES);
-    assertThat(entryBytes / WriteLimits.sizeOf(Bytes.EMPTY, Optional.empty()))
-        .isLessThan(MAX_COMMIT_CHANGES);
+    assertThat(WriteLimits.MAX_CHANGES + 10_000).isLessThan(MAX_COMMIT_CHANGES);
   }
 
   /** Outside a commit, the index answers every lookup of a missing key. */
@@ -155,6 +155,24 @@ final class StoreLimitsTest {
 
     assertThat(TestStates.rows(target).keySet()).noneMatch(key -> key.startsWith(prefix));
     assertThat(target.largestCommit).isLessThan(credentials);
+  }
+
+  @Test
+  void an_offline_restore_keeps_a_longer_key_from_before_cluster_version_4(
+      @TempDir Path directory) {
+    Catalog catalog = new Catalog(List.of(new RegistrySlice()));
+    InMemoryStore source = new InMemoryStore();
+    StoreApplier original = TestStates.bootstrap(catalog, source, KEK);
+    source.commit(Map.of(OVERLONG, Optional.of(OVERLONG)));
+    TestStates.apply(original, new Command.Upgrade(ClusterVersion.V4, List.of()));
+    Path backup = directory.resolve("backup");
+    original.writeBackup(backup, 0);
+    WriterRegistryStore target = TestStates.open(new InMemoryStore(), KEK);
+
+    new StoreApplier(catalog, CLUSTER, target, KEK::unwrap)
+        .restore(backup, /* keepCredentials= */ false, List.of(), StoreLimitsTest::newKeys);
+
+    assertThat(target.get(OVERLONG)).contains(OVERLONG);
   }
 
   private static KeyChange.Bootstrap newKeys() {
