@@ -14,6 +14,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.registry.EnvelopeOwner;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.seal.Sealer;
@@ -96,6 +97,7 @@ final class Upload implements AutoCloseable {
           }
         });
     for (Row row : rows) {
+      requireWithinLimits(row);
       stagedRows += slices.tableOf(row.key()).map(table -> table.weightOf(row.key())).orElse(1);
     }
     long maxRows = terms.maxRows().getAsLong();
@@ -126,6 +128,15 @@ final class Upload implements AutoCloseable {
       throw RequestError.NOT_PERMITTED.fault(
           "The backup denies %s, so restoring it would lock you out. Use the certificate of another operator.",
           terms.operator());
+    }
+  }
+
+  /** The step that loads the row would be refused, after the current rows have been cleared. */
+  private static void requireWithinLimits(Row row) {
+    if (WriteLimits.check(row.key(), Optional.of(row.value())).isPresent()) {
+      throw CoreError.WRITE_LIMIT_EXCEEDED.fault(
+          "The backup has a row of %s bytes with a key of %s bytes. Only `pawl init --from` can restore it.",
+          row.value().length(), row.key().length());
     }
   }
 
