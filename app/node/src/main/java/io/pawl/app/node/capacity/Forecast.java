@@ -2,6 +2,8 @@
 package io.pawl.app.node.capacity;
 
 import com.google.common.collect.Iterables;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
@@ -37,7 +39,9 @@ final class Forecast {
     if (StateMachine.resultWithoutDeciding(state, proposal).isPresent() || !hasEffect.test(state)) {
       return false;
     }
-    machine.apply(proposal);
+    if (machine.apply(proposal) instanceof Refused it && it.sentinel() == CoreError.ENTRY_FULL) {
+      return false; // The forecast is one entry, which has room again once it has been applied.
+    }
     newer.add(proposal);
     return true;
   }
