@@ -12,7 +12,8 @@ public interface Slice {
   /**
    * Removes what has aged out. Runs whenever another {@code interval} revisions have passed, as
    * part of that revision's command. It has no effect if together they exceed the {@link
-   * WriteLimits}.
+   * WriteLimits}, and a backlog would make every later run exceed them too. It must therefore bound
+   * its work, and resume from a stored cursor.
    */
   default void cleanUp(Transaction tx, int interval) {}
 
