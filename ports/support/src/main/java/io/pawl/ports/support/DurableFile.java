@@ -52,8 +52,9 @@ public final class DurableFile {
 
   private static void replace(Path file, Path temp, Bytes content, FileAttribute<?>... permissions)
       throws IOException {
+    FileChannel channel = FileChannel.open(temp, CREATE_OPTIONS, permissions);
     try {
-      writeNew(temp, content, permissions);
+      writeAndClose(channel, content);
       Files.move(temp, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException | RuntimeException | Error e) {
       ResourceStack.closeAfter(e, () -> Files.deleteIfExists(temp));
@@ -68,30 +69,29 @@ public final class DurableFile {
    * @throws FileAlreadyExistsException if the path exists, even as a symlink
    */
   public static void create(Path file, Bytes content) throws IOException {
+    // If this fails, for whatever reason, a file at the path is not ours to delete.
+    FileChannel channel = FileChannel.open(file, CREATE_OPTIONS, OWNER_ONLY);
     try {
-      writeNew(file, content, OWNER_ONLY);
+      writeAndClose(channel, content);
       sync(parentOf(file));
-    } catch (FileAlreadyExistsException e) {
-      throw e;
     } catch (IOException e) {
       ResourceStack.closeAfter(e, () -> Files.deleteIfExists(file));
       throw e;
     }
   }
 
-  /** Creates and writes the file through one channel, so that it cannot be swapped in between. */
-  private static void writeNew(Path file, Bytes content, FileAttribute<?>... permissions)
-      throws IOException {
+  /** Writes through the channel that created the file, so that it cannot be swapped in between. */
+  private static void writeAndClose(FileChannel channel, Bytes content) throws IOException {
     Uninterrupted.run(
         () -> {
-          try (FileChannel channel = FileChannel.open(file, CREATE_OPTIONS, permissions)) {
+          try (channel) {
             ByteBuffer buffer = ByteBuffer.wrap(content.toArray());
             while (buffer.hasRemaining()) {
               channel.write(buffer);
             }
             channel.force(true);
           }
-          return file;
+          return channel;
         });
   }
 

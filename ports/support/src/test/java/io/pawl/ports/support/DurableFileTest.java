@@ -2,6 +2,7 @@
 package io.pawl.ports.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.wire.Bytes;
@@ -14,6 +15,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class DurableFileTest {
   @TempDir private Path directory;
@@ -117,6 +121,70 @@ final class DurableFileTest {
     DurableFile.createDirectories(deep);
 
     assertThat(deep).isEmptyDirectory();
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(deep)))
+        .isEqualTo("rwx------");
+  }
+
+  @Test
+  void content_is_synced_before_it_is_renamed_and_the_directory_afterward() throws IOException {
+    RecordingFileSystem disk = new RecordingFileSystem(directory);
+
+    DurableFile.replace(disk.getPath("vote"), utf8("n1"));
+    DurableFile.replacePrivately(disk.getPath("token"), utf8("secret"));
+
+    assertThat(String.join(", ", disk.operations))
+        .isEqualTo(
+            "write TEMP, sync TEMP, rename TEMP vote, sync /, "
+                + "write TEMP, sync TEMP, rename TEMP token, sync /");
+  }
+
+  @Test
+  void a_new_file_or_directory_is_synced_into_its_parent() throws IOException {
+    RecordingFileSystem disk = new RecordingFileSystem(directory);
+
+    DurableFile.createDirectories(disk.getPath("a/b"));
+    DurableFile.create(disk.getPath("a/b/key"), utf8("secret"));
+
+    assertThat(String.join(", ", disk.operations))
+        .isEqualTo("mkdir a, sync /, mkdir a/b, sync a, write a/b/key, sync a/b/key, sync a/b");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"write TEMP, old", "sync TEMP, old", "rename TEMP file, old", "sync /, new"})
+  void a_failed_replacement_is_reported_and_leaves_one_complete_version(
+      String failing, String content) throws IOException {
+    Files.writeString(file, "old");
+    RecordingFileSystem disk = new RecordingFileSystem(directory);
+    disk.failAt(failing);
+
+    assertThatIOException()
+        .isThrownBy(() -> DurableFile.replace(disk.getPath("file"), utf8("new")));
+
+    assertThat(file).hasContent(content);
+    assertThat(directory).isDirectoryNotContaining(other -> !other.equals(file));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"write file", "sync file", "sync /"})
+  void a_failed_creation_leaves_no_file(String failing) {
+    RecordingFileSystem disk = new RecordingFileSystem(directory);
+    disk.failAt(failing);
+
+    assertThatIOException().isThrownBy(() -> DurableFile.create(disk.getPath("file"), utf8("new")));
+
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  /** A process that is out of file descriptors is not told that the file exists. */
+  @Test
+  void a_failed_creation_never_deletes_an_existing_file() throws IOException {
+    Files.writeString(file, "the only copy of a key");
+    RecordingFileSystem disk = new RecordingFileSystem(directory);
+    disk.failAt("open file");
+
+    assertThatIOException().isThrownBy(() -> DurableFile.create(disk.getPath("file"), utf8("new")));
+
+    assertThat(file).hasContent("the only copy of a key");
   }
 
   private static Bytes utf8(String text) {
