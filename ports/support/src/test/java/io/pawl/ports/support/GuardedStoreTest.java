@@ -2,24 +2,71 @@
 package io.pawl.ports.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Phaser;
 import java.util.function.BiPredicate;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
 
 final class GuardedStoreTest {
   private static final int CALLERS = 4;
+  private static final List<Bytes> KEYS = List.of(Bytes.utf8("a"), Bytes.utf8("b"));
 
-  private final GuardedStore store = new GuardedStore(new OneRow());
+  private final List<String> calls = new CopyOnWriteArrayList<>();
+  private final GuardedStore store = new GuardedStore(new Engine());
   private final Phaser started = new Phaser(CALLERS + 1);
+
+  @Test
+  void calls_reach_the_engine_until_it_is_closed() {
+    List<Bytes> scanned = new ArrayList<>();
+    List<Runnable> operations =
+        List.of(
+            () -> assertThat(store.get(KEYS.get(0))).isPresent(),
+            () -> store.scan(Bytes.EMPTY, (key, row) -> scanned.add(key)),
+            () -> store.commit(Map.of()),
+            store::sync,
+            () -> store.verifyFiles(bytes -> {}));
+
+    operations.forEach(Runnable::run);
+    store.close();
+    store.close();
+
+    assertThat(operations)
+        .allSatisfy(it -> assertThatThrownBy(it::run).hasMessageStartingWith("STORE_CLOSED"));
+    assertThat(scanned).isEqualTo(KEYS);
+    assertThat(calls).containsExactly("commit", "sync", "verifyFiles", "close");
+  }
+
+  @Test
+  void closing_aborts_a_scan_and_waits_for_it() throws InterruptedException {
+    Thread closer = new Thread(store::close);
+    BiPredicate<Bytes, Bytes> visitor =
+        (key, row) -> {
+          closer.start();
+          while (closer.isAlive() && closer.getState() != Thread.State.WAITING) {
+            Thread.onSpinWait();
+          }
+          return calls.add("visit");
+        };
+
+    assertThatThrownBy(() -> store.scan(Bytes.EMPTY, visitor))
+        .hasMessageStartingWith("STORE_CLOSED");
+
+    closer.join();
+    assertThat(calls).containsExactly("visit", "close");
+  }
 
   /** A visitor may wait for a lock that another caller holds, while closing waits for the scan. */
   @RepeatedTest(value = 30, failureThreshold = 1)
@@ -45,7 +92,7 @@ final class GuardedStoreTest {
   private void callUntilClosed() {
     started.arrive();
     while (true) {
-      store.sync();
+      var unused = store.get(Bytes.EMPTY);
     }
   }
 
@@ -53,24 +100,36 @@ final class GuardedStoreTest {
     return CompletableFuture.runAsync(task, it -> new Thread(it).start());
   }
 
-  private record OneRow() implements WriterRegistryStore {
+  /** Has two rows, and records the calls that return nothing. */
+  private final class Engine implements WriterRegistryStore {
     @Override
     public Optional<Bytes> get(Bytes key) {
-      return Optional.of(key).filter(Bytes::isEmpty);
+      return Optional.of(key).filter(KEYS::contains);
     }
 
     @Override
     public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
-      var unused = visitor.test(Bytes.EMPTY, Bytes.EMPTY);
+      var unused = KEYS.stream().allMatch(key -> visitor.test(key, key));
     }
 
     @Override
-    public void commit(Map<Bytes, Optional<Bytes>> changes) {}
+    public void commit(Map<Bytes, Optional<Bytes>> changes) {
+      calls.add("commit");
+    }
 
     @Override
-    public void sync() {}
+    public void sync() {
+      calls.add("sync");
+    }
 
     @Override
-    public void close() {}
+    public void verifyFiles(IntConsumer pace) {
+      calls.add("verifyFiles");
+    }
+
+    @Override
+    public void close() {
+      calls.add("close");
+    }
   }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 final class ResourceStackTest {
@@ -47,6 +48,22 @@ final class ResourceStackTest {
 
     assertThat(failure).hasSuppressedException(closing);
     assertThat(closed).containsExactly("second", "first");
+  }
+
+  @Test
+  void a_constructor_keeps_its_resources_only_if_it_succeeds() {
+    AutoCloseable kept = resource("kept");
+    IllegalStateException failure = new IllegalStateException("constructor");
+    Function<ResourceStack, Object> failing =
+        stack -> {
+          stack.add(resource("abandoned"));
+          throw failure;
+        };
+
+    assertThat(ResourceStack.<AutoCloseable>ownedBy(stack -> stack.add(kept))).isSameAs(kept);
+    assertThatThrownBy(() -> ResourceStack.ownedBy(failing)).isSameAs(failure);
+
+    assertThat(closed).containsExactly("abandoned");
   }
 
   private AutoCloseable resource(String name) {

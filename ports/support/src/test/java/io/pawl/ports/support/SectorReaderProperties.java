@@ -5,6 +5,8 @@ import static io.pawl.ports.support.SectorReader.SECTOR_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -101,5 +103,42 @@ final class SectorReaderProperties {
     assertThatThrownBy(() -> SectorReader.readAll(missing)).isInstanceOf(NoSuchFileException.class);
     assertThat(SectorReader.findBadSector(missing)).isEmpty();
     assertThat(SectorReader.findBadSector(directory)).isEmpty();
+  }
+
+  @Example
+  void an_intact_file_reads_the_same_whole_or_bytewise() throws IOException {
+    assertThat(SectorReader.readAll(file)).isEqualTo(content);
+    assertThat(SectorReader.findBadSector(directory)).isEmpty();
+    try (SectorReader in = SectorReader.open(file)) {
+      in.seek(content.length - 1);
+
+      assertThat(in.read()).isEqualTo(Byte.toUnsignedInt(content[content.length - 1]));
+      assertThat(in.read()).isEqualTo(-1);
+    }
+  }
+
+  /** Filler would pass for corruption, and the member would discard intact data. */
+  @Example
+  void a_failure_is_thrown_if_the_whole_file_has_become_inaccessible() throws IOException {
+    Path aside = directory.resolve("aside");
+    try (SectorReader in = open(sector -> true)) {
+      Files.move(file, aside);
+
+      assertThatThrownBy(in::read).isInstanceOf(NoSuchFileException.class);
+    } finally {
+      Files.move(aside, file);
+    }
+  }
+
+  @Example
+  void only_the_first_sector_of_a_bad_run_is_retried() throws IOException {
+    Multiset<Integer> reads = HashMultiset.create();
+
+    try (SectorReader in = open(sector -> reads.add(sector))) {
+      in.readAllBytes();
+    }
+
+    assertThat(reads.count(0)).isGreaterThan(SectorReader.RETRIES);
+    assertThat(reads.count(1)).isLessThan(SectorReader.RETRIES);
   }
 }

@@ -45,4 +45,15 @@ final class ShutdownMarkerTest {
 
     assertThat(marker.verify()).isEqualTo(Verdict.CHANGED);
   }
+
+  /** A marker that came back after a power loss would make a healthy store look modified. */
+  @Test
+  void the_marker_is_deleted_durably() throws IOException {
+    new ShutdownMarker(directory, "*.data").markClosed();
+    RecordingFileSystem disk = new RecordingFileSystem(directory);
+
+    new ShutdownMarker(disk.getPath(""), "*.data").markOpen();
+
+    assertThat(disk.operations).containsExactly("delete pawl.closed", "sync /");
+  }
 }

@@ -5,8 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class SystemSchedulerTest {
@@ -25,6 +30,46 @@ final class SystemSchedulerTest {
       var unused = scheduler.repeat(failsOnce, Duration.ofMillis(1));
 
       assertThat(Uninterruptibles.awaitUninterruptibly(runs, Duration.ofMinutes(2))).isTrue();
+    }
+  }
+
+  @Test
+  void a_timer_fires_while_every_thread_is_blocked_and_closing_interrupts_them() {
+    CountDownLatch started = new CountDownLatch(1);
+    List<CompletableFuture<Boolean>> tasks;
+
+    try (SystemScheduler scheduler = new SystemScheduler(InstantSource.system())) {
+      tasks =
+          Stream.generate(() -> scheduler.blocking(() -> awaitInterrupt(started)))
+              .limit(20)
+              .toList();
+      Uninterruptibles.awaitUninterruptibly(started);
+
+      assertThat(scheduler.after(Duration.ofMillis(1))).succeedsWithin(Duration.ofMinutes(2));
+      assertThat(tasks).noneMatch(CompletableFuture::isDone);
+    }
+
+    assertThat(tasks).anyMatch(CompletableFuture::isDone);
+  }
+
+  private static boolean awaitInterrupt(CountDownLatch started) {
+    started.countDown();
+    while (!Thread.currentThread().isInterrupted()) {
+      LockSupport.park();
+    }
+    return true;
+  }
+
+  @Test
+  void the_monotonic_clock_advances_although_the_wall_clock_stands_still() {
+    try (SystemScheduler scheduler =
+        new SystemScheduler(InstantSource.fixed(Instant.ofEpochMilli(7)))) {
+      long start = scheduler.nanos();
+
+      scheduler.after(Duration.ofMillis(1)).join();
+
+      assertThat(scheduler.nanos() - start).isGreaterThanOrEqualTo(1_000_000);
+      assertThat(scheduler.millis()).isEqualTo(7);
     }
   }
 }
