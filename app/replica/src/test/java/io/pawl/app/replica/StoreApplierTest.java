@@ -30,18 +30,26 @@ import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.Registration;
 import io.pawl.ports.log.Applier;
+import io.pawl.ports.store.StoreError;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class StoreApplierTest {
   @TempDir Path directory;
@@ -55,14 +63,18 @@ final class StoreApplierTest {
     private final InMemoryStore rows = new InMemoryStore();
     private int commitsLeft = Integer.MAX_VALUE;
     private Runnable afterCommit = () -> {};
+    private final Queue<Runnable> beforeRead = new ArrayDeque<>();
+    private boolean isSynced = true;
 
     @Override
     public Optional<Bytes> get(Bytes key) {
+      Optional.ofNullable(beforeRead.poll()).ifPresent(Runnable::run);
       return rows.get(key);
     }
 
     @Override
     public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+      Optional.ofNullable(beforeRead.poll()).ifPresent(Runnable::run);
       rows.scan(from, visitor);
     }
 
@@ -71,11 +83,14 @@ final class StoreApplierTest {
       if (commitsLeft-- > 0) {
         rows.commit(changes);
       }
+      isSynced = false;
       afterCommit.run();
     }
 
     @Override
-    public void sync() {}
+    public void sync() {
+      isSynced = true;
+    }
 
     @Override
     public void close() {}
@@ -259,5 +274,101 @@ final class StoreApplierTest {
 
     assertThat(reads).hasSizeGreaterThan(2).doesNotContainNull();
     assertThat(applier.readableState().applied()).isEqualTo(new LogPosition(1, 2));
+  }
+
+  /** Each read starts before the installation, and would miss a row that both states have. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_read_fails_if_an_installation_starts_during_it(boolean installationEnds) {
+    List<Consumer<State>> reads = List.of(state -> state.get(State.APPLIED), TestStates::rows);
+
+    for (Consumer<State> read : reads) {
+      applier.readSnapshot(snapshot);
+      store.beforeRead.add(
+          installationEnds ? () -> applier.readSnapshot(snapshot) : this::failToInstall);
+
+      assertThatThrownBy(() -> read.accept(applier.readableState()))
+          .hasMessageStartingWith("NO_LEADER");
+    }
+  }
+
+  @Test
+  void after_a_failed_installation_readers_see_no_state_until_another_succeeds() {
+    failToInstall();
+    failToInstall();
+    assertThatThrownBy(applier.readableState()::revision).hasMessageStartingWith("NO_LEADER");
+
+    applier.readSnapshot(snapshot);
+
+    assertThat(rows(applier.readableState())).isEqualTo(rows(source));
+  }
+
+  private void failToInstall() {
+    store.afterCommit =
+        () -> {
+          throw StoreError.STORE_UNAVAILABLE.fault("Injected.");
+        };
+    assertThatThrownBy(() -> applier.readSnapshot(snapshot)).hasMessageContaining("Injected.");
+    store.afterCommit = () -> {};
+  }
+
+  /** The log then drops the entries from which the store could recover its commits. */
+  @Test
+  void the_store_is_durable_once_a_snapshot_has_been_installed_written_or_restored() {
+    applier.readSnapshot(snapshot);
+    assertThat(store.isSynced).isTrue();
+
+    apply(applier, 3);
+    applier.writeSnapshot(snapshot);
+    assertThat(store.isSynced).isTrue();
+
+    applier.restore(
+        snapshot,
+        true,
+        List.of(),
+        () ->
+            new KeyChange.Bootstrap(
+                new CreatedAt.Recorded(2),
+                TestStates.newKey(KEK, 3, Purpose.STORAGE),
+                TestStates.newKey(KEK, 4, Purpose.RAFT),
+                List.of(),
+                ClusterVersion.INITIAL));
+    assertThat(store.isSynced).isTrue();
+  }
+
+  @Test
+  void a_watcher_is_woken_by_a_snapshot_or_an_entry_but_not_by_a_redelivered_one() {
+    CompletableFuture<Long> bySnapshot = applier.nextCommit().thenApply(any -> applier.revision());
+    apply(applier, 1);
+    assertThat(bySnapshot).isNotDone();
+
+    applier.readSnapshot(snapshot);
+    assertThat(bySnapshot).isCompletedWithValue(2L);
+
+    CompletableFuture<Long> byEntry = applier.nextCommit().thenApply(any -> applier.revision());
+    apply(applier, 3);
+    assertThat(byEntry).isCompletedWithValue(3L);
+  }
+
+  /** The node marks its data directory, so that an older release refuses to open it. */
+  @Test
+  void a_higher_cluster_version_is_announced_before_it_is_stored() {
+    State stored = TestStates.CATALOG.state(source);
+    List<String> announced = new ArrayList<>();
+    Supplier<StoreApplier> start =
+        () ->
+            new StoreApplier(
+                TestStates.CATALOG,
+                CLUSTER,
+                source,
+                KEK::unwrap,
+                0,
+                version -> announced.add(stored.clusterVersion() + " to " + version));
+
+    TestStates.apply(start.get(), new Command.Upgrade(ClusterVersion.V3, List.of()));
+    StoreApplier restarted = start.get();
+
+    assertThat(announced).containsExactly("1 to 3", "3 to 3");
+    assertThat(restarted.revision()).isEqualTo(stored.revision());
   }
 }
