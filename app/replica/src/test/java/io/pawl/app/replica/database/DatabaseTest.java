@@ -5,14 +5,10 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.assertj.core.api.Assertions.fail;
 
 import com.google.common.reflect.Reflection;
 import io.pawl.app.replica.Ledger;
-import io.pawl.app.replica.Replica;
-import io.pawl.app.replica.ScriptedLog;
-import io.pawl.app.replica.TestStates;
-import io.pawl.app.replica.clock.TrustedClock;
+import io.pawl.app.replica.ScriptedReplica;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
@@ -33,16 +29,10 @@ import io.pawl.domain.registry.SealedTable;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.log.LogError;
-import io.pawl.ports.peers.Peers;
 import io.pawl.ports.store.StoreError;
-import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.system.Scheduler;
 import io.pawl.ports.testkit.Deadline;
-import io.pawl.ports.testkit.InMemoryKek;
-import io.pawl.ports.testkit.InMemoryStore;
-import io.pawl.ports.testkit.VirtualTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +64,7 @@ final class DatabaseTest {
             schema.tables(List.of(Table.index(DRAFTS)));
           });
 
-  private final Fixture member = new Fixture();
+  private final ScriptedReplica member = followerWithOneEntry();
 
   /** What happens to one attempt at a write. */
   enum Mishap {
@@ -89,10 +79,10 @@ final class DatabaseTest {
   @Property
   void a_write_takes_effect_once_if_acknowledged_and_never_if_refused(
       @ForAll @Size(max = 6) List<Mishap> mishaps) {
-    Fixture run = new Fixture();
+    ScriptedReplica run = followerWithOneEntry();
     List<Proposal> delayed = new ArrayList<>();
     mishaps.forEach(
-        mishap -> run.log.script.add(proposal -> run.suffer(mishap, proposal, delayed)));
+        mishap -> run.log.script.add(proposal -> suffer(run, mishap, proposal, delayed)));
 
     Throwable failure = catchThrowable(() -> run.await(Ledger.put(run.database, "key", "new")));
     delayed.forEach(run.log::commit);
@@ -293,7 +283,7 @@ final class DatabaseTest {
 
   @Test
   void before_cluster_version_4_the_trial_enforces_the_write_limits() {
-    Fixture old = new Fixture(CATALOG, ClusterVersion.V3);
+    ScriptedReplica old = followerAt(CATALOG, ClusterVersion.V3);
     old.await(old.database.write(cipher -> new Grow()));
 
     assertThatThrownBy(() -> old.await(old.database.write(cipher -> new Grow())))
@@ -314,7 +304,7 @@ final class DatabaseTest {
             tx.put(DRAFTS.concat(Bytes.wrap(new byte[1000])), KEY);
           }
         };
-    Fixture old = new Fixture(Ledger.catalogWith(oversizedCleanup), ClusterVersion.V3);
+    ScriptedReplica old = followerAt(Ledger.catalogWith(oversizedCleanup), ClusterVersion.V3);
     while (old.log.leader.revision() < 999) {
       old.log.commitElsewhere(new Command.Noop());
     }
@@ -332,71 +322,39 @@ final class DatabaseTest {
     assertThat(member.log.leader.applied()).isEqualTo(before);
   }
 
-  /** A follower that has written one entry. */
-  private static final class Fixture {
-    final VirtualTime time = new VirtualTime();
-    final ScriptedLog log;
-    final Replica replica;
-    final Database database;
+  private static ScriptedReplica followerWithOneEntry() {
+    return followerAt(CATALOG, CATALOG.supportedVersion());
+  }
 
-    Fixture() {
-      this(CATALOG, CATALOG.supportedVersion());
-    }
+  private static ScriptedReplica followerAt(Catalog catalog, ClusterVersion version) {
+    ScriptedReplica follower = new ScriptedReplica(catalog);
+    KeyChange.Bootstrap keys = follower.replica.generator().bootstrap(follower.state());
+    follower.commit(
+        new KeyChange.Bootstrap(
+            keys.createdAt(), keys.storage(), keys.raft(), keys.cohort(), version));
+    follower.await(Ledger.put(follower.database, "key", "old"));
+    return follower;
+  }
 
-    Fixture(Catalog catalog, ClusterVersion version) {
-      log = new ScriptedLog(catalog);
-      replica = open(catalog);
-      database = new Database(() -> replica, time);
-      KeyChange.Bootstrap keys = replica.generator().bootstrap(replica.state());
-      log.commitElsewhere(
-          new KeyChange.Bootstrap(
-              keys.createdAt(), keys.storage(), keys.raft(), keys.cohort(), version));
-      await(Ledger.put(database, "key", "old"));
-    }
-
-    private Replica open(Catalog catalog) {
-      Peers peers =
-          Reflection.newProxy(Peers.class, (proxy, method, arguments) -> fail("No peers."));
-      Replica.Ports ports =
-          new Replica.Ports(
-              new InMemoryKek(1), peers, new SystemEntropy(), time, new TrustedClock(time));
-      return Replica.open(
-          new Replica.Settings(
-              catalog,
-              TestStates.CLUSTER,
-              new NodeName("n1"),
-              false,
-              ports,
-              0,
-              version -> {},
-              () -> fail("No status."),
-              () -> {}),
-          new InMemoryStore(),
-          context -> log.deliverTo(context.applier()));
-    }
-
-    <T> T await(CompletableFuture<T> future) {
-      return time.await(future);
-    }
-
-    Result suffer(Mishap mishap, Proposal proposal, List<Proposal> delayed) {
-      return switch (mishap) {
-        case LOST_REQUEST -> new Result.Unknown();
-        case LOST_RESPONSE -> {
-          log.commit(proposal);
-          yield new Result.Unknown();
-        }
-        case DELAYED_REQUEST -> {
-          delayed.add(proposal);
-          yield new Result.Unknown();
-        }
-        case NO_LEADER -> new Result.Refused(LogError.NO_LEADER, "");
-        case FULL_DISK -> new Result.Refused(StoreError.DISK_SPACE_LOW, "");
-        case ROTATION -> {
-          log.commitElsewhere(replica.generator().rotate(Purpose.STORAGE, replica.state()));
-          yield log.commit(proposal);
-        }
-      };
-    }
+  private static Result suffer(
+      ScriptedReplica run, Mishap mishap, Proposal proposal, List<Proposal> delayed) {
+    return switch (mishap) {
+      case LOST_REQUEST -> new Result.Unknown();
+      case LOST_RESPONSE -> {
+        run.log.commit(proposal);
+        yield new Result.Unknown();
+      }
+      case DELAYED_REQUEST -> {
+        delayed.add(proposal);
+        yield new Result.Unknown();
+      }
+      case NO_LEADER -> new Result.Refused(LogError.NO_LEADER, "");
+      case FULL_DISK -> new Result.Refused(StoreError.DISK_SPACE_LOW, "");
+      case ROTATION -> {
+        run.log.commitElsewhere(
+            run.replica.generator().rotate(Purpose.STORAGE, run.replica.state()));
+        yield run.log.commit(proposal);
+      }
+    };
   }
 }

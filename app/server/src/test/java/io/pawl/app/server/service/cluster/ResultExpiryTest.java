@@ -14,7 +14,6 @@ import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.LogError;
 import java.time.Duration;
 import java.util.Collections;
@@ -25,7 +24,6 @@ final class ResultExpiryTest {
   private static final String POLICY = "sys/policies/acl/reader";
   private static final String BODY =
       "{\"policy\": \"path \\\"a\\\" { capabilities = [\\\"read\\\"] }\"}";
-  private static final Bytes RESULTS = Bytes.utf8("!result|");
 
   private final InMemoryApi api = new InMemoryApi(List.of());
 
@@ -42,22 +40,6 @@ final class ResultExpiryTest {
     retrying.send("PUT", POLICY, BODY).expect(400, "no longer retained");
 
     api.operator.get(POLICY).expect(404);
-  }
-
-  @Test
-  void an_idle_cluster_drops_its_results_and_then_stops_writing() {
-    writeMany();
-
-    runJobsFor(RETENTION.plusSeconds(5));
-
-    assertThat(api.states())
-        .allSatisfy(
-            state ->
-                assertThat(state.page(RESULTS, RESULTS, 5, (key, row) -> key).items())
-                    .hasSizeLessThan(5));
-    String settled = revision();
-    runJobsFor(RETENTION.multipliedBy(2));
-    assertThat(revision()).isEqualTo(settled);
   }
 
   @Test

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.replica.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.app.replica.Ledger;
+import io.pawl.app.replica.ScriptedReplica;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.store.StoreError;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class UpgradesTest {
+  private static final ClusterVersion OLD = Ledger.CATALOG.supportedVersion();
+  private static final ClusterVersion NEW = Ledger.NEXT_CATALOG.supportedVersion();
+
+  private final ScriptedReplica member = new ScriptedReplica(Ledger.NEXT_CATALOG);
+
+  @BeforeEach
+  void bootstrapAtTheOldVersionAndInstallTheNewRelease() {
+    member.commit(member.replica.generator().bootstrap(Ledger.CATALOG.state(member.store)));
+    member.peers.all.forEach(peer -> peer.supported = NEW);
+  }
+
+  @Test
+  void the_version_is_raised_once() {
+    assertThat(upgrade()).isEqualTo(new Upgrades.Upgraded(NEW, true));
+    assertThat(upgrade()).isEqualTo(new Upgrades.Upgraded(NEW, false));
+    assertThat(member.state().clusterVersion()).isEqualTo(NEW);
+  }
+
+  @Test
+  void every_member_that_is_outdated_or_unreachable_blocks_an_upgrade() {
+    member.peers.n2.supported = OLD;
+    member.peers.n3.isUp = false;
+
+    assertThatThrownBy(this::upgrade)
+        .hasMessageContainingAll("UPGRADE_BLOCKED", "n2 runs test", "n3 is unreachable");
+    assertThat(member.state().clusterVersion()).isEqualTo(OLD);
+  }
+
+  @Test
+  void an_upgrade_names_the_members_that_were_asked_and_fails_if_the_leader_refuses_it() {
+    member.log.script.add(
+        proposal -> {
+          assertThat(proposal.command())
+              .isEqualTo(new Command.Upgrade(NEW, List.of("n1-1", "n2-1", "n3-1")));
+          return new Result.Refused(StoreError.DISK_SPACE_LOW, "");
+        });
+
+    assertThatThrownBy(this::upgrade).hasMessageContaining("DISK_SPACE_LOW");
+  }
+
+  /** A member of the old release would halt on it. */
+  @Test
+  void a_new_command_reaches_the_log_only_after_the_upgrade() {
+    Proposal remove = new Proposal(new RequestId(0, 0, 0), new Ledger.Remove(Bytes.utf8("key")));
+    LogPosition before = member.state().applied();
+
+    assertThat(member.replica.propose(remove).join()).isInstanceOf(Result.Refused.class);
+    assertThat(member.state().applied()).isEqualTo(before);
+
+    upgrade();
+    member.log.catchUp();
+    assertThat(member.replica.propose(remove).join()).isInstanceOf(Result.Done.class);
+  }
+
+  private Upgrades.Upgraded upgrade() {
+    return member.await(member.database.upgrade());
+  }
+}
