@@ -21,6 +21,7 @@ import io.pawl.ports.peers.Promise;
 import io.pawl.ports.store.StoreError;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -35,6 +36,7 @@ import org.slf4j.event.Level;
 /** A node that runs the production lifecycle on a disk in memory. */
 final class SimulatedNode implements Platform {
   final String name;
+  final List<String> messages = new ArrayList<>();
   private final BiFunction<Member, ClusterId, Optional<Promise>> network;
   private final AtomicInteger allocations;
 
@@ -112,6 +114,10 @@ final class SimulatedNode implements Platform {
 
   Optional<SimulatedLog> storedLog() {
     return manifest.map(this::logOf);
+  }
+
+  Set<String> membersOnDisk() {
+    return logs.keySet();
   }
 
   /** Whether a member was created to replace another, and has not been accepted. */
@@ -278,5 +284,7 @@ final class SimulatedNode implements Platform {
   }
 
   @Override
-  public void log(Level level, String message) {}
+  public void log(Level level, String message) {
+    messages.add(message);
+  }
 }

@@ -3,6 +3,7 @@ package io.pawl.app.node.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -91,6 +93,31 @@ final class SurveyTest {
           .hasMessageStartingWith("ALREADY_RECOVERED: n1")
           .hasMessageContaining(action);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "up up copied,",
+    "up foreign, n1 belongs to cluster",
+    "recovered up, n1 missed the recovery",
+    "copied recovered, joins the new cluster automatically",
+  })
+  void the_operator_is_told_about_nodes_in_another_cluster(String members, String advice) {
+    Optional<String> actual = survey(members).advice();
+
+    if (advice == null) {
+      assertThat(actual).isEmpty();
+    } else {
+      assertThat(actual.orElseThrow()).contains(advice);
+    }
+  }
+
+  @Test
+  void a_member_whose_node_is_down_or_in_another_cluster_is_reported_as_unreachable() {
+    assertThat(survey("up down copied foreign").reports())
+        .extracting(report -> report.member().node(), report -> report.status().isPresent())
+        .containsExactly(
+            tuple("n0", true), tuple("n1", false), tuple("n2", true), tuple("n3", false));
   }
 
   private static Survey survey(String members) {
