@@ -21,7 +21,7 @@ final class AsyncSemaphoreProperties {
 
   @Property
   void the_permits_are_held_by_the_earliest_callers_that_have_not_left(
-      @ForAll @Size(max = 40) List<Action> actions) {
+      @ForAll @Size(min = 20, max = 40) List<Action> actions) {
     AsyncSemaphore semaphore = new AsyncSemaphore(PERMITS);
     List<CompletableFuture<Void>> callers = new ArrayList<>();
 

@@ -4,12 +4,14 @@ package io.pawl.ports.support;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.BeforeEach;
@@ -185,6 +187,16 @@ final class DurableFileTest {
     assertThatIOException().isThrownBy(() -> DurableFile.create(disk.getPath("file"), utf8("new")));
 
     assertThat(file).hasContent("the only copy of a key");
+  }
+
+  @Test
+  void a_failure_does_not_clear_the_interrupt_flag() {
+    Thread.currentThread().interrupt();
+
+    Throwable failure = catchThrowable(() -> DurableFile.sync(file));
+
+    assertThat(Thread.interrupted()).as("still interrupted").isTrue();
+    assertThat(failure).isInstanceOf(NoSuchFileException.class);
   }
 
   private static Bytes utf8(String text) {

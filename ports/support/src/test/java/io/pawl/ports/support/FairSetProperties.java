@@ -11,6 +11,7 @@ import java.util.Optional;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.constraints.Size;
 
 final class FairSetProperties {
   private static final int CAPACITY = 6;
@@ -18,7 +19,7 @@ final class FairSetProperties {
   /** A positive step adds an element for that owner, and a negative one removes its newest. */
   @Property
   void a_full_set_evicts_the_oldest_element_of_the_largest_owner(
-      @ForAll List<@IntRange(min = -4, max = 8) Integer> steps) {
+      @ForAll @Size(min = 20, max = 60) List<@IntRange(min = -4, max = 8) Integer> steps) {
     FairSet<Integer, Integer> set = new FairSet<>(CAPACITY);
     ListMultimap<Integer, Integer> model = ArrayListMultimap.create();
     for (int element = 0; element < steps.size(); element++) {

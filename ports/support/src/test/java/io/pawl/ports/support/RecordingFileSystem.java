@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 
 /**
  * A view of a real directory that records what decides the outcome of a power loss: the order of
- * writes, syncs and changes to directories. It supports only what {@link DurableFile} uses.
+ * writes, syncs and changes to directories. It supports only what this package uses.
  */
 final class RecordingFileSystem extends FileSystem {
   /** Such as {@code sync a/b}. A temporary file is called {@code TEMP}, and the root {@code /}. */
@@ -239,13 +239,13 @@ final class RecordingFileSystem extends FileSystem {
     }
 
     @Override
-    public FileStore getFileStore(Path path) {
-      throw new UnsupportedOperationException();
+    public FileStore getFileStore(Path path) throws IOException {
+      return Files.getFileStore(real(path));
     }
 
     @Override
-    public void checkAccess(Path path, AccessMode... modes) {
-      throw new UnsupportedOperationException();
+    public void checkAccess(Path path, AccessMode... modes) throws IOException {
+      root.getFileSystem().provider().checkAccess(real(path), modes);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.pawl.ports.support;
 
 import static io.pawl.ports.support.SectorReader.SECTOR_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.HashMultiset;
@@ -14,6 +15,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -47,6 +49,11 @@ final class SectorReaderProperties {
   }
 
   private SectorReader open(IntPredicate sectorFails) throws IOException {
+    return open(file, Duration.ZERO, sectorFails);
+  }
+
+  private SectorReader open(Path path, Duration retryDelay, IntPredicate sectorFails)
+      throws IOException {
     RandomAccessFile faulty =
         new RandomAccessFile(file.toFile(), "r") {
           @Override
@@ -60,7 +67,7 @@ final class SectorReaderProperties {
             return super.read(target, from, length);
           }
         };
-    return new SectorReader(file, faulty, Duration.ZERO);
+    return new SectorReader(path, faulty, retryDelay);
   }
 
   @Property(tries = 25)
@@ -80,6 +87,7 @@ final class SectorReaderProperties {
       assertThat(in.readAllBytes()).isEqualTo(Arrays.copyOfRange(expected, start, content.length));
       assertThat(in.hasBadSectorSince(start))
           .isEqualTo(bad.stream().anyMatch(sector -> sector >= start / SECTOR_BYTES));
+      assertThat(in.hasBadSectorSince(content.length)).isFalse();
     }
   }
 
@@ -131,14 +139,42 @@ final class SectorReaderProperties {
   }
 
   @Example
+  void a_failure_is_thrown_if_the_whole_disk_fails() throws IOException {
+    for (String failing : List.of("open TEMP", "write TEMP", "sync TEMP")) {
+      RecordingFileSystem disk = new RecordingFileSystem(directory);
+      disk.failAt(failing);
+
+      try (SectorReader in = open(disk.getPath("file"), Duration.ZERO, sector -> true)) {
+        assertThatIOException()
+            .isThrownBy(in::read)
+            .satisfies(failure -> assertThat(failure.getSuppressed()).hasSize(1));
+      }
+    }
+  }
+
+  @Example
+  void a_closed_reader_fails_instead_of_returning_filler() throws IOException {
+    SectorReader in = SectorReader.open(file);
+
+    in.close();
+
+    assertThatIOException().isThrownBy(in::read);
+  }
+
+  @Example
   void only_the_first_sector_of_a_bad_run_is_retried() throws IOException {
     Multiset<Integer> reads = HashMultiset.create();
+    Duration delay = Duration.ofMillis(5);
+    long start = System.nanoTime();
 
-    try (SectorReader in = open(sector -> reads.add(sector))) {
+    try (SectorReader in = open(file, delay, reads::add)) {
       in.readAllBytes();
     }
 
-    assertThat(reads.count(0)).isGreaterThan(SectorReader.RETRIES);
-    assertThat(reads.count(1)).isLessThan(SectorReader.RETRIES);
+    // Each sector is first read as part of a larger range, and then by itself.
+    assertThat(reads.count(0)).isEqualTo(2 + SectorReader.RETRIES);
+    assertThat(reads.count(1)).isEqualTo(2);
+    assertThat(System.nanoTime() - start)
+        .isGreaterThanOrEqualTo(SectorReader.RETRIES * delay.toNanos());
   }
 }
