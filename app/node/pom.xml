@@ -102,5 +102,28 @@
         </dependency>
       </dependencies>
     </profile>
+    <!-- Mutates the lifecycle, and runs only that package's tests. -->
+    <profile>
+      <id>mutation</id>
+      <activation>
+        <property>
+          <name>pawl.mutate</name>
+          <value>lifecycle</value>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <configuration>
+              <targetClasses>io.pawl.app.node.lifecycle.*</targetClasses>
+              <targetTests>io.pawl.app.node.lifecycle.*</targetTests>
+              <mutationThreshold>85</mutationThreshold>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

@@ -77,4 +77,29 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Mutates this module, and runs only its own tests. -->
+    <profile>
+      <id>mutation</id>
+      <activation>
+        <property>
+          <name>pawl.mutate</name>
+          <value>replica</value>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <configuration>
+              <targetClasses>io.pawl.app.replica.*</targetClasses>
+              <mutationThreshold>85</mutationThreshold>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

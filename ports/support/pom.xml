@@ -34,4 +34,29 @@
       <artifactId>pawl-ports</artifactId>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- Mutates this module, and runs only its own tests. -->
+    <profile>
+      <id>mutation</id>
+      <activation>
+        <property>
+          <name>pawl.mutate</name>
+          <value>support</value>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <configuration>
+              <targetClasses>io.pawl.ports.support.*</targetClasses>
+              <mutationThreshold>85</mutationThreshold>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
