@@ -10,6 +10,8 @@ import io.pawl.app.replica.keys.KeyGenerator;
 import io.pawl.app.replica.keys.UnwrappedKeys;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.KeyTable;
@@ -19,8 +21,10 @@ import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.kek.Kek;
+import io.pawl.ports.log.LogCipher;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.testkit.InMemoryKek;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -108,6 +112,44 @@ final class KeyMaintenanceTest {
     member.replica.close();
 
     assertThatIllegalStateException().isThrownBy(() -> keystore.copyOf(raft));
+  }
+
+  @Test
+  void the_log_is_encrypted_under_the_active_raft_key_and_never_accepts_a_retired_one() {
+    bootstrap();
+    LogCipher cipher = member.context.cipher();
+    byte[] entry = {1, 2, 3};
+    byte[] context = {4};
+    byte[] underOld = cipher.seal(entry, context);
+    DekId old = member.rotate(Purpose.RAFT);
+    member.replica.maintainKeys();
+    byte[] underNew = cipher.seal(entry, context);
+    assertThat(cipher.open(underOld, context)).isEqualTo(entry);
+    assertThat(cipher.accepts(old)).isTrue();
+
+    member.commit(new KeyChange.Retire(old));
+    member.replica.maintainKeys();
+
+    assertThat(cipher.accepts(old)).isFalse();
+    assertThatThrownBy(() -> cipher.open(underOld, context)).hasMessageStartingWith("INTEGRITY");
+    assertThat(cipher.open(underNew, context)).isEqualTo(entry);
+  }
+
+  @Test
+  void a_key_stays_retired_although_the_entry_that_added_it_is_replayed() {
+    bootstrap();
+    LogCipher cipher = member.context.cipher();
+    KeyChange.Rotate rotation = member.replica.generator().rotate(Purpose.RAFT, member.state());
+    List<Proposal> entry = List.of(new Proposal(new RequestId(0, 0, 0), rotation));
+    member.commit(rotation);
+    DekId leaked = member.rotate(Purpose.RAFT);
+    member.commit(new KeyChange.Retire(leaked));
+    member.replica.maintainKeys();
+
+    cipher.open(
+        cipher.mac(entry).apply(Proposal.encode(entry).toArray(), new byte[0]), new byte[0]);
+
+    assertThat(cipher.accepts(leaked)).isFalse();
   }
 
   private void bootstrap() {

@@ -15,6 +15,7 @@ import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Peers;
 import io.pawl.ports.peers.RowCount;
 import java.net.ConnectException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +39,7 @@ public final class ScriptedPeers implements Peers {
     public DiskSpace disk = new DiskSpace(1, 0);
     public RowCount rows = RowCount.of(0, 1, 0);
     public long revision;
+    public Optional<Instant> time = Optional.empty();
     public Optional<Long> digest = Optional.empty();
     public Predicate<DekId> needsKey = key -> false;
     public Runnable onCompaction = () -> {};
@@ -59,7 +61,7 @@ public final class ScriptedPeers implements Peers {
           keks.stream().map(Kek::id).toList(),
           notReadyReason,
           Optional.empty(),
-          Optional.empty(),
+          time.map(it -> new MemberStatus.Clock(it, true)),
           disk,
           Optional.of(rows),
           Optional.empty(),

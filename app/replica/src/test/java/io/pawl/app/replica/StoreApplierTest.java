@@ -202,6 +202,7 @@ final class StoreApplierTest {
     apply(other, 4);
 
     assertThat(other.digestAt(2)).isEmpty();
+    assertThat(other.digestAt(4 + (1L << 20))).as("of a later entry").isEmpty();
     assertThat(other.digestAt(4)).isPresent().isNotEqualTo(applier.digestAt(4));
   }
 
@@ -370,5 +371,9 @@ final class StoreApplierTest {
 
     assertThat(announced).containsExactly("1 to 3", "3 to 3");
     assertThat(restarted.revision()).isEqualTo(stored.revision());
+
+    restarted.writeSnapshot(snapshot);
+    applier.readSnapshot(snapshot);
+    assertThat(applier.clusterVersion()).as("after a snapshot").isEqualTo(ClusterVersion.V3);
   }
 }

@@ -4,6 +4,7 @@ package io.pawl.app.replica.clock;
 import static io.pawl.app.replica.clock.ClockComparison.TOLERANCE;
 import static io.pawl.app.replica.clock.TrustedClock.SETTLING_TIME;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.Splitter;
 import io.pawl.domain.fault.Fault;
@@ -14,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +66,8 @@ final class TrustedClockTest {
 
     observe(comparison(others));
     assertThat(verdict()).isEqualTo(atOnce);
+    assertThat(clock.isSuspect()).isEqualTo(atOnce.equals("suspect"));
+    assertThat(clock.isUnchecked()).isEqualTo(atOnce.equals("unchecked"));
 
     observeFor(SETTLING_TIME, comparison(others));
     assertThat(verdict()).isEqualTo(afterSettling);
@@ -130,6 +134,32 @@ final class TrustedClockTest {
       // A clock that is set looks the same, although no time has passed.
       assertIncludes(started.read(), machine.uptime);
     }
+  }
+
+  @Test
+  void a_small_dispute_decides_what_has_expired_unless_it_is_close() {
+    machine.uptime = JUMP;
+    observe(new ClockComparison(List.of(Duration.ofMinutes(1)), 1));
+    ClockReading reading = clock.read();
+    Function<Duration, Boolean> hasPassed =
+        offset -> reading.evaluate(now -> now > JUMP.plus(offset).toMillis());
+
+    assertThat(hasPassed.apply(Duration.ofMinutes(-3))).isTrue();
+    assertThat(hasPassed.apply(Duration.ofMinutes(3))).isFalse();
+    assertThatThrownBy(() -> hasPassed.apply(Duration.ofSeconds(30)))
+        .hasMessageContainingAll("CLOCK_UNTRUSTED", "behind the other members");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"60, jumped forward, ahead of the other", "-60, jumped backward, behind the other"})
+  void the_problem_says_in_which_direction_the_clock_is_wrong(
+      long errorSeconds, String alone, String compared) {
+    observe(ALONE);
+    machine.error = Duration.ofSeconds(errorSeconds);
+    assertThat(clock.problem().orElseThrow()).hasMessageContaining(alone);
+
+    observe(new ClockComparison(Collections.nCopies(2, machine.error.negated()), 0));
+    assertThat(clock.problem().orElseThrow()).hasMessageContaining(compared);
   }
 
   /** Two machines have booted with the same stale time, half a minute apart. */

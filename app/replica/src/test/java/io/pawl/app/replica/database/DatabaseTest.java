@@ -100,6 +100,17 @@ final class DatabaseTest {
     }
   }
 
+  /** If the first attempt arrives later, it has the same id, and so gets the same result. */
+  @Test
+  void a_refusal_by_the_state_machine_settles_an_earlier_attempt() {
+    member.log.script.add(proposal -> new Result.Unknown());
+    member.log.script.add(proposal -> new Result.Refused(CoreError.KEY_UNKNOWN, ""));
+
+    assertThatThrownBy(() -> member.await(Ledger.put(member.database, "key", "new")))
+        .cause()
+        .hasMessageStartingWith("KEY_UNKNOWN");
+  }
+
   @Test
   void a_read_sees_a_write_that_this_member_has_not_applied_and_fails_without_a_quorum() {
     member.await(Ledger.put(member.database, "key", "new"));

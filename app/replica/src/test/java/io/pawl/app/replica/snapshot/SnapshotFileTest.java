@@ -27,6 +27,7 @@ import io.pawl.ports.testkit.InMemoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -137,5 +138,17 @@ final class SnapshotFileTest {
         new StoreApplier(TestStates.CATALOG, new ClusterId(3, 4), new InMemoryStore(), KEK::unwrap);
 
     assertThatThrownBy(() -> other.readSnapshot(file)).hasMessageStartingWith("SNAPSHOT_FOREIGN");
+  }
+
+  @Test
+  void a_verification_reports_its_progress_up_to_the_end_of_the_file() throws IOException {
+    store.commit(Map.of(Bytes.utf8("large"), Optional.of(Bytes.wrap(new byte[200 << 10]))));
+    applier.writeSnapshot(file);
+    List<Long> progress = new ArrayList<>();
+
+    SnapshotFile.verify(file, KEK::unwrap, progress::add);
+
+    assertThat(progress).isSorted().endsWith(Files.size(file));
+    assertThat(progress.get(0)).isLessThan(Files.size(file));
   }
 }
