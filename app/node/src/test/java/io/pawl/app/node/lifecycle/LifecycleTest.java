@@ -17,6 +17,7 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.ports.kek.KekError;
 import io.pawl.ports.log.LogError;
 import io.pawl.ports.log.Member;
+import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.peers.ClusterError;
 import io.pawl.ports.store.StoreError;
 import java.util.List;
@@ -25,6 +26,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What one node does about each failure, and what it tells the operator. The simulation would also
@@ -253,6 +257,19 @@ final class LifecycleTest {
     assertThat(refusal()).contains("no other member", "`pawl init --from`");
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, COPIED", "false, DAMAGED"})
+  void the_log_of_a_copy_counts_only_if_it_is_intact(boolean isIntact, MemberRole role) {
+    join();
+    node.log().isIntact = isIntact;
+
+    node.moveDisk();
+    node.launch();
+    node.advance(Simulation.TO_COMPLETION);
+
+    assertThat(node.status().orElseThrow().log().role()).isEqualTo(role);
+  }
+
   @Test
   void a_member_does_not_leave_a_cluster_that_has_a_quorum_or_is_not_its_own() {
     join();
@@ -285,6 +302,65 @@ final class LifecycleTest {
     assertThatIllegalStateException()
         .isThrownBy(() -> node.lifecycle().next(new Event.Confirmed(0)))
         .withMessage("Confirmed cannot occur while Empty.");
+  }
+
+  /** With an origin, the other members would discard their data and join the new cluster. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void only_a_recovery_that_was_not_forced_claims_to_have_lost_nothing(boolean force) {
+    handle(leader, new Event.Recover(surveyOf(leader), force, any -> {}));
+
+    leader.process().throwIfRefused();
+    assertThat(leader.running().orElseThrow().origin().isEmpty()).isEqualTo(force);
+    assertThat(leader.messages.get(0).contains("may have been lost")).isEqualTo(force);
+  }
+
+  @Test
+  void a_recovery_is_refused_if_the_member_has_changed_since_its_survey() {
+    Event recover = new Event.Recover(surveyOf(leader), /* force= */ true, any -> {});
+    handle(leader, recover);
+
+    handle(leader, recover);
+
+    assertThatThrownBy(leader.process()::throwIfRefused).hasMessageContaining("has just changed");
+  }
+
+  @Test
+  void a_recovery_that_the_survey_shows_to_be_unsafe_does_not_stop_the_member() {
+    join();
+    List<Member> members = List.of(leader.member(), node.member());
+    Survey alone = Survey.of(node.runningStatus(), members, List.of());
+
+    handle(node, new Event.Recover(alone, /* force= */ false, any -> {}));
+
+    assertThatThrownBy(node.process()::throwIfRefused).hasMessageStartingWith("RECOVERY_UNSAFE");
+    assertThat(node.lifecycle().isServing()).isTrue();
+  }
+
+  @Test
+  void a_log_without_a_configuration_cannot_show_that_a_recovery_is_safe() {
+    join();
+
+    handle(node, new Event.Recover(surveyOf(node), /* force= */ false, any -> {}));
+
+    assertThatThrownBy(node.process()::throwIfRefused)
+        .hasMessageContaining("does not list the members");
+  }
+
+  @Test
+  void a_suspended_member_does_not_give_up_its_data_for_the_recovery_of_another_cluster() {
+    handle(node, new Event.Initialize(Optional.empty(), List.of()));
+    failWith(LogError.LOG_ENTRY_ALTERED);
+    handle(leader, new Event.Recover(surveyOf(leader), /* force= */ false, any -> {}));
+    leader.isLeader = true;
+
+    assertThat(node.lifecycle().mayJoin(leader.runningStatus())).isFalse();
+    handle(node, new Event.Leave(OTHER_CLUSTER, "n0", /* hasQuorum= */ false));
+    assertThatThrownBy(node.process()::throwIfRefused).hasMessageStartingWith("STATE_MISMATCH");
+  }
+
+  private static Survey surveyOf(SimulatedNode self) {
+    return Survey.of(self.runningStatus(), self.log().last().members(), List.of());
   }
 
   private SimulatedNode launch(String name) {
