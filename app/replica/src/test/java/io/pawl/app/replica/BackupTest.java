@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Maps;
+import io.pawl.app.replica.jobs.Threads;
 import io.pawl.app.replica.keys.KeyGenerator;
 import io.pawl.app.replica.keys.UnwrappedKeys;
+import io.pawl.app.replica.snapshot.BackupReader;
 import io.pawl.app.replica.snapshot.SnapshotFile;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
@@ -21,10 +23,14 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.row.Table;
+import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.testkit.InMemoryStore;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,6 +116,30 @@ final class BackupTest {
   void a_refused_amendment_fails_the_restore() {
     assertThatThrownBy(() -> restore(true, new KeyChange.Retire(new DekId(99))))
         .hasMessageStartingWith("KEY_UNKNOWN");
+  }
+
+  @Test
+  void a_running_cluster_re_encrypts_the_envelopes_of_a_backup_under_its_own_key()
+      throws IOException {
+    ScriptedReplica old = ScriptedReplica.bootstrapped(CATALOG);
+    ScriptedReplica live = ScriptedReplica.bootstrapped(CATALOG);
+    Bytes envelope = old.replica.cipher().encrypt(CREDENTIAL, DATA, Threads.DIRECT).join();
+    old.replica.applier().writeBackup(directory.resolve("backup"), 0);
+    Bytes backup = Bytes.wrap(Files.readAllBytes(directory.resolve("backup")));
+    Sealer sealer = live.replica.cipher().sealer(Threads.DIRECT).join();
+
+    try (BackupReader reader = new BackupReader(backup, live.replica.keys())) {
+      reader.read(backup, /* isLast= */ true, (key, row) -> {});
+      Bytes resealed = reader.reseal(new BoundEnvelope("a note", envelope, DATA), sealer);
+
+      assertThat(
+              live.replica
+                  .cipher()
+                  .decrypt(new BoundEnvelope("a note", resealed, DATA), Threads.DIRECT))
+          .isCompletedWithValue(CREDENTIAL);
+      assertThatThrownBy(() -> reader.reseal(new BoundEnvelope("a note", envelope, STAGED), sealer))
+          .hasMessageContaining("A version of a note in the backup is damaged");
+    }
   }
 
   private State restore(boolean keepCredentials, Command... amendments) {

@@ -35,9 +35,9 @@ final class KeyMaintenanceTest {
 
   @Test
   void the_first_leader_commits_the_keys_that_its_log_depends_on() {
-    assertThat(member.context.bootstraps()).isTrue();
-    assertThat(member.context.notReadyReason().get()).contains("It has no raft key yet.");
-    member.context.cipher().macConfiguration(new byte[0]);
+    assertThat(member.context().bootstraps()).isTrue();
+    assertThat(member.context().notReadyReason().get()).contains("It has no raft key yet.");
+    member.context().cipher().macConfiguration(new byte[0]);
     DekId inLog = member.replica.raftCipher().bootstrap().orElseThrow().raft().id();
 
     member.replica.maintainKeys();
@@ -46,23 +46,23 @@ final class KeyMaintenanceTest {
     member.peers.n1.role = MemberRole.LEADER;
     member.replica.maintainKeys();
     assertThat(member.ring().activeRaft()).isEqualTo(inLog);
-    assertThat(member.context.notReadyReason().get()).isEmpty();
-    assertThat(member.context.cipher().canSeal()).as("without an epoch").isFalse();
+    assertThat(member.context().notReadyReason().get()).isEmpty();
+    assertThat(member.context().cipher().canSeal()).as("without an epoch").isFalse();
 
     member.replica.maintainKeys();
-    assertThat(member.context.cipher().canSeal()).isTrue();
+    assertThat(member.context().cipher().canSeal()).isTrue();
   }
 
   @Test
   void a_store_that_has_keys_but_has_lost_its_position_starts_no_cluster() {
     bootstrap();
     member.restart(TestStates.KEK);
-    assertThat(member.context.bootstraps()).isTrue();
+    assertThat(member.context().bootstraps()).isTrue();
 
     member.store.commit(Map.of(State.APPLIED, Optional.empty()));
     member.restart(TestStates.KEK);
 
-    assertThat(member.context.bootstraps()).isFalse();
+    assertThat(member.context().bootstraps()).isFalse();
   }
 
   @Test
@@ -77,7 +77,7 @@ final class KeyMaintenanceTest {
 
     member.replica.maintainKeys();
 
-    assertThat(member.context.notReadyReason().get()).get().asString().startsWith("KEK_MISMATCH");
+    assertThat(member.context().notReadyReason().get()).get().asString().startsWith("KEK_MISMATCH");
     assertThatThrownBy(() -> member.await(Ledger.put(member.database, "key", "new")))
         .hasMessageContaining("KEK_MISMATCH");
     assertThat(member.await(Ledger.get(member.database, "key"))).contains("value");
@@ -117,7 +117,7 @@ final class KeyMaintenanceTest {
   @Test
   void the_log_is_encrypted_under_the_active_raft_key_and_never_accepts_a_retired_one() {
     bootstrap();
-    LogCipher cipher = member.context.cipher();
+    LogCipher cipher = member.context().cipher();
     byte[] entry = {1, 2, 3};
     byte[] context = {4};
     byte[] underOld = cipher.seal(entry, context);
@@ -138,7 +138,7 @@ final class KeyMaintenanceTest {
   @Test
   void a_key_stays_retired_although_the_entry_that_added_it_is_replayed() {
     bootstrap();
-    LogCipher cipher = member.context.cipher();
+    LogCipher cipher = member.context().cipher();
     KeyChange.Rotate rotation = member.replica.generator().rotate(Purpose.RAFT, member.state());
     List<Proposal> entry = List.of(new Proposal(new RequestId(0, 0, 0), rotation));
     member.commit(rotation);

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The production {@link Replica} of member n1, in virtual time. The test plays its log and the
@@ -44,10 +45,8 @@ public final class ScriptedReplica {
   public Replica replica;
   public final Database database = new Database(() -> requireNonNull(replica), time);
 
-  /** What the latest replica has passed to its log. */
-  public Replica.LogContext context;
-
   private final Catalog catalog;
+  private Replica.@Nullable LogContext context;
   private List<Task> jobs = List.of();
 
   /** Starts the first member of a cluster that has no keys yet. */
@@ -87,6 +86,11 @@ public final class ScriptedReplica {
               return log.deliverTo(started.applier());
             });
     jobs = replica.jobs();
+  }
+
+  /** What the latest replica has passed to its log. */
+  public Replica.LogContext context() {
+    return requireNonNull(context);
   }
 
   public <T> T await(CompletableFuture<T> future) {
