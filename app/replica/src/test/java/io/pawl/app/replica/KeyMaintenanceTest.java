@@ -10,6 +10,7 @@ import io.pawl.app.replica.keys.KeyGenerator;
 import io.pawl.app.replica.keys.UnwrappedKeys;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
+import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
@@ -24,10 +25,13 @@ import io.pawl.ports.kek.Kek;
 import io.pawl.ports.log.LogCipher;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.testkit.InMemoryKek;
+import io.pawl.ports.testkit.InMemoryStore;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** How a replica creates the cluster's first keys, and follows the key ring from then on. */
 final class KeyMaintenanceTest {
@@ -150,6 +154,16 @@ final class KeyMaintenanceTest {
         cipher.mac(entry).apply(Proposal.encode(entry).toArray(), new byte[0]), new byte[0]);
 
     assertThat(cipher.accepts(leaked)).isFalse();
+  }
+
+  @Test
+  void a_new_member_unwraps_the_key_of_its_first_snapshot(@TempDir Path directory) {
+    Path snapshot = directory.resolve("snapshot");
+    LogPosition position = TestStates.bootstrap(new InMemoryStore()).writeSnapshot(snapshot);
+
+    member.context().applier().readSnapshot(snapshot);
+
+    assertThat(member.replica.state().applied()).isEqualTo(position);
   }
 
   private void bootstrap() {

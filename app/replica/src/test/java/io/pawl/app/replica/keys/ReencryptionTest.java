@@ -14,6 +14,7 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.registry.KeyTable;
+import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.LogError;
 import java.time.Duration;
@@ -33,10 +34,12 @@ final class ReencryptionTest {
     put("b");
     DekId second = member.rotate(Purpose.STORAGE);
     put("c");
+    Optional<BoundEnvelope> current = Ledger.ENTRIES.envelope(member.state(), Bytes.utf8("c"));
 
     member.runJobs();
 
     assertThat(List.of(first, second)).map(this::ciphertextsUnder).containsOnly(0L);
+    assertThat(Ledger.ENTRIES.envelope(member.state(), Bytes.utf8("c"))).isEqualTo(current);
     assertThat(List.of("a", "b", "c")).allSatisfy(name -> assertThat(get(name)).contains(name));
   }
 

@@ -190,4 +190,14 @@ final class EncryptedEngineTest {
     assertThat(counting.dataRows()).isEqualTo(before + 99).isEqualTo(reopened.dataRows());
     assertThat(counting.overheadRows()).isPositive().isEqualTo(reopened.overheadRows());
   }
+
+  /** It would not be counted, so retiring its storage key would destroy it. */
+  @Test
+  void a_row_of_a_sealed_table_that_the_catalog_lacks_is_not_stored() {
+    Bytes key = Bytes.utf8("!sealed:forgotten|key");
+
+    assertThatThrownBy(() -> store.commit(Map.of(key, Optional.of(key))))
+        .hasMessageStartingWith("TABLE_UNKNOWN");
+    assertThat(store.get(key)).isEmpty();
+  }
 }
