@@ -52,7 +52,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <forkCount>${pawl.app.forks}</forkCount>
+          <forkCount>2</forkCount>
         </configuration>
       </plugin>
       <plugin>

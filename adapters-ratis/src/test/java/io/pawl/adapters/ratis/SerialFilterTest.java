@@ -110,6 +110,9 @@ final class SerialFilterTest {
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote",
                 "-Djdk.serialFilter=" + filter,
                 "-cp",
                 System.getProperty("java.class.path"),
