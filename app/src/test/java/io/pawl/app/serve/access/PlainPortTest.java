@@ -44,9 +44,7 @@ final class PlainPortTest {
             Credentials.of(clients.issue("ops").withAuthorities(members.file())).context());
     node.security =
         new Security(
-            members
-                .issueForServer("n1", TestCa.sharedKeys("RSA", 2048))
-                .withAuthorities(clients.file()),
+            members.issueForServer("n1").withAuthorities(clients.file()),
             members.file(),
             Set.of("ops"),
             false,

@@ -27,7 +27,9 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -50,6 +52,8 @@ final class MutualTlsTest {
   private static TestCa memberCa;
   private static TestNode node;
   private static TlsFiles nodeTls;
+
+  private static final Map<String, TestHttpClient> CLIENTS = new HashMap<>();
 
   @Parameter TlsProvider provider;
 
@@ -74,11 +78,14 @@ final class MutualTlsTest {
 
   @AfterParameterizedClassInvocation
   static void close() {
+    CLIENTS.clear();
     node.close();
   }
 
+  /** Tests share the clients, because a handshake costs far more than a request. */
   private static TestHttpClient clientFor(String name) {
-    return new TestHttpClient(node.port(), files(name).context());
+    return CLIENTS.computeIfAbsent(
+        name, it -> new TestHttpClient(node.port(), files(it).context()));
   }
 
   /** Issues a client certificate. Clients verify nodes against the member CA. */

@@ -1,19 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.protocol.tls;
 
+import static java.math.BigInteger.ONE;
+
 import com.google.common.net.InetAddresses;
 import com.google.common.primitives.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PublicKey;
 import java.security.Signature;
+import java.security.spec.RSAKeyGenParameterSpec;
+import java.security.spec.RSAPrivateCrtKeySpec;
+import java.security.spec.RSAPublicKeySpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -158,9 +165,29 @@ public final class TestCa {
     return files;
   }
 
-  /** Like {@link #keys}, but generates only one pair of each kind, because RSA takes seconds. */
+  /** Like {@link #keys}, but returns the same pair for each kind, which is much faster. */
   public static KeyPair sharedKeys(String algorithm, int bits) {
-    return SHARED_KEYS.computeIfAbsent(algorithm + bits, kind -> keys(algorithm, bits));
+    return SHARED_KEYS.computeIfAbsent(
+        algorithm + bits, kind -> kind.equals("RSA2048") ? fixedRsaKeys() : keys(algorithm, bits));
+  }
+
+  /** Uses two known primes, because a search for random ones takes seconds. */
+  private static KeyPair fixedRsaKeys() {
+    BigInteger p = BigInteger.valueOf(12).shiftLeft(1020).add(BigInteger.valueOf(1037));
+    BigInteger q = BigInteger.valueOf(14).shiftLeft(1020).add(BigInteger.valueOf(309));
+    BigInteger n = p.multiply(q);
+    BigInteger e = RSAKeyGenParameterSpec.F4;
+    BigInteger d = e.modInverse(p.subtract(ONE).multiply(q.subtract(ONE)));
+    try {
+      KeyFactory factory = KeyFactory.getInstance("RSA");
+      return new KeyPair(
+          factory.generatePublic(new RSAPublicKeySpec(n, e)),
+          factory.generatePrivate(
+              new RSAPrivateCrtKeySpec(
+                  n, e, d, p, q, d.mod(p.subtract(ONE)), d.mod(q.subtract(ONE)), q.modInverse(p))));
+    } catch (GeneralSecurityException impossible) {
+      throw new IllegalStateException(impossible);
+    }
   }
 
   public static KeyPair keys(String algorithm, int bits) {

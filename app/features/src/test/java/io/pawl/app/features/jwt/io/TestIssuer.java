@@ -23,7 +23,7 @@ public record TestIssuer(String keyId, String algorithm, KeyPair keys) {
   }
 
   static TestIssuer rsa(String keyId, int bits) {
-    return new TestIssuer(keyId, "RS256", TestCa.keys("RSA", bits));
+    return new TestIssuer(keyId, "RS256", TestCa.sharedKeys("RSA", bits));
   }
 
   public String sign(Map<String, ?> claims) {
