@@ -4,6 +4,7 @@ package io.pawl.app.docs;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import com.google.common.graph.Traverser;
@@ -78,9 +79,10 @@ final class DocumentationTest {
 
   @Test
   void every_page_is_reachable_from_the_index() {
-    Iterable<Path> reachable =
-        Traverser.forGraph(DocumentationTest::linkedPages)
-            .breadthFirst(List.of(Path.of("README.md"), Path.of("docs/README.md")));
+    Set<Path> reachable =
+        ImmutableSet.copyOf(
+            Traverser.forGraph(DocumentationTest::linkedPages)
+                .breadthFirst(List.of(Path.of("README.md"), Path.of("docs/README.md"))));
 
     assertThat(pages.keySet()).isSubsetOf(reachable);
   }
