@@ -29,8 +29,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** An application on the public API alone. This module's class path has no secret store. */
+@Execution(ExecutionMode.CONCURRENT)
 final class NodeTest {
   @TempDir Path home;
 
