@@ -50,9 +50,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,14 +61,18 @@ import org.junit.jupiter.api.io.TempDir;
  * from the route tables, and the expected behavior is specified independently in {@code
  * routes.txt}.
  */
+@SuppressWarnings("NullAway.Init") // NullAway does not know that start() runs first.
 final class RouteAccessTest {
-  @TempDir static Path directory;
-  private static TestCluster cluster;
-  private static PawlClient operator;
+  @TempDir Path directory;
+  private TestCluster cluster;
+  private PawlClient operator;
 
-  private static final Map<Sender, String> TOKENS = new HashMap<>();
-  private static final Map<Sender, SSLContext> TLS = new HashMap<>();
-  private static final Map<String, BlockingConnection> CONNECTIONS = new HashMap<>();
+  /** The member that receives the requests. */
+  private int member;
+
+  private final Map<Sender, String> tokens = new HashMap<>();
+  private final Map<Sender, SSLContext> contexts = new HashMap<>();
+  private final Map<Sender, BlockingConnection> connections = new HashMap<>();
 
   /**
    * A kind of caller: the principal it is audited as, and whether it presents a certificate. Few
@@ -123,14 +126,13 @@ final class RouteAccessTest {
           "member",
           "MEMBER");
 
-  @BeforeAll
-  static void start() throws IOException {
-    cluster = new TestCluster(directory, TestCluster.Kind.AUDITED, "mvstore", "mvstore");
+  private void start(String... engines) throws IOException {
+    cluster = new TestCluster(directory, TestCluster.Kind.AUDITED, engines);
     operator = cluster.client(0);
     AccessApi.CreateTokenResponse revoked =
         operator.access().createToken("ops", true, Optional.empty());
-    TOKENS.put(Sender.REVOKED_TOKEN, revoked.token());
-    TOKENS.put(Sender.INVALID_TOKEN, "pawl_invalid");
+    tokens.put(Sender.REVOKED_TOKEN, revoked.token());
+    tokens.put(Sender.INVALID_TOKEN, "pawl_invalid");
     operator.access().revokeToken(revoked.id());
     operator.access().deny(Sender.DENIED_OPERATOR.principal);
     operator.access().forceDenial(Sender.DENIED_TOKEN.principal);
@@ -141,7 +143,7 @@ final class RouteAccessTest {
             Sender.UNPRIVILEGED_TOKEN,
             Sender.OWNER_TOKEN,
             Sender.OPERATOR_TOKEN)
-        .forEach(sender -> TOKENS.put(sender, issue(sender)));
+        .forEach(sender -> tokens.put(sender, issue(sender)));
     mount("mounts/kv1", "kv");
     mount("mounts/transit", "transit");
     cluster.node(0).http().send("POST", "/v1/transit/keys/k", "");
@@ -153,19 +155,22 @@ final class RouteAccessTest {
     mount("auth/kubernetes", "kubernetes");
   }
 
-  private static void mount(String path, String type) {
+  private void mount(String path, String type) {
     String body = Json.write(Map.of("type", type));
     assertThat(cluster.node(0).http().send("POST", "/v1/sys/" + path, body).statusCode())
         .isEqualTo(204);
   }
 
-  @AfterAll
-  static void stop() throws IOException {
-    for (BlockingConnection connection : CONNECTIONS.values()) {
-      connection.close();
+  private void stop() {
+    try {
+      for (BlockingConnection connection : connections.values()) {
+        connection.close();
+      }
+      operator.close();
+      cluster.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    operator.close();
-    cluster.close();
   }
 
   @Test
@@ -192,7 +197,22 @@ final class RouteAccessTest {
   @TestFactory
   Stream<DynamicTest> every_route_admits_its_audience_and_audits_everyone_else()
       throws IOException {
+    start("mvstore");
+    member = cluster.leader();
+    return testsOfEveryRoute();
+  }
+
+  @TestFactory
+  @Tag("faults")
+  Stream<DynamicTest> a_follower_admits_and_audits_the_same_requests() throws IOException {
+    start("mvstore", "mvstore");
+    member = 1 - cluster.leader();
+    return testsOfEveryRoute();
+  }
+
+  private Stream<DynamicTest> testsOfEveryRoute() throws IOException {
     return RouteExpectation.all()
+        .onClose(this::stop)
         .map(
             expected ->
                 dynamicTest(
@@ -211,13 +231,11 @@ final class RouteAccessTest {
     return sender.name().matches(requireNonNull(AUDIENCES.get(expected.audience())));
   }
 
-  /** Sends a member all its requests at once, so that they share read barriers. */
-  private static void checkDenials(RouteExpectation expected) throws IOException {
+  /** Sends all requests at once, so that they share read barriers. */
+  private void checkDenials(RouteExpectation expected) throws IOException {
     boolean isWrite = expected.audit().equals("write");
     long before = isWrite ? revision() : 0;
-    for (int member = 0; member < cluster.size(); member++) {
-      check(expected, member, senders(expected, false));
-    }
+    check(expected, senders(expected, false));
     if (isWrite) {
       assertThat(revision())
           .as("The revision after denying %s", expected.route())
@@ -225,18 +243,16 @@ final class RouteAccessTest {
     }
   }
 
-  private static void checkAdmissions(RouteExpectation expected) throws IOException {
+  private void checkAdmissions(RouteExpectation expected) throws IOException {
     boolean needsValue = expected.audience().equals("owner");
     boolean isValueIntact = false;
-    for (int member = 0; member < cluster.size(); member++) {
-      for (Sender sender : senders(expected, true)) {
-        if (needsValue && !isValueIntact) {
-          operator.put("secret/app/a", "1");
-          operator.put("secret/app/a", "2");
-        }
-        check(expected, member, List.of(sender));
-        isValueIntact = !expected.audit().equals("write");
+    for (Sender sender : senders(expected, true)) {
+      if (needsValue && !isValueIntact) {
+        operator.put("secret/app/a", "1");
+        operator.put("secret/app/a", "2");
       }
+      check(expected, List.of(sender));
+      isValueIntact = !expected.audit().equals("write");
     }
   }
 
@@ -246,25 +262,24 @@ final class RouteAccessTest {
         .toList();
   }
 
-  private static void check(RouteExpectation expected, int member, List<Sender> senders)
-      throws IOException {
-    List<Optional<String>> tokens =
+  private void check(RouteExpectation expected, List<Sender> senders) throws IOException {
+    List<Optional<String>> presented =
         senders.stream().map(sender -> token(sender, expected)).toList();
     Path auditLog = requireNonNull(cluster.node(member).auditLog);
     long auditedBefore = Files.size(auditLog);
 
     for (int i = 0; i < senders.size(); i++) {
       Sender sender = senders.get(i);
-      connection(member, sender)
+      connection(sender)
           .send(
               expected.method(),
               expected.target().replace("SENDER", sender.name()),
-              tokens.get(i),
+              presented.get(i),
               expected.body().replace("SENDER", sender.name()));
     }
     ListMultimap<String, String> outcomes = ArrayListMultimap.create();
     for (Sender sender : senders) {
-      outcomes.putAll(principal(expected, sender), checkResponse(expected, member, sender));
+      outcomes.putAll(principal(expected, sender), checkResponse(expected, sender));
     }
 
     ListMultimap<String, String> audited = ArrayListMultimap.create();
@@ -285,13 +300,12 @@ final class RouteAccessTest {
   }
 
   /** Receives and checks a response, and returns the outcomes that must have been audited. */
-  private static List<String> checkResponse(RouteExpectation expected, int member, Sender sender)
-      throws IOException {
-    BlockingConnection.Head response = connection(member, sender).receive(expected.method());
+  private List<String> checkResponse(RouteExpectation expected, Sender sender) throws IOException {
+    BlockingConnection.Head response = connection(sender).receive(expected.method());
     boolean isAuthorized = isAuthorized(expected, sender);
     String principal = principal(expected, sender);
     List<String> result =
-        isAuthorized ? result(expected, member, sender) : denial(expected, sender, principal);
+        isAuthorized ? result(expected, sender) : denial(expected, sender, principal);
     List<String> outcomes = new ArrayList<>();
     if (isAuthorized && expected.audit().equals("write")) {
       outcomes.add("started");
@@ -309,13 +323,13 @@ final class RouteAccessTest {
     return outcomes;
   }
 
-  private static long revision() {
+  private long revision() {
     return Json.read(cluster.node(0).http().get("/v1/revision").body(), Api.WriteResponse.class)
         .revision();
   }
 
   /** Returns the expected status and audit outcome for an authorized sender. */
-  private static List<String> result(RouteExpectation expected, int member, Sender sender) {
+  private List<String> result(RouteExpectation expected, Sender sender) {
     List<String> result = Splitter.on(' ').splitToList(expected.result() + " ok");
     return switch (result.get(0)) {
       case "standby" -> List.of(member == cluster.leader() ? "200" : "429", "ok");
@@ -343,32 +357,31 @@ final class RouteAccessTest {
         Splitter.on('?').splitToList(target).get(0).substring("/v1/".length()));
   }
 
-  private static Optional<String> token(Sender sender, RouteExpectation expected) {
+  private Optional<String> token(Sender sender, RouteExpectation expected) {
     if (sender.hasCertificate || sender == Sender.ANONYMOUS) {
       return Optional.empty();
     }
     boolean isConsumed = expected.result().equals("consumes") && isAuthorized(expected, sender);
-    return Optional.of(isConsumed ? issue(sender) : requireNonNull(TOKENS.get(sender)));
+    return Optional.of(isConsumed ? issue(sender) : requireNonNull(tokens.get(sender)));
   }
 
-  private static String issue(Sender sender) {
+  private String issue(Sender sender) {
     boolean isOperator = sender == Sender.OPERATOR_TOKEN || sender == Sender.DENIED_TOKEN;
     return operator.access().createToken(sender.principal, isOperator, Optional.empty()).token();
   }
 
-  private static BlockingConnection connection(int member, Sender sender) throws IOException {
-    String key = member + " " + sender;
-    BlockingConnection connection = CONNECTIONS.get(key);
+  private BlockingConnection connection(Sender sender) throws IOException {
+    BlockingConnection connection = connections.get(sender);
     if (connection == null || connection.isClosed()) {
       connection =
           new BlockingConnection(
-              cluster.node(member).port(), TLS.computeIfAbsent(sender, RouteAccessTest::tls));
-      CONNECTIONS.put(key, connection);
+              cluster.node(member).port(), contexts.computeIfAbsent(sender, this::tls));
+      connections.put(sender, connection);
     }
     return connection;
   }
 
-  private static SSLContext tls(Sender sender) {
+  private SSLContext tls(Sender sender) {
     SslContextBuilder tls =
         SslContextBuilder.forClient()
             .sslProvider(SslProvider.JDK)
