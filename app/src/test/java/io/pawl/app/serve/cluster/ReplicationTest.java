@@ -112,6 +112,7 @@ final class ReplicationTest {
     }
   }
 
+  @Tag("faults")
   @Test
   void a_retry_is_applied_once_across_a_failover_and_a_full_restart() throws IOException {
     String[] id = {

@@ -24,10 +24,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every member encrypts under the same key, so each needs its own registered epochs. */
+@Tag("faults")
 final class ConcurrentWritersTest {
   private static final int WRITES_PER_PHASE = 20;
 

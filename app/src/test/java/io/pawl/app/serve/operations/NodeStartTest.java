@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -252,9 +253,19 @@ final class NodeStartTest {
     assertThat(node.http().get("/v1/members").body()).doesNotContain("\"n2\"");
   }
 
+  @Test
+  void a_snapshot_is_transferred_between_relative_data_directories() throws IOException {
+    assertSnapshotIsTransferred("link/../data");
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"data", "./data", "link/data", "link/../data"})
-  void a_snapshot_is_transferred_between_relative_data_directories(String path) throws IOException {
+  @ValueSource(strings = {"data", "./data", "link/data"})
+  @Tag("faults")
+  void a_snapshot_is_transferred_however_the_path_is_spelled(String path) throws IOException {
+    assertSnapshotIsTransferred(path);
+  }
+
+  private void assertSnapshotIsTransferred(String path) throws IOException {
     node.data = relative(directory, path);
     node.start();
     put("a");

@@ -24,26 +24,25 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Restoring a backup, recovering from the loss of a quorum, and detecting diverged state. */
+@SuppressWarnings("NullAway.Init") // NullAway does not know that start() runs first.
 @Execution(ExecutionMode.CONCURRENT)
 final class DisasterRecoveryTest {
   @TempDir Path directory;
   private TestCluster cluster;
   private String ciphertext;
 
-  @BeforeEach
-  void start() throws IOException {
-    cluster = new TestCluster(directory, Kind.IN_PROCESS, "rocksdb", "mvstore", "rocksdb");
+  private void start(String... engines) throws IOException {
+    cluster = new TestCluster(directory, Kind.IN_PROCESS, engines);
     for (int version = 1; version <= 2; version++) {
       assertThat(cluster.member(0).put("a", SECRET + version).statusCode()).isEqualTo(204);
     }
-    TestHttpClient member = cluster.member(2);
+    TestHttpClient member = cluster.member(cluster.size() - 1);
     assertThat(member.send("POST", "/v1/sys/mounts/transit", "{\"type\":\"transit\"}").statusCode())
         .isEqualTo(204);
     ciphertext = encrypt(member);
@@ -83,6 +82,7 @@ final class DisasterRecoveryTest {
   @Test
   void restoring_a_backup_creates_a_cluster_that_is_independent_of_the_original()
       throws IOException {
+    start("rocksdb");
     Path backup = directory.resolve("backup");
     try (PawlClient old = cluster.client(0);
         TestNode other = new TestNode(Files.createDirectories(directory.resolve("other")))) {
@@ -106,6 +106,7 @@ final class DisasterRecoveryTest {
   @Test
   void a_surviving_member_recovers_into_a_new_cluster_after_the_quorum_is_lost()
       throws IOException {
+    start("rocksdb", "mvstore", "rocksdb");
     assertThat(cluster.member(0).send("POST", "/v1/cluster?from=data", "").body())
         .contains("RECOVERY_REFUSED");
     try (PawlClient pawl = cluster.member(2).pawlClient()) {
@@ -138,6 +139,7 @@ final class DisasterRecoveryTest {
 
   @Test
   void a_member_whose_state_has_diverged_halts() throws IOException {
+    start("rocksdb", "mvstore", "rocksdb");
     int diverged = (cluster.leader() + 1) % 3;
     TestNode node = cluster.node(diverged);
     ClusterId id = node.clusterId();
