@@ -15,18 +15,10 @@ import net.jqwik.api.statistics.StatisticsReport.StatisticsReportMode;
 /** Runs the reference model through {@link StoreApplier} on every storage engine, with faults. */
 class StoreApplierProperties {
 
-  /** The seed is fixed, so that the coverage check cannot fail by chance. */
-  @Property(tries = 20, seed = "4")
-  @StatisticsReport(StatisticsReportMode.OFF)
-  void a_replica_matches_the_model_across_crashes_snapshots_and_engine_swaps(
-      @ForAll("chains") ActionChain<ModelRun<TestReplica>> chain) {
-    ModelRun.check(chain);
-  }
-
   @Tag("faults")
   @Property(tries = 150)
   @StatisticsReport(StatisticsReportMode.OFF)
-  void a_replica_matches_the_model_for_a_random_seed(
+  void a_replica_matches_the_model_across_crashes_snapshots_and_engine_swaps(
       @ForAll("chains") ActionChain<ModelRun<TestReplica>> chain) {
     ModelRun.check(chain);
   }

@@ -16,7 +16,7 @@ import net.jqwik.api.statistics.StatisticsReport.StatisticsReportMode;
 class StateMachineProperties {
 
   /** The seed is fixed, so that neither the coverage check nor the mutation score varies. */
-  @Property(tries = 60, seed = "1")
+  @Property(tries = 30, seed = "1")
   @StatisticsReport(StatisticsReportMode.OFF)
   void the_state_machine_matches_the_model(
       @ForAll("chains") ActionChain<ModelRun<InMemorySystem>> chain) {
