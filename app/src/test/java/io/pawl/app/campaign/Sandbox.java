@@ -42,8 +42,10 @@ final class Sandbox {
   /**
    * Runs a main class with this JVM's class path and Pawl's system properties, copies its output,
    * and returns its exit code.
+   *
+   * @param overrides options such as {@code seed=1}, which take precedence over those properties
    */
-  static int run(Class<?> main, PrintStream out) throws IOException {
+  static int run(Class<?> main, List<String> overrides, PrintStream out) throws IOException {
     List<String> command = new ArrayList<>();
     // In a session of its own, the first process survives a signal to the build's process group.
     command.addAll(List.of("setsid", "--wait"));
@@ -53,6 +55,7 @@ final class Sandbox {
     System.getProperties().stringPropertyNames().stream()
         .filter(name -> name.startsWith(Options.PREFIX))
         .forEach(name -> options.add("-D%s=%s".formatted(name, System.getProperty(name))));
+    overrides.forEach(option -> options.add("-D" + Options.PREFIX + option));
     command.addAll(Jvm.command(main, options));
 
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
