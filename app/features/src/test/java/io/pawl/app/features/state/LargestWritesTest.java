@@ -138,7 +138,7 @@ class LargestWritesTest {
 
     // A large transaction may also remove all changes that are retained for watches.
     Bytes changeKey = Bytes.utf8("!change|").concat(Rows.u64(0));
-    long watches = 2 * ChangeTable.RETENTION * WriteLimits.sizeOf(changeKey, Optional.empty());
+    long watches = 2L * ChangeTable.RETENTION * WriteLimits.sizeOf(changeKey, Optional.empty());
     assertThat(Write.MAX_CHANGES * perValue + watches)
         .isBetween(110L << 20, (long) WriteLimits.MAX_TOTAL_BYTES);
     assertThat(Write.MAX_CHANGES * writes.size() + 2L * ChangeTable.RETENTION)
