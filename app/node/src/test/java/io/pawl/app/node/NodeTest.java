@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -170,12 +171,7 @@ final class NodeTest {
   void a_removed_member_says_so_and_stops() {
     try (Nodes nodes = clusterWithEntry(2)) {
       Database database = nodes.database(0);
-      String id =
-          join(database.members()).stream()
-              .map(it -> it.member().id())
-              .filter(it -> it.startsWith("n1"))
-              .findFirst()
-              .orElseThrow();
+      String id = idOf("n1", database);
       nodes.stop(1);
       CompletableFuture<Fault> halted = new CompletableFuture<>();
       nodes.start(1, nodes.builder(1).onHalt(halted::complete)).awaitReady(TIMEOUT);
@@ -189,6 +185,33 @@ final class NodeTest {
           .hasMessageContaining("MEMBER_REMOVED");
       assertHasEntry(nodes, 0);
     }
+  }
+
+  /** The node can serve before it has learned that it was added, so this is a race. */
+  @RepeatedTest(5)
+  @Tag("faults")
+  void a_node_that_has_just_become_ready_does_not_rejoin_after_its_removal() {
+    try (Nodes nodes = new Nodes(home, 2)) {
+      nodes.start(0, nodes.builder(0).peers(nodes.http(0))).initialize(TIMEOUT);
+      nodes.start(0).awaitReady(TIMEOUT);
+      Database database = nodes.database(0);
+      CompletableFuture<Fault> halted = new CompletableFuture<>();
+      nodes.start(1, nodes.builder(1).onHalt(halted::complete)).awaitReady(TIMEOUT);
+
+      join(database.removeMember(idOf("n1", database)));
+
+      Deadline.await(() -> halted.isDone() || join(database.members()).size() > 1);
+      assertThat(halted)
+          .isCompletedWithValueMatching(it -> it.sentinel() == LogError.MEMBER_REMOVED);
+    }
+  }
+
+  private static String idOf(String name, Database database) {
+    return join(database.members()).stream()
+        .map(it -> it.member().id())
+        .filter(it -> it.startsWith(name))
+        .findFirst()
+        .orElseThrow();
   }
 
   @Test
