@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.simulation;
 
+import static io.pawl.domain.fault.Kind.BUG;
 import static io.pawl.domain.fault.Kind.CORRUPT;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -133,7 +135,7 @@ final class Incidents {
   /** Returns the sentinel of a failure that an incident can cause, and rethrows any other. */
   static Sentinel expected(Throwable thrown) {
     Throwable cause = Threads.causeOf(thrown);
-    if (cause instanceof Fault fault && fault.sentinel().kind() != CORRUPT) {
+    if (cause instanceof Fault fault && !Set.of(CORRUPT, BUG).contains(fault.sentinel().kind())) {
       if (fault.sentinel() == CoreError.OUTCOME_UNKNOWN && fault.getCause() != null) {
         var unused = expected(fault.getCause()); // A retry may have run into a bug.
       }

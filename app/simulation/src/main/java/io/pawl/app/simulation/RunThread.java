@@ -40,7 +40,7 @@ final class RunThread {
     }
     AssertionError deadlock =
         new AssertionError(
-            "The test has joined a future that nothing can complete. Use cluster.await.");
+            "The test has joined a future, which stops the whole cluster. Use cluster.await.");
     deadlock.setStackTrace(thread.getStackTrace());
     return Optional.of(deadlock);
   }

@@ -14,6 +14,7 @@ import io.pawl.domain.key.KeyState;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.peers.ClusterError;
 import io.pawl.ports.testkit.LossyStore;
 import io.pawl.ports.testkit.VirtualTime;
 import java.time.Duration;
@@ -52,7 +53,7 @@ public final class SimulatedCluster {
   /** What a client knows about one call of a {@link Database} that has ended. */
   public enum Outcome {
     SUCCEEDED,
-    /** It had no effect, because the state machine has refused it. */
+    /** It had no effect, because it was refused, for example by the state machine. */
     REFUSED,
     /** It had no effect, because its node has crashed or could not reach a quorum. */
     UNAVAILABLE,
@@ -100,7 +101,7 @@ public final class SimulatedCluster {
   private Outcome failed(SimulatedNode node, Throwable thrown) {
     Sentinel error = Incidents.expected(thrown);
     record(node, "call fails with " + error);
-    if (error == CoreError.OUTCOME_UNKNOWN) {
+    if (error.isAnyOf(CoreError.OUTCOME_UNKNOWN, ClusterError.COMPACTION_INCOMPLETE)) {
       return Outcome.IN_DOUBT;
     }
     return error.kind().retry() == Kind.Retry.NEVER ? Outcome.REFUSED : Outcome.UNAVAILABLE;

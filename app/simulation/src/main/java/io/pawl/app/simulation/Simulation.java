@@ -77,8 +77,9 @@ public final class Simulation {
    * Both functions run on the simulation's thread, so collect jqwik's statistics afterwards.
    *
    * @param perform carries out one action, while incidents may be under way
-   * @param verify makes the application's own checks, once all incidents and calls have ended and
-   *     every member has restarted. From then on, a call fails only if it is refused
+   * @param verify makes the application's own checks, once all incidents and calls have ended,
+   *     every member has restarted, and up to two old keys have been retired. From then on, a call
+   *     fails only if it is refused
    */
   public <A> void run(
       Scenario<A> scenario,

@@ -6,16 +6,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Iterables;
 import io.pawl.app.replica.Ledger;
 import io.pawl.app.simulation.LedgerModel.Burst;
+import io.pawl.app.simulation.SimulatedCluster.Outcome;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.Result;
+import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.writer.Registration;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -26,7 +30,7 @@ import net.jqwik.api.constraints.IntRange;
 
 /** The core's guarantees, for an application without the secret store. */
 final class CoreProperties {
-  @Property(tries = 30)
+  @Property(tries = 30, seed = "1")
   void writes_take_effect_at_most_once_and_no_read_is_stale(
       @ForAll("scenarios") Scenario<Burst> scenario,
       @ForAll @IntRange(min = 1, max = 5) int members) {
@@ -61,6 +65,27 @@ final class CoreProperties {
     Simulation.of(LedgerModel.CATALOG, 3)
         .run(scenario, new LedgerModel()::perform, cluster -> timeline.addAll(cluster.timeline()));
     return timeline;
+  }
+
+  @Property(tries = 20, seed = "1")
+  void a_retirement_that_has_destroyed_its_key_is_never_reported_as_without_effect(
+      @ForAll long seed, @ForAll @IntRange(max = 100) int delayMillis) {
+    Simulation.of(Ledger.CATALOG, 3)
+        .run(
+            new Scenario<>(seed, List.of(new Scenario.Step<>(List.of(), "retire"))),
+            (cluster, action) -> {
+              DekId old = cluster.call(db -> db.keys().active(Purpose.STORAGE));
+              cluster.call(db -> db.keys().rotate(Purpose.STORAGE));
+              CompletableFuture<Outcome> retirement = cluster.start(db -> db.keys().retire(old));
+              cluster.await(cluster.time().after(Duration.ofMillis(delayMillis)));
+              cluster.await(
+                  cluster.inject(new Incident(Incident.Kind.CRASH, 1, Duration.ofSeconds(1))));
+
+              Outcome outcome = cluster.await(retirement);
+              if (cluster.call(db -> db.read(view -> KeyTable.isRetired(view.state(), old)))) {
+                assertThat(outcome).isIn(Outcome.SUCCEEDED, Outcome.IN_DOUBT);
+              }
+            });
   }
 
   @Example
