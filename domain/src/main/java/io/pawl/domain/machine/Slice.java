@@ -12,8 +12,8 @@ public interface Slice {
   /**
    * Removes what has aged out. Runs whenever another {@code interval} revisions have passed, as
    * part of that revision's command. It has no effect if together they exceed the {@link
-   * WriteLimits}, and a backlog would make every later run exceed them too. It must therefore bound
-   * its work, and resume from a stored cursor.
+   * WriteLimits}, so it should bound its work. What a skipped run would have removed stays until a
+   * later run covers it, and a run that covers the whole backlog may exceed the limits every time.
    */
   default void cleanUp(Transaction tx, int interval) {}
 

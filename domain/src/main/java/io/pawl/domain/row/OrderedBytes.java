@@ -24,10 +24,10 @@ public interface OrderedBytes {
   Optional<Bytes> get(Bytes key);
 
   /**
-   * Visits the rows in order, starting at {@code from}, until the visitor returns false. The scan
-   * reads a consistent snapshot and does not see later commits. Above a store's encryption, a scan
-   * that does not start at the empty key may read different {@link Table}s from different
-   * snapshots.
+   * Visits the rows in order, until the visitor returns false. The first key is {@code from} or, if
+   * that does not exist, the next higher one. The scan reads a consistent snapshot and does not see
+   * later commits. Above a store's encryption, a scan that does not start at the empty key may read
+   * different {@link Table}s from different snapshots.
    */
   void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor);
 }
