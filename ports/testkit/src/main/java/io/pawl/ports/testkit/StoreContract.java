@@ -26,7 +26,6 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -51,6 +50,11 @@ import org.junit.jupiter.api.Tag;
  * class. {@code docs/how-to/add-a-storage-engine.md} explains the rules.
  */
 public abstract class StoreContract extends StoreFilesContract {
+  @Rule("The name is a value of --store and part of a directory's name.")
+  void the_name_is_lowercase_letters_and_digits() {
+    assertThat(engine().name()).matches("[a-z0-9]+");
+  }
+
   @Rule("A missing or stale registry row could let a nonce repeat.")
   void get_returns_the_latest_row_until_it_is_deleted() {
     try (WriterRegistryStore store = open()) {
@@ -146,20 +150,7 @@ public abstract class StoreContract extends StoreFilesContract {
   void a_scan_sees_a_consistent_snapshot() {
     try (WriterRegistryStore store = open()) {
       Workload.LARGE.commit(store, 1, 10);
-      Map<Bytes, Bytes> seen = new LinkedHashMap<>();
-
-      store.scan(
-          Bytes.EMPTY,
-          (key, row) -> {
-            if (seen.isEmpty()) {
-              Workload.LARGE.commit(store, 11, 60);
-              store.sync();
-              assertRows("commits by a scan's visitor", scanAll(store), Workload.LARGE.rowsAt(60));
-            }
-            return seen.put(key, row) == null;
-          });
-
-      assertRows("commits that followed its start", seen, Workload.LARGE.rowsAt(10));
+      Workload.LARGE.commitDuringScan(store, 11, 20);
     }
   }
 

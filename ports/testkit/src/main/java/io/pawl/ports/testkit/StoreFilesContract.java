@@ -6,6 +6,7 @@ import static io.pawl.ports.testkit.StoreAssertions.assertGet;
 import static io.pawl.ports.testkit.StoreAssertions.assertRows;
 import static io.pawl.ports.testkit.StoreAssertions.assertSentinel;
 import static io.pawl.ports.testkit.StoreScenario.ENDLESS;
+import static io.pawl.ports.testkit.StoreScenario.OVERWRITES;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -89,15 +90,41 @@ abstract class StoreFilesContract extends EngineFixture {
   @Rule("Every write overwrites rows, so their space must be reclaimed.")
   void overwritten_rows_do_not_fill_the_disk() {
     try (WriterRegistryStore store = open()) {
-      for (int first = 1; first < 400; first += 10) {
+      put(store, "deleted", "row");
+      store.sync();
+      store.commit(Map.of(bytes("deleted"), Optional.empty()));
+      for (int first = 1; first < 320; first += 10) {
         Workload.LARGE.commit(store, first, first + 9);
         // A reader that outlives its scan would keep the old rows alive.
         store.scan(Bytes.EMPTY, (key, row) -> false);
       }
       assertThat(StoreFiles.sizeOf(directory) >> 20)
-          .as("MiB on disk after writing 80 MiB, of which 8 MiB are live")
-          .isLessThan(60);
+          .as("MiB on disk after writing 64 MiB, of which 8 MiB are live")
+          .isLessThan(48);
+      // This follows the measurement, because the files may grow while a scan is open.
+      Workload.LARGE.commitDuringScan(store, 321, 440);
     }
+    try (WriterRegistryStore store = open()) {
+      assertRows("many overwrites and a restart", scanAll(store), Workload.LARGE.rowsAt(440));
+    }
+  }
+
+  /** Kills the process as soon as its files shrink, or else after its last commit. */
+  @Rule("Until their replacement is complete, the old files hold the only copy of synced commits.")
+  @Tag("faults")
+  void a_kill_during_compaction_loses_no_synced_commit() throws IOException, InterruptedException {
+    long synced;
+    try (StoreProcess process = StoreProcess.start(OVERWRITES, getClass(), directory)) {
+      long peak = 0;
+      for (long size = 0;
+          process.isAlive() && peak - size < 1 << 20;
+          size = StoreFiles.sizeOf(directory)) {
+        peak = Math.max(peak, size);
+        MILLISECONDS.sleep(1);
+      }
+      synced = process.isAlive() ? process.kill() : process.awaitSuccess();
+    }
+    var unused = verifyRecovery(directory, Workload.LARGE, "a kill during compaction", synced);
   }
 
   @Rule("A small commit can touch gigabytes of rows, and would exhaust every member's heap.")
@@ -198,13 +225,15 @@ abstract class StoreFilesContract extends EngineFixture {
   }
 
   /**
-   * Checks that a store holds a prefix of a workload's commits, including all that were synced.
+   * Checks that a store holds a prefix of a workload's commits, including all that were synced, and
+   * that it keeps the next commit, which may follow the remains of a torn write.
    *
    * @return false if the engine reported corruption instead, and is allowed to
    */
   private boolean verifyRecovery(Path crashed, Workload workload, String crash, long synced) {
+    long commits;
     try (WriterRegistryStore store = engine().open(crashed)) {
-      long commits = Workload.positionOf(store);
+      commits = Workload.positionOf(store);
       assertThat(commits)
           .withFailMessage(
               "sync() returned after %d commits, but only %d survived %s.", synced, commits, crash)
@@ -213,7 +242,8 @@ abstract class StoreFilesContract extends EngineFixture {
           "recovering %d commits from %s".formatted(commits, crash),
           scanAll(store),
           workload.rowsAt(commits));
-      return true;
+      workload.commit(store, commits + 1, commits + 1);
+      store.sync();
     } catch (Fault fault) {
       if (survivesCrashes()) {
         fail("The store did not recover from " + crash + ". " + fault.detail(), fault);
@@ -221,6 +251,17 @@ abstract class StoreFilesContract extends EngineFixture {
       assertSentinel(StoreError.STORE_CORRUPTED, "Opening the store after " + crash, fault);
       return false;
     }
+    try (WriterRegistryStore store = engine().open(crashed)) {
+      assertRows(crash + ", a commit and a restart", scanAll(store), workload.rowsAt(commits + 1));
+    }
+    return true;
+  }
+
+  @Rule("The member deletes a store that is reported as corrupt, even if its files are intact.")
+  void an_io_error_in_open_is_not_corruption() throws IOException {
+    Path file = Files.createFile(directory.resolve("file"));
+    assertFault(
+        StoreError.STORE_UNAVAILABLE, "Opening a file as a directory", () -> engine().open(file));
   }
 
   @Rule("A wrong row could let a nonce repeat. Only a report from open() triggers a rebuild.")

@@ -70,6 +70,10 @@ final class StoreProcess implements AutoCloseable {
     return last;
   }
 
+  boolean isAlive() {
+    return process.isAlive();
+  }
+
   /** Kills the process and returns the number of commits it had synced. */
   long kill() {
     // Process.destroyForcibly would also close the output.

@@ -29,6 +29,18 @@ enum StoreScenario {
     }
   },
 
+  /** Commits and syncs 80 MiB of the {@link Workload#LARGE} workload. */
+  OVERWRITES {
+    @Override
+    void run(WriterRegistryStore store, LongConsumer synced) {
+      for (long last = 20; last <= 400; last += 20) {
+        Workload.LARGE.commit(store, last - 19, last);
+        store.sync();
+        synced.accept(last);
+      }
+    }
+  },
+
   /** Commits and syncs the {@link Workload#LARGE} workload, until a write fails. */
   FAILING_WRITES {
     @Override

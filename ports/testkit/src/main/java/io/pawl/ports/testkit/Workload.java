@@ -48,6 +48,22 @@ record Workload(int rows, int period, int rowBytes) {
     }
   }
 
+  /** Commits and syncs from a scan's visitor, and asserts that only a later scan notices. */
+  void commitDuringScan(WriterRegistryStore store, long first, long last) {
+    Map<Bytes, Bytes> seen = new HashMap<>();
+    store.scan(
+        Bytes.EMPTY,
+        (key, row) -> {
+          if (seen.isEmpty()) {
+            commit(store, first, last);
+            store.sync();
+            assertRows("commits by a scan's visitor", scanAll(store), rowsAt(last));
+          }
+          return seen.put(key, row) == null;
+        });
+    assertRows("commits that followed its start", seen, rowsAt(first - 1));
+  }
+
   private Map<Bytes, Optional<Bytes>> changes(long number) {
     Random random = new Random(number);
     byte[] content = new byte[rowBytes];

@@ -40,7 +40,7 @@ final class BrokenStores {
     }
 
     @Override
-    public final String name() {
+    public String name() {
       return "test";
     }
   }
@@ -68,6 +68,14 @@ final class BrokenStores {
     @Override
     final WriterRegistryStore correct(Path directory) {
       return new GuardedStore(stores.computeIfAbsent(directory, missing -> new InMemoryStore()));
+    }
+  }
+
+  @Breaks("the_name_is_lowercase_letters_and_digits")
+  static final class HasAHyphenInItsName extends BrokenInMemory {
+    @Override
+    public String name() {
+      return "append-log";
     }
   }
 
@@ -309,6 +317,18 @@ final class BrokenStores {
         }
         reported = true;
         throw corrupted;
+      }
+    }
+  }
+
+  @Breaks("an_io_error_in_open_is_not_corruption")
+  static final class TakesAnIoErrorForCorruption extends Broken {
+    @Override
+    public WriterRegistryStore open(Path directory) {
+      try {
+        return super.open(directory);
+      } catch (Fault fault) {
+        throw new Fault(StoreError.STORE_CORRUPTED, fault.detail(), fault);
       }
     }
   }

@@ -18,7 +18,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -70,7 +69,7 @@ final class FileStore extends ForwardingStore {
       return new GuardedStore(store);
     } catch (IOException e) {
       resources.closeAfter(e);
-      throw new UncheckedIOException(e);
+      throw new Fault(StoreError.STORE_UNAVAILABLE, "Cannot open " + directory + ".", e);
     } catch (RuntimeException e) {
       resources.closeAfter(e);
       throw e;

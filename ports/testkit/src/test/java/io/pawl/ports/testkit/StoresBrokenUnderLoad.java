@@ -1,19 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.testkit;
 
+import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.StoreError;
 import io.pawl.ports.store.WriterRegistryStore;
+import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.testkit.BrokenStores.Broken;
 import io.pawl.ports.testkit.BrokenStores.BrokenInMemory;
+import io.pawl.ports.testkit.BrokenStores.EngineUnderTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -21,6 +25,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -196,6 +201,122 @@ final class StoresBrokenUnderLoad {
           }
         }
       };
+    }
+  }
+
+  @Breaks("a_failed_write_is_reported")
+  static final class AppendsBehindATornWrite extends EngineUnderTest {
+    @Override
+    public WriterRegistryStore open(Path directory) {
+      return FileStore.open(directory, this::save, this::save);
+    }
+
+    private void save(Path file, Bytes content) throws IOException {
+      Path torn = file.resolveSibling("torn");
+      if (Files.exists(torn)) {
+        Files.write(file, content.toArray(), APPEND);
+      } else {
+        Files.createFile(torn);
+        DurableFile.replace(file, content);
+        Files.delete(torn);
+      }
+    }
+  }
+
+  /** Pretends to compact its files after every 100 commits. */
+  private static class CompactingStore extends ForwardingStore {
+    private int commits;
+
+    CompactingStore(WriterRegistryStore delegate) {
+      super(delegate);
+    }
+
+    int compactions() {
+      return commits / 100;
+    }
+
+    @Override
+    public void commit(Map<Bytes, Optional<Bytes>> changes) {
+      commits++;
+      super.commit(changes);
+    }
+  }
+
+  @Breaks("overwritten_rows_do_not_fill_the_disk")
+  static final class NeverRenamesTheCompactedFile extends Broken {
+    @Override
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new CompactingStore(correct) {
+        @Override
+        public void close() {
+          super.close();
+          if (compactions() > 0) {
+            delete(file);
+          }
+        }
+      };
+    }
+  }
+
+  @Breaks("overwritten_rows_do_not_fill_the_disk")
+  static final class CompactsAwayTheFileOfAScan extends BrokenInMemory {
+    @Override
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new CompactingStore(correct) {
+        @Override
+        public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+          int before = compactions();
+          super.scan(from, (key, row) -> compactions() == before && visitor.test(key, row));
+        }
+      };
+    }
+  }
+
+  @Breaks("overwritten_rows_do_not_fill_the_disk")
+  static final class CompactsAwayTombstones extends BrokenInMemory {
+    @Override
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new CompactingStore(correct) {
+        private final Map<Bytes, Optional<Bytes>> deleted = new HashMap<>();
+
+        @Override
+        public void commit(Map<Bytes, Optional<Bytes>> changes) {
+          Maps.filterValues(changes, Optional::isEmpty)
+              .keySet()
+              .forEach(key -> deleted.put(key, get(key)));
+          super.commit(changes);
+        }
+
+        @Override
+        public void close() {
+          if (compactions() > 0) {
+            super.commit(deleted);
+          }
+          super.close();
+        }
+      };
+    }
+  }
+
+  @Breaks("a_kill_during_compaction_loses_no_synced_commit")
+  static final class DeletesItsFileBeforeRewritingIt extends Broken {
+    @Override
+    WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
+      return new ForwardingStore(correct) {
+        @Override
+        public void sync() {
+          delete(file);
+          super.sync();
+        }
+      };
+    }
+  }
+
+  private static void delete(Path file) {
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
