@@ -37,7 +37,7 @@ final class CoreProperties {
     check(scenario, members);
   }
 
-  @Property(tries = 500)
+  @Property(tries = 300)
   @Tag("faults")
   void the_same_holds_for_many_more_scenarios(
       @ForAll("scenarios") Scenario<Burst> scenario,

@@ -66,8 +66,22 @@ record Client(World world, Map<SimulatedNode, InMemoryMember> servers) {
   /** Gives up if the member is unavailable, unless an earlier attempt is in doubt. */
   <T> CompletableFuture<Response<T>> call(
       Caller caller, Function<InMemoryMember, Operation<T>> operation) {
-    String key = "0-" + HexFormat.of().toHexDigits(world.random().nextLong());
-    return attempt(caller, key, operation, false);
+    return attempt(caller, newKey(), operation, false);
+  }
+
+  /** Makes one attempt, and returns its value if it is known to have succeeded. */
+  <T> CompletableFuture<Optional<T>> tryAsOperator(
+      Function<InMemoryMember, Operation<T>> operation) {
+    return send(InMemoryMember.OPERATOR, newKey(), operation, false)
+        .thenApply(
+            response ->
+                response
+                    .filter(it -> !it.isUnavailable())
+                    .map(it -> InMemoryMember.resultOf(it.outcome())));
+  }
+
+  private String newKey() {
+    return "0-" + HexFormat.of().toHexDigits(world.random().nextLong());
   }
 
   <T> CompletableFuture<T> callAsOperator(Function<InMemoryMember, Operation<T>> operation) {
@@ -90,6 +104,21 @@ record Client(World world, Map<SimulatedNode, InMemoryMember> servers) {
       String key,
       Function<InMemoryMember, Operation<T>> operation,
       boolean isRetry) {
+    return send(caller, key, operation, isRetry)
+        .thenCompose(
+            response ->
+                response
+                    .filter(it -> !isRetry || !it.isUnavailable())
+                    .map(CompletableFuture::completedFuture)
+                    .orElseGet(() -> attempt(caller, key, operation, true)));
+  }
+
+  /** Completes with no response if the outcome is unknown. */
+  private <T> CompletableFuture<Optional<Response<T>>> send(
+      Caller caller,
+      String key,
+      Function<InMemoryMember, Operation<T>> operation,
+      boolean isRetry) {
     SimulatedNode process = world.cluster().anyNode();
     InMemoryMember member = requireNonNull(servers.get(process));
     Request request =
@@ -102,16 +131,15 @@ record Client(World world, Map<SimulatedNode, InMemoryMember> servers) {
     Runnable abandon = () -> received.complete(Optional.empty());
     world.time().schedule(timeout, abandon);
     process.exit().thenRun(() -> world.time().schedule(RECONNECTION_TIME, abandon));
-    return received.thenCompose(
+    return received.thenApply(
         response -> {
           if (response.isEmpty()) {
             world.record(Event.NO_RESPONSE, process + " " + key);
           } else if (response.get().failedWith(CoreError.OUTCOME_UNKNOWN)) {
             world.record(Event.OUTCOME_UNKNOWN, process + " " + key);
-          } else if (!isRetry || !response.get().isUnavailable()) {
-            return completedFuture(response.get());
+            return Optional.empty();
           }
-          return attempt(caller, key, operation, true);
+          return response;
         });
   }
 }

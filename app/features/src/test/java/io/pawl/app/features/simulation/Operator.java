@@ -81,11 +81,14 @@ final class Operator {
     return issued.isEmpty() || world.oneIn(2) ? owner : issued.get(issued.size() - 1);
   }
 
-  /** Each rotation makes all processes register new epochs at about the same time. */
+  /**
+   * Each rotation makes all processes register new epochs at about the same time. It is not
+   * retried, because no member can confirm it once an incident has retired its key.
+   */
   private CompletableFuture<Void> rotateKey() {
     return client
-        .callAsOperator(member -> member.keys.rotate(Purpose.STORAGE))
-        .thenAccept(key -> world.record(Event.KEY_ROTATED, key.id()));
+        .tryAsOperator(member -> member.keys.rotate(Purpose.STORAGE))
+        .thenAccept(key -> key.ifPresent(it -> world.record(Event.KEY_ROTATED, it.id())));
   }
 
   private CompletableFuture<Void> issueAndRevokeToken() {
