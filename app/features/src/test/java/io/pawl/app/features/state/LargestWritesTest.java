@@ -141,7 +141,7 @@ class LargestWritesTest {
     long watches = 2L * ChangeTable.RETENTION * WriteLimits.sizeOf(changeKey, Optional.empty());
     assertThat(Write.MAX_CHANGES * perValue + watches)
         .isBetween(110L << 20, (long) WriteLimits.MAX_TOTAL_BYTES);
-    assertThat(Write.MAX_CHANGES * writes.size() + 2L * ChangeTable.RETENTION)
+    assertThat((long) Write.MAX_CHANGES * writes.size() + 2L * ChangeTable.RETENTION)
         .isBetween(300_000L, (long) WriteLimits.MAX_CHANGES);
   }
 
