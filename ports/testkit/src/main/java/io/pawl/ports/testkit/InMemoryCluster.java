@@ -3,6 +3,7 @@ package io.pawl.ports.testkit;
 
 import com.google.common.collect.Lists;
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Result;
