@@ -101,6 +101,8 @@ class FormatsPageTest {
                 new RequestId(999, 0, 0),
                 new Register(KeyFixtures.registration(KeyFixtures.STORAGE, 2)))));
 
+    Stream.of("!person|", "!people-bytes|", "!people-adopted")
+        .forEach(key -> state.putCounter(key, 1));
     // These rows never exist all at once, and a restore holds other commands back.
     Stream.of("state", "batch|", "batches", "envelopes", "taken", "cursor", "kept", "fence")
         .forEach(table -> state.putCounter("!restore-" + table, 1));

@@ -30,6 +30,7 @@ import io.pawl.app.server.pipeline.Pipeline;
 import io.pawl.app.server.service.Sweeper;
 import io.pawl.app.server.service.access.AccessService;
 import io.pawl.app.server.service.access.MountService;
+import io.pawl.app.server.service.access.PersonEviction;
 import io.pawl.app.server.service.access.PolicyService;
 import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.service.cluster.BackupService;
@@ -145,6 +146,7 @@ public final class Server implements Host, AutoCloseable {
     new TokenRoutes(tokens).addTo(vaultRoutes);
     new AccessRoutes(tokens, new AccessService()).addTo(nativeRoutes);
     onLeader(JOB_INTERVAL, new Sweeper());
+    onLeader(PersonEviction.INTERVAL, new PersonEviction());
   }
 
   private void installRestores(ClusterView cluster) {

@@ -14,10 +14,22 @@ public enum AccessError implements Sentinel {
       Kind.NOT_FOUND, "There is no such token.", "List token ids with `pawl token list`."),
   RULE_UNKNOWN(
       Kind.NOT_FOUND, "There is no such access rule.", "List the rules with `pawl access list`."),
+  PRINCIPAL_UNKNOWN(
+      Kind.NOT_FOUND,
+      "There is no such person, application, role or group.",
+      "See `pawl access list`. Name a person who has never signed in as auth/METHOD/sub:SUBJECT, and a new application or certificate as app:NAME."),
   PRINCIPAL_AMBIGUOUS(
       Kind.CONFLICT,
       "The name may mean several principals.",
-      "Repeat the request with one of those that the error lists."),
+      "Retry with the qualified name, which starts with auth/, app: or group:."),
+  GRANT_CONFLICT(
+      Kind.CONFLICT,
+      "The change to a grant conflicts with another rule.",
+      "Nothing has changed. `pawl access explain` shows the rules for a path."),
+  PEOPLE_FULL(
+      Kind.CONFLICT,
+      "The login method has reached its limit for people.",
+      "Retry in a minute, when some who are signed out have been evicted. If it persists, ask an operator to revoke tokens or shorten their TTL."),
   POLICY_UNKNOWN(
       Kind.NOT_FOUND, "There is no such policy.", "List the policies with `pawl policy list`."),
   POLICIES_FULL(

@@ -27,6 +27,7 @@ import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.Memberships;
+import io.pawl.app.server.state.policy.Person;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.token.Lifetime;
 import io.pawl.app.server.state.token.Token;
@@ -129,5 +130,22 @@ public final class SignOnFixtures {
     TokenSpec spec =
         new TokenSpec(identity, Lifetime.UNLIMITED, 0, "", ImmutableSortedMap.of(), login);
     return Token.issue(Token.digestOf("member " + serial), spec, Optional.empty(), 10);
+  }
+
+  /** Stores the token of a person's login. The state machine accepts any mount as its method. */
+  public static Command loginOfPerson(Mount method) {
+    TokenSpec.Login role = new TokenSpec.Login(method.path(), method.id(), "people");
+    Person dana =
+        new Person("dana", role.principal(), /* hasOwnRules= */ true, /* mayOperate= */ false);
+    Identity identity =
+        new Identity(
+            Person.principal(method.path(), "1"),
+            ImmutableSortedSet.of(),
+            Optional.empty(),
+            Optional.of(dana));
+    TokenSpec spec =
+        new TokenSpec(
+            identity, Lifetime.UNLIMITED, 0, "", ImmutableSortedMap.of(), Optional.of(role));
+    return new TokenChange.Create(Token.issue(Token.digestOf("dana"), spec, Optional.empty(), 10));
   }
 }

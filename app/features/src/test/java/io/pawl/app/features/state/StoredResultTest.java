@@ -219,6 +219,12 @@ class StoredResultTest {
       case "TOKEN_TOO_DEEP" -> empty("003f 0000000000000010", generations(17));
       case "TOKENS_FULL" ->
           sample(withFull("!token-bytes|app"), "0040 0000000004000000", TestState.create(TOKEN));
+      case "PEOPLE_FULL" ->
+          sample(
+              withFull("!people-bytes|secret/"),
+              "0041 0000000000800000",
+              V4,
+              SignOnFixtures.loginOfPerson(KvMounts.DEFAULT));
       case "ROLES_FULL" ->
           sample(withFull("!login-bytes"), "0064 0000000004000000", putRole("web"));
       case "ROLE_ID_IN_USE" -> empty("0065", putRole("web"), putRole("api"));

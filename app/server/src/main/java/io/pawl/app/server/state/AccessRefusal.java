@@ -25,6 +25,10 @@ public enum AccessRefusal implements RefusalCode {
       code(64).withNumbers("limit"),
       AccessError.TOKENS_FULL,
       "The principal's tokens would exceed {limit} bytes."),
+  PEOPLE_FULL(
+      code(65).withNumbers("limit"),
+      AccessError.PEOPLE_FULL,
+      "The records of the login method's people would exceed {limit} bytes."),
   POLICIES_FULL(
       code(70).withNumbers("limit"),
       AccessError.POLICIES_FULL,

@@ -24,6 +24,7 @@ import io.pawl.app.server.state.policy.PolicyChange;
 import io.pawl.app.server.state.restore.RestoreChange;
 import io.pawl.app.server.state.restore.RestoreRefusal;
 import io.pawl.app.server.state.succession.SuccessionSlice;
+import io.pawl.app.server.state.token.PersonChange;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.domain.fault.CoreRefusal;
 import io.pawl.domain.fault.RefusalCode;
@@ -134,6 +135,7 @@ final class Coverage {
             AccessRefusal.MOUNTS_FULL,
             KvRefusal.METADATA_TOO_LARGE,
             AccessRefusal.TOKENS_FULL,
+            AccessRefusal.PEOPLE_FULL,
             LoginRefusal.ROLES_FULL,
             GroupRefusal.GROUPS_FULL,
             OidcRefusal.FLOWS_FULL,
@@ -157,6 +159,7 @@ final class Coverage {
             MountChange.class,
             ValueChange.class,
             TokenChange.class,
+            PersonChange.class,
             LoginChange.class,
             SecretIdChange.class,
             GroupChange.class,

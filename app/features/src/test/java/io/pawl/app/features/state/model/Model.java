@@ -19,6 +19,8 @@ import io.pawl.app.server.state.access.AccessGuard;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.mount.MountType;
 import io.pawl.app.server.state.policy.PolicyChange;
+import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.app.server.state.token.PersonChange;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.CoreRefusal;
@@ -62,6 +64,7 @@ final class Model {
   final TransitModel transit = new TransitModel(keys);
   final PoliciesModel policies = new PoliciesModel();
   final GroupsModel groups = new GroupsModel();
+  private final PeopleModel people = new PeopleModel();
   private final FlowsModel flows = new FlowsModel(tokens);
 
   private final List<Proposal> history = new ArrayList<>();
@@ -99,6 +102,7 @@ final class Model {
     }
     if ((needsVersion2(proposal.command()) && clusterVersion < 2)
         || (tunesTokenMethod(proposal.command()) && clusterVersion < 3)
+        || (proposal.command() instanceof PersonChange && clusterVersion < 4)
         || (proposal.command() instanceof ExpireResults && clusterVersion < 4)) {
       Coverage.record(Scenario.COMMAND_NEWER_THAN_CLUSTER);
       return new Refused(CoreError.UPGRADE_REQUIRED, "");
@@ -222,6 +226,11 @@ final class Model {
           values.ciphertextsUnder(retire.key()) + transit.ciphertextsUnder(retire.key()));
     } else if (command instanceof TokenChange change) {
       tokens.change(change);
+    } else if (command instanceof PersonChange change) {
+      people.change(
+          change,
+          name ->
+              tokens.hasAny(name) || policies.stored(PolicyName.ownedBy(name).value()).isPresent());
     } else if (command instanceof LoginChange change) {
       logins.change(change, next);
       rulesVersion = next;
@@ -291,6 +300,7 @@ final class Model {
     transit.verify(rows);
     values.verify(state, Tables.rows(rows, "!envelope|").size());
     tokens.verify(rows);
+    people.verify(state);
     logins.verify(rows);
     groups.verify(rows);
     flows.verify(rows);

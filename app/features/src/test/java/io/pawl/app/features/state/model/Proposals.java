@@ -100,6 +100,7 @@ final class Proposals {
             Tuple.of(3, KeyCommands.retirements()),
             Tuple.of(1, KeyCommands.bootstraps()),
             Tuple.of(1, expiries()),
+            Tuple.of(2, PeopleModel.changes()),
             // A real store would refuse any version that this release does not support.
             Tuple.of(
                 1,

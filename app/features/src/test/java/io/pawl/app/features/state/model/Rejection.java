@@ -60,6 +60,7 @@ final class Rejection extends Exception {
       case "TOKEN_INVALID" -> AccessError.TOKEN_UNKNOWN;
       case "TOKEN_EXISTS", "TOKEN_TOO_DEEP" -> CoreError.INPUT_MALFORMED;
       case "TOKEN_NOT_RENEWABLE" -> AccessError.TOKEN_NOT_RENEWABLE;
+      case "PEOPLE_FULL" -> AccessError.PEOPLE_FULL;
       case "TOKENS_FULL" -> AccessError.TOKENS_FULL;
       case "CREATE_DENIED", "UPDATE_DENIED" -> RequestError.NOT_PERMITTED;
       case "CONDITION_REQUIRED" -> KvError.CONDITION_REQUIRED;

@@ -72,6 +72,11 @@ final class TokensModel {
     return List.copyOf(tokens.keySet());
   }
 
+  boolean hasAny(String principal) {
+    return tokens.values().stream()
+        .anyMatch(entry -> entry.created.identity().name().equals(principal));
+  }
+
   boolean isValid(Bytes digest, long at) {
     Entry entry = tokens.get(digest);
     if (entry == null || !isAlive(entry, at)) {

@@ -18,6 +18,8 @@ import io.pawl.app.server.state.mount.Mountable;
 import io.pawl.app.server.state.policy.PolicyChange;
 import io.pawl.app.server.state.policy.PolicyCodec;
 import io.pawl.app.server.state.policy.PolicyTable;
+import io.pawl.app.server.state.token.PersonChange;
+import io.pawl.app.server.state.token.PersonTable;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.app.server.state.token.TokenTable;
 import io.pawl.domain.machine.Command;
@@ -34,12 +36,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Tokens, policies and mounts: the state by which the server routes and authorizes requests. */
+/**
+ * Tokens, people, policies and mounts: the state by which the server routes and authorizes
+ * requests.
+ */
 public final class AccessSlice implements Slice, Rules.Owner, Sweepable, Restorable {
   @Override
   public void declare(Schema schema) {
     Slices all = schema.slices();
     schema.command(TokenChange.OPCODE, TokenChange::read);
+    schema.command(PersonChange.OPCODE, PersonChange::read);
     schema.command(
         PolicyChange.Put.OPCODE,
         in -> new PolicyChange.Put(PolicyCodec.read(requireCurrentFormat(in))));
@@ -59,6 +65,7 @@ public final class AccessSlice implements Slice, Rules.Owner, Sweepable, Restora
         MountChange.Sweep.OPCODE, in -> MountChange.Sweep.read(requireCurrentFormat(in), all));
     AccessGuard.declare(schema);
     schema.tables(Table.Content.CREDENTIALS, TokenTable.tables());
+    schema.tables(PersonTable.tables());
     schema.tables(PolicyTable.tables());
     schema.tables(MountTable.tables(all));
     schema.tables(Table.Content.CLUSTER, List.of(Table.ofNumbers(Rules.VERSION)));
@@ -81,15 +88,20 @@ public final class AccessSlice implements Slice, Rules.Owner, Sweepable, Restora
     }
   }
 
-  /** A restore must not let a principal back in that {@code pawl deny} has suspended. */
+  /**
+   * A restore must neither readmit a denied principal, nor forget who has signed in since the
+   * backup.
+   */
   @Override
   public boolean survivesRestore(Bytes key, Bytes row) {
-    return key.startsWith(PolicyTable.POLICIES)
-        && Rows.parse(row, PolicyCodec::read).suspendsOwner();
+    return key.startsWith(PersonTable.PEOPLE)
+        || (key.startsWith(PolicyTable.POLICIES)
+            && Rows.parse(row, PolicyCodec::read).suspendsOwner());
   }
 
   @Override
   public void countRestored(Transaction tx, Bytes key, Bytes row) {
+    PersonTable.count(tx, key, row);
     PolicyTable.count(tx, key, row);
   }
 
@@ -108,11 +120,15 @@ public final class AccessSlice implements Slice, Rules.Owner, Sweepable, Restora
     return List.of(PolicyTable.POLICIES, MountTable.MOUNTS);
   }
 
-  /** Mounts come first, because their sweeps are the only ones that a full disk does not stop. */
+  /**
+   * Mounts come first, because their sweeps are the only ones that a full disk does not stop.
+   * People are adopted before their tokens are swept.
+   */
   @Override
   public Optional<Command> nextSweep(State state, long now) {
     return MountChange.Sweep.next(state)
         .map(Command.class::cast)
+        .or(() -> PersonChange.Adopt.next(state))
         .or(() -> TokenChange.Sweep.next(state, now));
   }
 }

@@ -31,7 +31,9 @@ public sealed interface TokenChange extends Command {
     return WEIGHT;
   }
 
-  /** Adds a token, if its parent is valid at the time of its creation. */
+  /**
+   * Adds a token, if its parent is valid at the time of its creation, and records a person's login.
+   */
   record Create(Token token) implements TokenChange {
 
     @Override
@@ -45,6 +47,13 @@ public sealed interface TokenChange extends Command {
 
       if (TokenTable.depth(tx, token) > TokenTable.MAX_DEPTH) {
         return Refusal.of(AccessRefusal.TOKEN_TOO_DEEP, TokenTable.MAX_DEPTH);
+      }
+      Optional<PersonRecord> signedIn =
+          PersonRecord.of(token).filter(person -> person.lastLogin().isPresent());
+      if (signedIn.isPresent()
+          && tx.clusterVersion().isAtLeast(ClusterVersion.V4)
+          && !PersonTable.recordLogin(tx, signedIn.get())) {
+        return Refusal.of(AccessRefusal.PEOPLE_FULL, PersonTable.MAX_BYTES_PER_METHOD);
       }
       TokenTable.add(tx, token);
       long limit = TokenTable.limitOf(tx, token.identity());

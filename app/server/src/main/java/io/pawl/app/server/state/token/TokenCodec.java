@@ -78,9 +78,7 @@ public final class TokenCodec {
             | (groups.isPresent() ? HAS_GROUPS : 0)
             | (person.isPresent() ? HAS_PERSON : 0)
             | (spec.creators().isEmpty() ? 0 : HAS_CREATORS));
-    spec.login()
-        .ifPresent(
-            login -> out.string(login.mountPath()).u64(login.mountId()).string(login.role()));
+    spec.login().ifPresent(login -> write(out, login));
     groups.ifPresent(memberships -> memberships.writeTo(out));
     person.ifPresent(it -> it.writeTo(out));
     writeCreators(out, spec.creators());
@@ -119,7 +117,11 @@ public final class TokenCodec {
     return new TokenSpec(identity, lifetime, maxUses, displayName, metadata, login, creators);
   }
 
-  private static TokenSpec.Login readLogin(ByteReader in) {
+  static ByteWriter write(ByteWriter out, TokenSpec.Login login) {
+    return out.string(login.mountPath()).u64(login.mountId()).string(login.role());
+  }
+
+  static TokenSpec.Login readLogin(ByteReader in) {
     return new TokenSpec.Login(in.string("mount_path"), in.u64("mount_id"), in.string("role"));
   }
 

@@ -65,7 +65,12 @@ public final class TokenTable {
         && token.parent().map(parent -> valid(state, parent, at).isPresent()).orElse(true);
   }
 
-  private static boolean isEnabled(State state, TokenSpec.Login login) {
+  /** Whether a token can serve another request. */
+  public static boolean isUsable(State state, Token token, long at) {
+    return !token.isUsedUp() && isValid(state, token, at);
+  }
+
+  static boolean isEnabled(State state, TokenSpec.Login login) {
     return MountTable.get(state, login.mountPath(), login.mountId()).isPresent();
   }
 
@@ -81,6 +86,23 @@ public final class TokenTable {
    */
   public static Page<Token> list(State state, Bytes after, int limit) {
     return state.page(TOKENS, Rows.successor(TOKENS.concat(after)), limit, TokenTable::decode);
+  }
+
+  /**
+   * The token with this accessor, valid or not. An accessor is a prefix of the digest, so this
+   * scans.
+   */
+  public static Optional<Token> withAccessor(State state, String accessor) {
+    return Token.isAccessor(accessor)
+        ? list(state, Bytes.ofHex(accessor), 1).items().stream()
+            .filter(token -> token.accessor().equals(accessor))
+            .findFirst()
+        : Optional.empty();
+  }
+
+  /** The principals with a prefix that {@linkplain #hasAny have any token}. Scans the store. */
+  public static Stream<String> principals(State state, String prefix) {
+    return state.names(sizeKey(prefix)).map(rest -> prefix + rest);
   }
 
   /** All tokens, valid or not. Scans the store. */
