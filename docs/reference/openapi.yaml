@@ -389,8 +389,8 @@ paths:
   /v1/access:
     get:
       tags: [access]
-      operationId: listRules
-      summary: List the principals that have rules of their own
+      operationId: listPrincipals
+      summary: List the people, applications and roles, with their access
       parameters:
         - $ref: '#/components/parameters/After'
       responses:
@@ -398,46 +398,48 @@ paths:
           description: One page of principals.
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/RuleList'}
+              schema: {$ref: '#/components/schemas/PrincipalList'}
         default: {$ref: '#/components/responses/Error'}
   /v1/access/{principal}:
     parameters:
       - name: principal
         in: path
         required: true
-        description: A principal, or a person's display name. An ambiguous name gets a 409. `principal:NAME` is never a display name.
+        description: 'A short or a qualified name, such as `app:billing`. An unknown name gets a 404 that lists near matches, and an ambiguous one a 409.'
         schema: {type: string}
     get:
       tags: [access]
       operationId: explainAccess
-      summary: Explain an access decision
-      description: The principal may also be the ID of a token, or a role such as `auth/approle/billing`.
+      summary: Describe a principal, or explain an access decision
+      description: With `path`, the principal may also be the ID of a token.
       parameters:
         - name: path
           in: query
-          required: true
           x-selects-route: true
           description: A policy path.
           schema: {type: string}
           example: secret/data/app/db
       responses:
         '200':
-          description: The rules that match the path.
+          description: With `path`, the rules that match it.
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/Explanation'}
+              schema:
+                oneOf:
+                  - $ref: '#/components/schemas/PrincipalInfo'
+                  - $ref: '#/components/schemas/Explanation'
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Error'}
     post:
       tags: [access]
       operationId: grantAccess
-      summary: Grant access to a prefix, or lift a suspension
+      summary: Grant access to a prefix, or readmit a principal
       parameters:
         - name: restore
           in: query
           x-selects-route: true
-          description: Lift the principal's suspension. The request then needs no body.
+          description: Lift the principal's denial. The request then needs no body.
           schema: {type: boolean}
         - $ref: '#/components/parameters/Mount'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -453,17 +455,13 @@ paths:
     delete:
       tags: [access]
       operationId: revokeAccess
-      summary: Remove the rules for a prefix, or suspend a principal
-      description: Without `prefix`, this suspends the principal. An unknown name gets a 404 that suggests matches.
+      summary: Remove a grant, or deny a principal
+      description: Without `prefix`, this denies the principal.
       parameters:
-        - name: force
-          in: query
-          description: Suspend a name that has no rule, token or role, such as that of a client certificate.
-          schema: {type: boolean}
         - name: prefix
           in: query
           x-selects-route: true
-          description: Remove the rules for exactly this prefix, which may be empty.
+          description: Remove the grants on exactly this prefix, which may be empty.
           schema: {type: string}
         - $ref: '#/components/parameters/Mount'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -1253,6 +1251,8 @@ components:
         revision: {type: integer, format: int64}
         principal: {type: string, description: What the name in the request meant.}
         person: {type: string, description: 'The display name of the principal, if it is a person.'}
+        kind: {type: string, enum: [person, application, role, group]}
+        tokens: {type: integer, format: int64, description: The number of valid tokens that the change affects.}
         uncovered: {type: array, items: {type: string}, description: 'After a denial, the credentials that the principal created or that have its name, and that still work.'}
         warnings: {type: array, items: {type: string}}
     Grant:
@@ -1261,20 +1261,27 @@ components:
       properties:
         level: {type: string, enum: [read, write], description: '`write` implies `read`.'}
         prefix: {type: string, description: The prefix of the names of the values. May be empty.}
-    RuleList:
+    PrincipalList:
       type: object
       required: [principals]
       properties:
-        principals: {type: array, items: {$ref: '#/components/schemas/PrincipalRules'}}
+        principals: {type: array, items: {$ref: '#/components/schemas/PrincipalInfo'}}
         next: {type: string, description: Pass this as `after` to get the next page. Absent on the last page.}
-    PrincipalRules:
+    PrincipalInfo:
       type: object
-      required: [name, denied, rules]
+      required: [id, kind, denied, grants, other_rules, policies, groups, tokens]
       properties:
-        name: {type: string}
-        person: {type: string, description: 'The display name of the principal, if it is a person.'}
-        denied: {type: boolean, description: Whether the principal is suspended.}
-        rules: {type: array, items: {$ref: '#/components/schemas/PathRule'}}
+        id: {type: string, description: The qualified name.}
+        kind: {type: string, enum: [person, application, role, group]}
+        display_name: {type: string}
+        denied: {type: boolean}
+        denied_role: {type: string, description: "The role of a person's last login, if it is denied."}
+        grants: {type: array, items: {$ref: '#/components/schemas/Grant'}, description: Each prefix starts with its mount.}
+        other_rules: {type: array, items: {$ref: '#/components/schemas/PathRule'}}
+        policies: {type: array, items: {type: string}, description: 'Those of its valid tokens, and of its certificate or its next login.'}
+        groups: {type: array, items: {type: string}, description: Those of a person's last login.}
+        tokens: {type: integer, format: int64, description: The number of its valid tokens.}
+        last_login: {type: string, format: date-time, description: Only for a person.}
     PathRule:
       type: object
       required: [path, capabilities]
@@ -1294,12 +1301,14 @@ components:
         groups:
           type: array
           items: {$ref: '#/components/schemas/GroupPolicies'}
-          description: Only for a token that belongs to a group.
+          description: Absent unless it belongs to a group.
         denied: {type: boolean, description: 'Whether the principal is suspended, so that no rule counts.'}
         matches:
           type: array
           items: {$ref: '#/components/schemas/Match'}
           description: In order of precedence. The first one decides.
+        kind: {type: string, enum: [person, application, role, group]}
+        notes: {type: array, items: {type: string}, description: 'Which credential this describes, and which others get a different answer.'}
     GroupPolicies:
       description: The policies that a token has through a group.
       type: object

@@ -2,9 +2,8 @@
 package io.pawl.app.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.stream.Collectors.joining;
 
-import io.pawl.app.api.AccessApi;
+import com.google.common.base.Joiner;
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
@@ -12,8 +11,7 @@ import io.pawl.app.cli.command.TimeArguments;
 import io.pawl.app.protocol.json.Json;
 import io.pawl.app.server.audit.AuditRecord;
 import io.pawl.app.server.audit.file.AuditArchive;
-import io.pawl.app.server.state.policy.Person;
-import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.app.server.service.access.NamedPrincipal;
 import io.pawl.domain.fault.Fault;
 import java.io.BufferedReader;
 import java.io.EOFException;
@@ -82,9 +80,10 @@ final class AuditCommand extends PawlCommand {
   @Override
   protected Stream<AuditRecord> run(Console console) throws IOException {
     Instant from = parseArgument(this::earliestTime);
+    var unused = parseArgument(() -> Optional.ofNullable(caller).map(NamedPrincipal::parse));
     List<AuditRecord> entries = new ArrayList<>();
     AuditPathFilter paths = new AuditPathFilter(name);
-    SortedMap<String, Optional<String>> callers = new TreeMap<>();
+    SortedMap<String, NamedPrincipal> callers = new TreeMap<>();
     for (Path file : files.stream().map(AuditArchive::locate).distinct().toList()) {
       try (InputStream in = open(file);
           BufferedReader lines = decode(in)) {
@@ -166,30 +165,23 @@ final class AuditCommand extends PawlCommand {
    * Whether the caller made a request. Collects in {@code callers} every principal that matches.
    */
   private static boolean isFrom(
-      String caller, AuditRecord entry, Map<String, Optional<String>> callers) {
-    if (Person.answersTo(caller, entry.principal(), entry.displayName())) {
-      callers.putIfAbsent(entry.principal(), entry.displayName());
+      String caller, AuditRecord entry, Map<String, NamedPrincipal> callers) {
+    NamedPrincipal principal = NamedPrincipal.of(entry.principal(), entry.displayName());
+    if (principal.answersTo(caller)) {
+      callers.putIfAbsent(principal.name(), principal);
       return true;
     }
     return entry.token().filter(caller::equals).isPresent();
   }
 
   private static void requireOnePrincipal(
-      String caller, Map<String, Optional<String>> callers, Console console) {
+      String caller, Map<String, NamedPrincipal> callers, Console console) {
     if (callers.size() > 1) {
       throw AccessError.PRINCIPAL_AMBIGUOUS.fault(
-          "%s may mean %s.",
-          caller,
-          callers.entrySet().stream()
-              .map(
-                  it ->
-                      it.getKey().equals(caller)
-                          ? PolicyName.OWN + caller
-                          : AccessApi.describe(it.getKey(), it.getValue()))
-              .collect(joining(" or ")));
+          "%s may mean the %s.", caller, Joiner.on(" or the ").join(callers.values()));
     }
     callers.keySet().stream()
-        .filter(principal -> !principal.equals(Person.literal(caller)))
+        .filter(principal -> !principal.equals(caller) && NamedPrincipal.parse(caller).isEmpty())
         .forEach(
             principal ->
                 console.warn(

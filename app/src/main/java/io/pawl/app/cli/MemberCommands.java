@@ -240,7 +240,7 @@ final class MemberCommands {
    * Creates a cluster's initial operator token, which can create further tokens even without TLS.
    */
   static String createOperatorToken(PawlClient pawl) {
-    return pawl.access().createToken("operator", true, Optional.empty()).token();
+    return pawl.access().createToken("app:operator", true, Optional.empty()).token();
   }
 
   /** A newly initialized cluster, printed with instructions for adding members. */

@@ -122,7 +122,7 @@ final class RestoreCommand extends ClusterCommand {
       return Stream.of(new Restored(current.cluster().toString(), save.toString(), token));
     } catch (Fault e) {
       console.warn(
-          "The backup was restored. To undo it, restore %s. Once the following error is resolved, run `pawl token create operator --operator`."
+          "The backup was restored. To undo it, restore %s. Once the following error is resolved, run `pawl token create app:operator --operator`."
               .formatted(save));
       throw e;
     }

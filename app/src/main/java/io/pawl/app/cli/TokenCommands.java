@@ -49,7 +49,9 @@ final class TokenCommands extends PawlCommand {
       description = "Create a token and print it. The token cannot be retrieved later.",
       footer = "pawl token create billing --ttl 30d")
   static final class Create extends ClusterCommand {
-    @Parameters(paramLabel = "PRINCIPAL", description = "Name of the token's principal.")
+    @Parameters(
+        paramLabel = "APPLICATION",
+        description = "Name of the application, which is created if it does not exist.")
     private String principal = "";
 
     @Option(

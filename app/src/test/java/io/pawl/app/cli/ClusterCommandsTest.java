@@ -145,24 +145,25 @@ final class ClusterCommandsTest {
   @Test
   void access_explain_shows_the_deciding_rule_and_the_ones_that_it_overrides() {
     String path = "secret/app/shared/a";
-    assertThat(pawl("access", "explain", "bob", path).out())
-        .endsWith("Denied: no rule matches " + path + ".\n");
+    assertThat(pawl("access", "explain", "app:bob", path).out())
+        .contains("Denied: no rule matches " + path + ".\n");
 
-    pawl("allow", "bob", "write", "secret/app/");
+    pawl("allow", "app:bob", "read", "secret/app/");
     pawl("allow", "bob", "read", "secret/app/shared/");
     assertThat(pawl("access", "explain", "bob", path).out())
         .isEqualTo(
 """
-bob has the policies default, principal:bob.
+application app:bob has the policies default, principal:bob.
 Allowed to read, by the most specific rule that matches:
   secret/data/app/shared/*  read  (from principal:bob)
 These rules also match, but do not count:
-  secret/data/app/*  create, read, update, patch, delete  (from principal:bob)
+  secret/data/app/*  read  (from principal:bob)
+This describes a certificate with its name.
 """);
 
     pawl("deny", "bob");
     assertThat(pawl("access", "explain", "bob", path).out()).contains("`pawl deny` overrides");
-    pawl("allow", "bob");
+    pawl("readmit", "bob");
   }
 
   @Test
@@ -174,32 +175,37 @@ These rules also match, but do not count:
     assertThat(pawl("token", "revoke", id).out()).isEqualTo("revoked: " + id + "\n");
     assertThat(pawl("token", "revoke", id).err()).startsWith("TOKEN_NOT_FOUND: ");
 
-    assertThat(pawl("allow", "alice", "read", "secret/app/").out())
-        .isEqualTo("alice may read secret/app/\n");
+    assertThat(pawl("allow", "app:alice", "read", "secret/app/").out())
+        .isEqualTo(
+            "application app:alice may read secret/app/\nThis affects 0 tokens, and any certificate with its name.\n");
     pawl("allow", "alice", "write", "secret/app/mail/");
     assertThat(pawl("access", "list").out())
-        .isEqualTo("alice  read  secret/app/\nalice  write  secret/app/mail/\n");
-    assertThat(pawl("deny", "alice", "secret/app/").out())
-        .contains("no longer has a rule for secret/app/");
-    assertThat(pawl("deny", "alice", "secret/app/").err()).startsWith("RULE_UNKNOWN: ");
+        .containsPattern(
+            "application +app:alice +0 +- +read secret/app/; write secret/app/mail/; policy default\n");
+    assertThat(pawl("deny", "alice", "secret/app/").err())
+        .contains("`pawl disallow alice secret/app/`");
+    assertThat(pawl("disallow", "alice", "secret/app/").out())
+        .contains("no longer has a grant on secret/app/");
+    assertThat(pawl("disallow", "alice", "secret/app/").err()).startsWith("RULE_UNKNOWN: ");
+
     pawl("deny", "alice");
-    assertThat(pawl("access", "list", "alice").out()).isEqualTo("alice  denied\n");
-    assertThat(pawl("allow", "alcie").err()).contains("Nothing has changed");
-    assertThat(pawl("allow", "alice")).isEqualTo(new Output(0, "alice is not denied\n", ""));
-    assertThat(pawl("access", "list").out()).isEmpty();
-    assertThat(pawl("access", "list", "alice").out()).isEqualTo("alice  no rules\n");
+    assertThat(pawl("access", "list", "alice").out())
+        .contains("DENIED. Otherwise: write secret/app/mail/");
+    assertThat(pawl("allow", "alice").err()).contains("`pawl readmit alice`");
+    assertThat(pawl("readmit", "alcie").err()).contains("Did you mean the application app:alice?");
+    assertThat(pawl("readmit", "alice").out()).startsWith("application app:alice is readmitted\n");
     assertThat(pawl("allow", "alice", "read").err()).contains("Missing PREFIX.");
   }
 
   @Test
   void a_prefix_in_the_syntax_of_a_policy_gets_a_warning() {
     for (String prefix : List.of("secret/app/*", "secret/data/app/", "secret/metadata/app/")) {
-      assertThat(pawl("allow", "bob", "read", prefix).err())
+      assertThat(pawl("allow", "app:carol", "read", prefix).err())
           .contains(prefix + " is taken literally");
-      pawl("deny", "bob", prefix);
+      pawl("disallow", "carol", prefix);
     }
-    assertThat(pawl("allow", "bob", "read", "secret/database/").err()).isEmpty();
-    pawl("deny", "bob", "secret/database/");
+    assertThat(pawl("allow", "carol", "read", "secret/database/").err()).isEmpty();
+    pawl("disallow", "carol", "secret/database/");
   }
 
   @Test
@@ -208,18 +214,19 @@ These rules also match, but do not count:
     Output.withInput(
         "path \"secret/data/billing/*\" { capabilities = [\"read\"] }",
         onCluster("policy", "put", "team"));
-    pawl("allow", "ci", "read", "secret/billing/");
+    pawl("allow", "app:ci", "read", "secret/billing/");
     Output created = pawl("token", "create", "ci", "--policy", "team,taem");
     try (PawlClient ci =
         PawlClient.connect(
             ClientSettings.of(cluster.addresses()).withToken(created.out().strip()))) {
       assertThat(ci.get("secret/billing/db")).isPresent();
 
-      assertThat(pawl("deny", "ci").out()).isEqualTo("ci no longer has any permissions\n");
+      assertThat(pawl("deny", "ci").out())
+          .startsWith("application app:ci is denied\nThis affects 1 token,");
 
       assertThatThrownBy(() -> ci.get("secret/billing/db")).hasMessageContaining("pawl deny");
     } finally {
-      pawl("allow", "ci");
+      pawl("readmit", "ci");
     }
     assertThat(created.err())
         .contains("\"taem\" does not exist", "never expires")
@@ -234,10 +241,11 @@ These rules also match, but do not count:
           .write("auth/token/create", Map.of("policies", "default", "display_name", "nightly"));
     }
 
-    Output denial = pawl("deny", "nightly", "--force");
-    pawl("allow", "nightly");
+    Output denial = pawl("deny", "app:nightly");
+    pawl("readmit", "nightly");
 
-    assertThat(denial.out()).contains("nightly is denied, but", "of token-nightly (auth/token/");
+    assertThat(denial.out())
+        .contains("nightly is denied", "still work", "of token-nightly (auth/token/");
     assertThat(denial.code()).isEqualTo(11);
   }
 

@@ -214,7 +214,7 @@ final class OnboardingCommandsTest {
     "group put a --alias b --method typo, LOGIN_METHOD_UNKNOWN",
     "transit delete typo, TRANSIT_KEY_UNKNOWN",
     "login --path typo, LOGIN_METHOD_UNKNOWN",
-    "deny typo, RULE_UNKNOWN",
+    "deny typo, PRINCIPAL_UNKNOWN",
     "role put typo/web, MOUNT_UNKNOWN",
     "role list typo, MOUNT_UNKNOWN",
     "transit create a --mount typo, MOUNT_UNKNOWN",
@@ -236,10 +236,10 @@ final class OnboardingCommandsTest {
   }
 
   @Test
-  void explaining_a_name_says_how_to_explain_a_token() {
+  void an_application_is_explained_by_its_token() {
     operator("token create judy --policy billing");
 
-    assertThat(user("access explain judy secret/a").err()).contains("`pawl token list judy`");
+    assertThat(user("access explain judy secret/a").out()).contains("billing", tokenId("judy"));
     assertThat(user("access explain %s secret/a".formatted(tokenId("judy"))).err()).isEmpty();
   }
 
@@ -274,12 +274,13 @@ final class OnboardingCommandsTest {
   }
 
   @Test
-  void a_certificate_name_can_be_denied_by_force() {
-    assertThat(user("deny ivan").err()).containsOnlyOnce("force");
+  void a_certificate_name_can_be_denied_with_its_qualified_name() {
+    assertThat(user("deny ivan").err()).contains("app:NAME");
+    assertThat(user("deny ivan --force").err()).contains("app:NAME");
 
-    operator("deny ivan --force");
+    operator("deny app:ivan");
 
-    assertThat(operator("access list ivan")).isEqualTo("ivan  denied");
+    assertThat(operator("access list ivan")).contains("DENIED");
   }
 
   @Test

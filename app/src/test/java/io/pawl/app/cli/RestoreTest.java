@@ -108,14 +108,14 @@ final class RestoreTest {
   }
 
   @Test
-  void a_restore_suspends_principals_on_request_but_refuses_a_display_name() {
+  void a_restore_suspends_principals_on_request_but_refuses_an_unknown_name() {
     String address = "--addr=" + node.http().url();
 
     Output refused = Output.of("init", "--from=" + backup, "--deny=oidc-dana", address);
     Output restored =
         Output.of("init", "--from=" + backup, "--keep-tokens", "--deny=fired", address);
 
-    assertThat(refused.err()).contains("oidc-dana may be a display name");
+    assertThat(refused.err()).contains("PRINCIPAL_UNKNOWN");
     assertThat(readWith(revoked)).as(restored.err()).isEqualTo(403);
   }
 

@@ -56,7 +56,7 @@ final class SecretPathProperties {
   @Example
   void a_path_that_starts_with_a_mount_is_in_that_mount() {
     assertThat(succeeded(run("s3cret", "put", "billing/db"))).startsWith("stored: billing/db,");
-    pawl("allow", "ci", "read", "billing/");
+    pawl("allow", "app:ci", "read", "billing/");
 
     String token = node.http().createToken("ci").token();
     assertThat(node.http().send("GET", "/v1/billing/data/db", "", "X-Vault-Token", token).body())
@@ -121,11 +121,12 @@ final class SecretPathProperties {
     assertThat(succeeded(fromBackup(backup, "get", field))).isEqualTo(content);
 
     try (PawlClient reader = clientOf("reader")) {
-      assertThat(pawl("allow", "reader", "read", path)).isEqualTo("reader may read " + path + "\n");
-      assertThat(pawl("access", "list", "reader")).isEqualTo("reader  read  " + path + "\n");
+      assertThat(pawl("allow", "reader", "read", path))
+          .startsWith("application app:reader may read " + path + "\n");
+      assertThat(pawl("access", "list", "reader")).contains("  read " + path + ";");
       assertThat(pawl("access", "explain", "reader", path)).contains("Allowed to read");
       assertThat(reader.get(path).orElseThrow().text()).contains(content);
-      pawl("deny", "reader", path);
+      pawl("disallow", "reader", path);
       assertThatThrownBy(() -> reader.get(path)).hasMessageStartingWith("NOT_PERMITTED");
     }
     assertThat(pawl("delete", path, "--history")).startsWith("deleted: " + path + ",");
@@ -143,7 +144,7 @@ final class SecretPathProperties {
             "list",
             "watch",
             "allow ci read",
-            "deny ci",
+            "disallow ci",
             "access explain ci")
         .map(command -> (command + " app/db").split(" ", -1))
         .map(command -> run("", command))
@@ -162,7 +163,7 @@ final class SecretPathProperties {
 
   @Example
   void the_suggestion_names_only_mounts_that_the_caller_has_access_to() {
-    pawl("allow", "dana", "read", "team/a/");
+    pawl("allow", "app:dana", "read", "team/a/");
 
     try (PawlClient dana = clientOf("dana")) {
       assertThatThrownBy(() -> dana.get("db"))
@@ -194,9 +195,9 @@ final class SecretPathProperties {
     try (PawlClient client = node.http().pawlClient()) {
       pawl("mount", "add", "kv-v2", "--path", "moved");
       client.put("moved/eu/db", "old");
-      pawl("allow", "frank", "read", "moved/");
+      pawl("allow", "app:frank", "read", "moved/");
       pawl("mount", "remove", "moved", "--yes");
-      assertThat(pawl("access", "list", "frank")).contains("frank  moved/data/*  read\n");
+      assertThat(pawl("access", "list", "frank")).contains("rule moved/data/*  read;");
       assertThatThrownBy(() -> client.get("moved/eu/db")).hasMessageStartingWith("MOUNT_UNKNOWN");
       assertThat(succeeded(fromBackup(backUp(), "list"))).doesNotContain("moved/");
 
@@ -219,7 +220,7 @@ final class SecretPathProperties {
 
   @Example
   void access_explain_takes_the_path_of_a_policy_only_on_request() {
-    pawl("allow", "erin", "read", "billing/app/");
+    pawl("allow", "app:erin", "read", "billing/app/");
 
     assertThat(pawl("access", "explain", "erin", "billing/app/"))
         .contains("billing/metadata/app/*");

@@ -177,13 +177,14 @@ public final class TestHttpClient {
 
   /** As an operator, issues a token to a principal and lets it write under its own name. */
   public AccessApi.CreateTokenResponse createToken(String principal) {
-    String grant = Json.write(new AccessApi.Grant(Level.WRITE, principal + "/"));
-    assertThat(send("POST", "/v1/access/" + principal, grant).statusCode()).isEqualTo(200);
     String request =
         Json.write(
             new AccessApi.CreateTokenRequest(principal, false, Optional.empty(), Optional.empty()));
-    return Json.read(
-        send("POST", "/v1/tokens", request).body(), AccessApi.CreateTokenResponse.class);
+    AccessApi.CreateTokenResponse token =
+        Json.read(send("POST", "/v1/tokens", request).body(), AccessApi.CreateTokenResponse.class);
+    String grant = Json.write(new AccessApi.Grant(Level.WRITE, principal + "/"));
+    assertThat(send("POST", "/v1/access/" + principal, grant).statusCode()).isEqualTo(200);
+    return token;
   }
 
   /** Returns the status that the node reports for itself. */

@@ -125,7 +125,10 @@ class SnapshotTamperingProperties {
             () -> applier.readSnapshot(file),
             () ->
                 applier.restore(
-                    file, true, List.of(), Optional.<KeyChange.Bootstrap>empty()::orElseThrow),
+                    file,
+                    true,
+                    restored -> List.of(),
+                    Optional.<KeyChange.Bootstrap>empty()::orElseThrow),
             () -> BackupCheck.of(file, KEK, (step, bytes) -> {}));
 
     for (ThrowingCallable reader : readers) {

@@ -94,7 +94,7 @@ final class TestReplica implements SystemUnderTest {
     ClusterId origin = cluster;
     cluster = new ClusterId(origin.high(), origin.low() + 1);
     applier = new StoreApplier(Features.CATALOG, cluster, new CachedStore(store), FAKE_KEYS);
-    applier.restore(snapshot.orElseThrow(), keepTokens, List.of(), () -> keys);
+    applier.restore(snapshot.orElseThrow(), keepTokens, restored -> List.of(), () -> keys);
     lastIndex = 1;
     takeSnapshot();
     return origin;

@@ -1,18 +1,65 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.api;
 
+import com.google.common.base.Ascii;
 import com.google.common.base.Joiner;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The JSON bodies for tokens and the principals' own policies. See {@link Api}. */
 public final class AccessApi {
+  private static final Pattern UNPRINTABLE =
+      Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]");
+
   private AccessApi() {}
 
-  /** Shows a principal, after its display name if it has one. */
+  /** Shows a principal, after its display name if it has one. The result is safe to print. */
   public static String describe(String principal, Optional<String> displayName) {
-    return displayName.map(name -> "%s (%s)".formatted(name, principal)).orElse(principal);
+    return printable(
+        displayName.map(name -> "%s (%s)".formatted(name, principal)).orElse(principal));
+  }
+
+  /**
+   * Replaces the characters that could control a terminal, forge a line or reverse its direction.
+   */
+  public static String printable(String text) {
+    return UNPRINTABLE.matcher(text).replaceAll("?");
+  }
+
+  /** What a name can mean. */
+  public enum Kind {
+    PERSON(""),
+    /** The client certificates and the tokens that have one name. */
+    APPLICATION("app:"),
+    ROLE(""),
+    GROUP("group:");
+
+    private final String prefix;
+
+    Kind(String prefix) {
+      this.prefix = prefix;
+    }
+
+    public String prefix() {
+      return prefix;
+    }
+
+    /** The name that never means anything else. One that starts with auth/ already does. */
+    public String qualify(String name) {
+      return name.startsWith("auth/") ? name : prefix + name;
+    }
+
+    /** Shows the kind and the identity, as in {@code person oidc-dana (auth/oidc/sub:1)}. */
+    public String describe(String name, Optional<String> displayName) {
+      return this + " " + AccessApi.describe(qualify(name), displayName);
+    }
+
+    @Override
+    public String toString() {
+      return Ascii.toLowerCase(name());
+    }
   }
 
   /**
@@ -63,6 +110,8 @@ public final class AccessApi {
    *
    * @param principal what the name in the request turned out to mean
    * @param person its display name, if it is a person
+   * @param kind empty only from a member that runs Pawl 2.0, which may not have resolved the name
+   * @param tokens the number of valid tokens that the change affects
    * @param uncovered after a denial, the credentials that the principal created or that have its
    *     name, and that still work
    */
@@ -70,6 +119,8 @@ public final class AccessApi {
       long revision,
       String principal,
       Optional<String> person,
+      Optional<Kind> kind,
+      Optional<Long> tokens,
       Optional<List<String>> uncovered,
       Optional<List<String>> warnings) {}
 
@@ -78,31 +129,54 @@ public final class AccessApi {
 
     @Override
     public String toString() {
-      return "%s  %s".formatted(path, Joiner.on(", ").join(capabilities));
+      return "%s  %s".formatted(printable(path), Joiner.on(", ").join(capabilities));
     }
   }
 
-  /** The rules of a principal's own policy. */
-  public record PrincipalRules(
-      String name, Optional<String> person, boolean denied, List<PathRule> rules) {}
+  /**
+   * A principal and its access.
+   *
+   * @param id its qualified name
+   * @param deniedRole the role of a person's last login, if it is denied
+   * @param otherRules those of its own policy that were written by hand, or have outlived a mount
+   * @param policies those of its valid tokens, and of its certificate or its next login
+   * @param groups those of a person's last login
+   * @param tokens the number of its valid tokens
+   * @param lastLogin recorded only for people
+   */
+  public record PrincipalInfo(
+      String id,
+      Kind kind,
+      Optional<String> displayName,
+      boolean denied,
+      Optional<String> deniedRole,
+      List<Grant> grants,
+      List<PathRule> otherRules,
+      List<String> policies,
+      List<String> groups,
+      long tokens,
+      Optional<Instant> lastLogin) {}
 
-  /** A page of the principals that have a policy of their own. */
-  public record RuleList(List<PrincipalRules> principals, Optional<String> next) {}
+  /** A page of the people, applications and roles. */
+  public record PrincipalList(List<PrincipalInfo> principals, Optional<String> next) {}
 
   /**
    * Explains a principal's capabilities on a path.
    *
-   * @param groups empty unless it is a token that belongs to a group
+   * @param groups empty unless it belongs to a group
    * @param denied whether {@code pawl deny} has suspended it, so that no rule counts
    * @param matches in order of precedence. Only the first one counts
+   * @param notes say which credential this describes, and which others get a different answer
    */
   public record Explanation(
       String principal,
       Optional<String> person,
+      Optional<Kind> kind,
       List<String> policies,
       Optional<List<GroupPolicies>> groups,
       boolean denied,
-      List<Match> matches) {}
+      List<Match> matches,
+      Optional<List<String>> notes) {}
 
   /** The policies that a token has through a group. */
   public record GroupPolicies(String name, List<String> policies) {}

@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Manages tokens and the principals' own policies. Most methods require an operator. Those that
- * change or explain rules also accept a person's display name in place of a principal.
+ * Manages tokens and the principals' own policies. Most methods require an operator. A principal is
+ * named by a short name that nothing else has, or by its qualified name: {@code app:NAME}, {@code
+ * group:NAME}, {@code auth/METHOD/ROLE} or {@code auth/METHOD/sub:SUBJECT}.
  */
 public final class AccessControl {
   private static final String TOKENS = "/v1/tokens";
@@ -28,7 +29,7 @@ public final class AccessControl {
   /**
    * Creates a token. The cluster stores only its hash, so the secret cannot be retrieved later.
    *
-   * @param principal the principal that the token authenticates
+   * @param principal the application that the token authenticates, which may be new
    * @param operator whether the token grants all permissions
    * @param ttl the TTL; empty if the token never expires
    * @param policies in addition to {@code default} and the principal's own rules
@@ -57,7 +58,10 @@ public final class AccessControl {
     transport.write(Call.of("DELETE", Call.path(TOKENS, id)));
   }
 
-  /** Grants a principal a permission on all values under a prefix, which starts with its mount. */
+  /**
+   * Grants a principal a permission on all values under a prefix, which starts with its mount. A
+   * person or a new application needs its qualified name.
+   */
   @CanIgnoreReturnValue
   public AccessApi.Changed allow(String principal, Level level, String prefix) {
     String rules = Call.path(RULES, principal);
@@ -66,9 +70,9 @@ public final class AccessControl {
         it -> Call.of("POST", Call.inMountOf(it, rules), new AccessApi.Grant(level, it.rest())));
   }
 
-  /** Removes a principal's rules for exactly this prefix. */
+  /** Removes a principal's grants on exactly this prefix, unless that would add access. */
   @CanIgnoreReturnValue
-  public AccessApi.Changed removeRules(String principal, String prefix) {
+  public AccessApi.Changed disallow(String principal, String prefix) {
     return changeAt(
         prefix, it -> Call.of("DELETE", Call.prefixTarget(Call.path(RULES, principal), it)));
   }
@@ -79,52 +83,36 @@ public final class AccessControl {
 
   /** Lifts a {@link #deny denial}. */
   @CanIgnoreReturnValue
-  public AccessApi.Changed restore(String principal) {
+  public AccessApi.Changed readmit(String principal) {
     return change(Call.of("POST", Call.path(RULES, principal) + "?restore=true"));
   }
 
   /**
-   * Revokes all of a principal's permissions, effective immediately. The result lists the
-   * credentials that it created or that have its name, and that still work.
+   * Locks a principal out, effective immediately. The result lists the credentials that it created
+   * or that have its name, and that still work.
    *
-   * @throws Fault {@code RULE_UNKNOWN} if the cluster has no record of the principal
+   * @throws Fault {@code PRINCIPAL_UNKNOWN} or {@code PRINCIPAL_AMBIGUOUS}
    */
   @CanIgnoreReturnValue
   public AccessApi.Changed deny(String principal) {
     return change(Call.of("DELETE", Call.path(RULES, principal)));
   }
 
-  /** Like {@link #deny}, but accepts any name, such as one that only a client certificate has. */
-  @CanIgnoreReturnValue
-  public AccessApi.Changed forceDenial(String principal) {
-    return change(Call.of("DELETE", Call.path(RULES, principal) + "?force=true"));
-  }
-
   private AccessApi.Changed change(Call call) {
     return transport.read(AccessApi.Changed.class, call);
   }
 
-  /**
-   * A principal's rules in the terms of {@link #allow}.
-   *
-   * @param otherRules those that were written by hand, or whose mount has been removed or upgraded
-   */
-  public record Grants(
-      AccessApi.PrincipalRules principal,
-      List<AccessApi.Grant> grants,
-      List<AccessApi.PathRule> otherRules) {}
-
-  /** Lists the grants of every principal that has any {@link #rules}. */
-  public List<Grants> grants() {
-    return rules().stream().map(KvMountTable.read(transport)::grantsOf).toList();
-  }
-
-  /** Lists the rules of every principal that has any. */
-  public List<AccessApi.PrincipalRules> rules() {
+  /** Lists the people, applications and roles, with their access. */
+  public List<AccessApi.PrincipalInfo> principals() {
     return transport
-        .pages(AccessApi.RuleList.class, RULES + "?after=", AccessApi.RuleList::next)
+        .pages(AccessApi.PrincipalList.class, RULES + "?after=", AccessApi.PrincipalList::next)
         .flatMap(page -> page.principals().stream())
         .toList();
+  }
+
+  /** Describes the principal or the group that a name means. */
+  public AccessApi.PrincipalInfo principal(String name) {
+    return transport.read(AccessApi.PrincipalInfo.class, Call.get(Call.path(RULES, name)));
   }
 
   /**

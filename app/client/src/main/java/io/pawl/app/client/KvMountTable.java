@@ -2,17 +2,12 @@
 package io.pawl.app.client;
 
 import com.google.common.collect.ImmutableSortedMap;
-import io.pawl.app.api.AccessApi;
-import io.pawl.app.api.AccessApi.PathRule;
-import io.pawl.app.api.Level;
 import io.pawl.app.api.SecretPath;
 import io.pawl.app.api.ValueApi;
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.client.VaultApiClient.Data;
 import io.pawl.app.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -82,28 +77,6 @@ record KvMountTable(ImmutableSortedMap<String, String> versions) {
     String name = (path.root() + path.rest()).substring(mount.length());
     String section = name.isEmpty() || name.endsWith("/") ? "metadata/" : "data/";
     return mount + (isVersioned(mount) ? section : "") + name;
-  }
-
-  /** Translates a principal's rules back into the grants of {@link AccessControl#allow}. */
-  AccessControl.Grants grantsOf(AccessApi.PrincipalRules principal) {
-    List<AccessApi.Grant> grants = new ArrayList<>();
-    List<PathRule> others = new ArrayList<>(principal.rules());
-    for (PathRule rule : principal.rules()) {
-      String mount = new SecretPath(rule.path()).mountAmong(versions.keySet()).orElse("");
-      String values = isVersioned(mount) ? mount + "data/" : mount;
-      if (mount.isEmpty() || !rule.path().startsWith(values) || !rule.path().endsWith("*")) {
-        continue;
-      }
-      String prefix = rule.path().substring(values.length(), rule.path().length() - 1);
-      for (Level level : Level.values()) {
-        List<PathRule> required = level.rules(mount, isVersioned(mount), prefix);
-        if (required.contains(rule) && principal.rules().containsAll(required)) {
-          grants.add(new AccessApi.Grant(level, mount + prefix));
-          others.removeAll(required);
-        }
-      }
-    }
-    return new AccessControl.Grants(principal, grants, others);
   }
 
   private boolean isVersioned(String mount) {

@@ -88,7 +88,7 @@ final class ConcurrentRuleChangesTest {
 
       after(
               0,
-              () -> operator.send("DELETE", "access/billing?force=true", "").expect(200),
+              () -> operator.send("DELETE", "access/app:billing", "").expect(200),
               () -> client.send("PUT", "values/db", "second"))
           .expect(403);
     }
@@ -212,16 +212,16 @@ final class ConcurrentRuleChangesTest {
     @Test
     void everything_that_it_has_can_be_taken_away() {
       String secretId = operator.post(TENANT_ROLE + "/secret-id").text("data.secret_id");
-      String token = operator.post("tokens", "name", "tenant", "operator", false).text("id");
+      String token = operator.post("tokens", "name", "app:tenant", "operator", false).text("id");
 
       assertSucceeds(
           () ->
               operator.send(
                   "POST",
-                  "access/tenant?mount=team",
+                  "access/app:tenant?mount=team",
                   "{\"level\": \"write\", \"prefix\": \"a/\"}"));
-      assertSucceeds(() -> operator.send("DELETE", "access/tenant?mount=team&prefix=a/", ""));
-      assertSucceeds(() -> operator.send("DELETE", "access/tenant", ""));
+      assertSucceeds(() -> operator.send("DELETE", "access/app:tenant?mount=team&prefix=a/", ""));
+      assertSucceeds(() -> operator.send("DELETE", "access/app:tenant", ""));
       assertSucceeds(() -> operator.send("DELETE", "tokens/" + token, ""));
       assertSucceeds(
           () -> operator.post(TENANT_ROLE + "/secret-id/destroy", "secret_id", secretId));

@@ -94,7 +94,7 @@ record Bootstrapper(NodeResources node, Supervisor supervisor, Initializer setup
     } catch (IOException e) {
       throw RequestError.FILE_UNREADABLE.fault(e, "%s: %s.", backup, e);
     }
-    var unused = setup.restore(/* keepTokens= */ false, List.of(), state -> {});
+    var unused = setup.restore(/* keepTokens= */ false, state -> List.of());
   }
 
   /** Why this node must not start a cluster now. */

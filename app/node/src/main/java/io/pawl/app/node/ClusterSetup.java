@@ -20,6 +20,7 @@ import io.pawl.ports.peers.Promise;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Turns the requests that start a new cluster into events. It consults the peers on the caller's
@@ -33,8 +34,8 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements Initia
   }
 
   @Override
-  public ClusterId restore(boolean keepTokens, List<Command> amendments, Consumer<State> check) {
-    return initialize(Optional.of(new Platform.Backup(keepTokens, amendments, check)));
+  public ClusterId restore(boolean keepTokens, Function<State, List<Command>> amendments) {
+    return initialize(Optional.of(new Platform.Backup(keepTokens, amendments)));
   }
 
   private ClusterId initialize(Optional<Platform.Backup> backup) {

@@ -77,7 +77,7 @@ record FirstMembers(NodeResources node) {
       MemberIdentity stopped, boolean force, Consumer<State> authorization) {
     Extent extent = writeBackup(stopped, force, authorization);
     MemberIdentity first =
-        fromBackup(new Platform.Backup(/* keepTokens= */ true, List.of(), state -> {}));
+        fromBackup(new Platform.Backup(/* keepTokens= */ true, state -> List.of()));
     return new Platform.Rebuilt(first, extent.applied(), extent.isComplete());
   }
 
@@ -130,7 +130,7 @@ record FirstMembers(NodeResources node) {
           options.keepTokens(),
           options.amendments(),
           () -> node.keyGenerator(keys).bootstrap(state));
-      options.check().accept(state);
+
       keys.load(KeyTable.ring(state).orElseThrow());
       var unused = applier.writeSnapshot(file);
     } finally {

@@ -38,6 +38,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Runs the {@link StateMachine} on this member's store. Nothing else writes to the store. */
@@ -254,13 +255,14 @@ public final class StoreApplier implements Applier {
    * version. This is not atomic, so the store must be discarded after a failure or a crash.
    *
    * @param keys generates the new active keys, whose ids must differ from those in the backup
-   * @param amendments take effect as part of the restore, and must not be refused
+   * @param amendments derives commands from the backup. They are part of the restore, and must not
+   *     be refused
    * @see StateMachine#restore
    */
   public void restore(
       Path backup,
       boolean keepCredentials,
-      List<Command> amendments,
+      Function<State, List<Command>> amendments,
       Supplier<KeyChange.Bootstrap> keys) {
     SnapshotFile snapshot = SnapshotFile.verify(backup, snapshotKeys).requireSupportedBy(catalog);
     install(snapshot);
@@ -270,7 +272,7 @@ public final class StoreApplier implements Applier {
         tx -> {
           tx.raiseClusterVersion(ClusterVersion.MINIMUM);
           newKeys.activateInBackup(tx, snapshot.cluster());
-          amendments.forEach(command -> command.decide(tx).toResult().orThrow());
+          amendments.apply(tx).forEach(command -> command.decide(tx).toResult().orThrow());
         },
         keepCredentials);
     // There is no limit to the number of credentials that are removed.

@@ -149,7 +149,7 @@ final class BackupTest {
     applier.restore(
         directory.resolve("backup"),
         keepCredentials,
-        List.of(amendments),
+        restored -> List.of(amendments),
         () -> generator.bootstrap(applier.readableState()));
     return applier.readableState();
   }

@@ -157,7 +157,7 @@ final class StoreApplierTest {
             applier.restore(
                 snapshot,
                 true,
-                List.of(),
+                restored -> List.of(),
                 () -> {
                   throw new AssertionError("No keys are needed.");
                 }));
@@ -326,7 +326,7 @@ final class StoreApplierTest {
     applier.restore(
         snapshot,
         true,
-        List.of(),
+        restored -> List.of(),
         () ->
             new KeyChange.Bootstrap(
                 new CreatedAt.Recorded(2),

@@ -135,7 +135,7 @@ final class AccessControlTest {
   void a_denied_principal_loses_access_immediately() throws IOException {
     operator.put("secret/shared/a", "text");
     AccessApi.CreateTokenResponse token = token("bob");
-    operator.access().allow("bob", Level.READ, "secret/shared/");
+    operator.access().allow("app:bob", Level.READ, "secret/shared/");
     assertThat(read(token, "/v1/values/shared/a")).containsOnly(200);
     assertThat(cluster.member(0).put("shared/a", "text", "X-Vault-Token", token.token()).body())
         .contains("bob has no policy that grants", "secret/data/shared/a");
@@ -151,7 +151,7 @@ final class AccessControlTest {
   @Test
   void a_token_expires_after_its_ttl_and_the_leader_then_removes_it() {
     operator.put("secret/carol/a", "text");
-    operator.access().allow("carol", Level.READ, "secret/carol/");
+    operator.access().allow("app:carol", Level.READ, "secret/carol/");
     AccessApi.CreateTokenResponse longLived =
         operator.access().createToken("carol", false, Optional.of(Duration.ofHours(1)));
     long before = revision();
@@ -224,9 +224,9 @@ final class AccessControlTest {
   void removing_the_rule_with_the_empty_prefix_removes_only_that_rule() {
     operator.put("secret/frank/a", "text");
     AccessApi.CreateTokenResponse token = token("frank");
-    operator.access().allow("frank", Level.READ, "secret/");
+    operator.access().allow("app:frank", Level.READ, "secret/");
 
-    operator.access().removeRules("frank", "secret/");
+    operator.access().disallow("frank", "secret/");
     assertThat(cluster.member(0).send("DELETE", "/v1/access/frank?prefx=a", "").statusCode())
         .isEqualTo(400);
 

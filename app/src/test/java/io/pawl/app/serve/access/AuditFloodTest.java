@@ -42,7 +42,7 @@ final class AuditFloodTest {
       cluster.awaitReady();
       TestHttpClient http = cluster.member(0);
       try (PawlClient operator = cluster.client(0)) {
-        operator.access().allow("eve", Level.WRITE, "secret/");
+        operator.access().allow("app:eve", Level.WRITE, "secret/");
       }
       CreateTokenResponse nobody = http.createToken("nobody");
       List<String> tokens =

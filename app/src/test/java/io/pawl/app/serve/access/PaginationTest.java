@@ -45,7 +45,7 @@ final class PaginationTest {
       }
 
       assertThat(pawl.access().tokens()).hasSize(PRINCIPALS).doesNotHaveDuplicates();
-      assertThat(pawl.access().rules()).hasSize(PRINCIPALS).doesNotHaveDuplicates();
+      assertThat(pawl.access().principals()).hasSize(PRINCIPALS).doesNotHaveDuplicates();
       assertThat(pawl.cluster().writers(key))
           .map(KeyApi.Writer::slot)
           .isEqualTo(slots.stream().sorted().toList());

@@ -39,7 +39,7 @@ final class LaggingFollowerTest {
       int lagging = (leader + 1) % 3;
       TestHttpClient follower = cluster.member(lagging);
       PawlClient operator = cluster.client(leader);
-      operator.access().allow("app", Level.WRITE, "secret/app/");
+      operator.access().allow("app:app", Level.WRITE, "secret/app/");
       AccessApi.CreateTokenResponse revoked =
           operator.access().createToken("app", false, Optional.empty());
       assertThat(

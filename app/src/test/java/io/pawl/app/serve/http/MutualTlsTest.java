@@ -69,8 +69,8 @@ final class MutualTlsTest {
     node.start();
     TestHttpClient operator = clientFor("ops");
     try (PawlClient admin = operator.pawlClient()) {
-      admin.access().allow("billing", Level.WRITE, "secret/billing/");
-      admin.access().allow("jürgen", Level.WRITE, "secret/jürgen/");
+      admin.access().allow("app:billing", Level.WRITE, "secret/billing/");
+      admin.access().allow("app:jürgen", Level.WRITE, "secret/jürgen/");
     }
     assertThat(operator.put("billing/a", "1").statusCode()).isEqualTo(204);
     assertThat(operator.put("other/a", "2").statusCode()).isEqualTo(204);
@@ -183,10 +183,10 @@ final class MutualTlsTest {
   /** Such a log entry could not be decoded, which would halt every member. */
   @ParameterizedTest
   @CsvSource({
-    "POST, /v1/access/a, '{\"level\": \"read\", \"prefix\": \"%s\"}'",
+    "POST, /v1/access/app:a, '{\"level\": \"read\", \"prefix\": \"%s\"}'",
     "POST, /v1/tokens, '{\"name\": \"%s\", \"operator\": false}'",
     "DELETE, /v1/access/%.1025s, ''",
-    "DELETE, /v1/access/a?prefix=%.1025s, ''",
+    "DELETE, /v1/access/app:a?prefix=%.1025s, ''",
   })
   void a_name_or_prefix_that_is_too_long_is_refused(String method, String target, String body) {
     String oversized = "a".repeat(1 << 16);

@@ -89,8 +89,9 @@ final class OpenApiResponsesTest {
     check(api.operator, "GET", "/v1/tokens", "");
     check(api.operator, "DELETE", "/v1/tokens/" + token, "");
 
-    check(api.operator, "POST", "/v1/access/a", "{\"level\": \"write\", \"prefix\": \"\"}");
+    check(api.operator, "POST", "/v1/access/app:a", "{\"level\": \"write\", \"prefix\": \"\"}");
     check(api.operator, "GET", "/v1/access", "");
+    check(api.operator, "GET", "/v1/access/a", "");
     check(api.operator, "GET", "/v1/access/a?path=secret/data/b", "");
 
     String key = api.operator.post("keys", "purpose", "storage").text("key");

@@ -81,6 +81,7 @@ final class OpenApiSchemasTest {
         Stream.concat(
                 Stream.of(Problem.class, Promise.class),
                 APIS.stream().flatMap(api -> Stream.of(api.getDeclaredClasses())))
+            .filter(Class::isRecord)
             .toList();
     return ImmutableList.copyOf(
         Traverser.<Class<?>>forGraph(OpenApiSchemasTest::nestedRecords).breadthFirst(declared));

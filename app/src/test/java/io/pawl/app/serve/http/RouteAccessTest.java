@@ -135,9 +135,9 @@ final class RouteAccessTest {
     tokens.put(Sender.INVALID_TOKEN, "pawl_invalid");
     operator.access().revokeToken(revoked.id());
     operator.access().deny(Sender.DENIED_OPERATOR.principal);
-    operator.access().forceDenial(Sender.DENIED_TOKEN.principal);
-    operator.access().allow(Sender.OWNER.principal, Level.WRITE, "secret/app/");
-    operator.access().allow(Sender.OWNER_TOKEN.principal, Level.WRITE, "secret/app/");
+    operator.access().deny("app:" + Sender.DENIED_TOKEN.principal);
+    operator.access().allow("app:" + Sender.OWNER.principal, Level.WRITE, "secret/app/");
+    operator.access().allow("app:" + Sender.OWNER_TOKEN.principal, Level.WRITE, "secret/app/");
     Stream.of(
             Sender.DENIED_TOKEN,
             Sender.UNPRIVILEGED_TOKEN,

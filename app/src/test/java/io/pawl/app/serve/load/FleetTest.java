@@ -64,7 +64,7 @@ final class FleetTest {
     node.start();
     sockets = socketsTrusting(memberCa.file());
     try (PawlClient pawl = operator()) {
-      pawl.access().allow("app", Level.WRITE, "secret/app/");
+      pawl.access().allow("app:app", Level.WRITE, "secret/app/");
       token = pawl.access().createToken("app", false, Optional.empty()).token();
     }
   }

@@ -223,7 +223,7 @@ final class MonitoringTest {
     TestHttpClient member = cluster.member(0);
     try (PawlClient operator = cluster.client(0)) {
       for (int i = 0; i < 8; i++) {
-        operator.access().allow("flood-" + i, Level.READ, "secret/");
+        operator.access().allow("app:flood-" + i, Level.READ, "secret/");
         String secret = member.createToken("flood-" + i).token();
         String target;
         do {

@@ -39,8 +39,8 @@ final class AccessViewTest extends ConsoleTest {
     post("sys/auth/ci/github", Map.of("type", "jwt"));
     post("auth/ci/github/role/deploy", Map.of("user_claim", "sub", "bound_subject", MARKUP));
     post("sys/auth/kubernetes", Map.of("type", "kubernetes"));
-    operator.access().allow("reports", Level.READ, "secret/reports/");
-    operator.access().forceDenial("mallory");
+    operator.access().allow("app:reports", Level.READ, "secret/reports/");
+    operator.access().deny("app:mallory");
   }
 
   @Test
@@ -51,6 +51,33 @@ final class AccessViewTest extends ConsoleTest {
     browser.awaitText("billing/private", "principal:reports");
     assertThat(browser.texts("pre")).containsExactly(POLICY);
     browser.review("access-policies");
+  }
+
+  @Test
+  void a_principal_is_listed_denied_and_readmitted() throws IOException {
+    String token = operator.access().createToken("departed", true, Optional.empty()).token();
+    member(0)
+        .send(
+            "POST",
+            "/v1/tokens",
+            "{\"name\": \"spare\", \"operator\": true}",
+            "X-Vault-Token",
+            token);
+    signIn("access?tab=principals");
+    browser.awaitText("read secret/reports/", "auth/approle/invoices", "policy root");
+    browser.review("access-principals");
+
+    browser.click("Deny app:departed");
+    browser.click("Deny");
+    browser.awaitText("app:departed is denied", "1 token of departed", "still work", "of spare");
+    browser.review("access-denied");
+    assertThat(operator.access().principal("departed").denied()).isTrue();
+
+    browser.click("Close");
+    browser.click("Readmit app:departed");
+    browser.click("Readmit");
+    browser.awaitText("app:departed is readmitted");
+    assertThat(operator.access().principal("departed").denied()).isFalse();
   }
 
   @Test

@@ -162,7 +162,7 @@ final class SingleSignOnTest {
         .containsPattern("ok  oidc-mallory \\(auth/oidc/sub:.*value.get  secret/billing/db")
         .doesNotContain("dana");
     assertThat(olga.run("pawl token list olga")).contains("root(group)");
-    assertThat(olga.run("pawl deny mallory")).contains("oidc-mallory", "no longer has any");
+    assertThat(olga.run("pawl deny mallory")).contains("oidc-mallory", "is denied");
 
     assertThat(mallory.run("! " + READ)).contains("pawl deny");
     browser.go("#/cluster");
@@ -170,6 +170,29 @@ final class SingleSignOnTest {
     assertThat(logIn(mallory, PAWL_LOGIN, browser::open, /* succeeds= */ false))
         .contains("pawl deny");
     assertThat(colleague.run(READ)).contains("tickets");
+  }
+
+  @Test
+  void a_person_who_has_signed_out_is_denied_in_the_console_and_cannot_sign_in_again()
+      throws IOException {
+    try (Browser own = new Browser()) {
+      Shell lee = logInWith(PAWL_LOGIN, own, "lee");
+      lee.run(READ + " && pawl logout");
+      Guide.of("docs/how-to/offboarding.md", "A leaver").runThen(operator, "true");
+
+      browser.open(member(0).url() + "/ui/#/access?tab=principals");
+      browser.type(
+          "Token",
+          operator.run("pawl token create admin --operator 2>/dev/null").strip(),
+          Keys.ENTER);
+      browser.type("Filter by name", "lee", Keys.ENTER);
+      browser.awaitText("1 in total", "group billing");
+      browser.click("Deny oidc-lee");
+      browser.click("Deny");
+      browser.awaitText("The person oidc-lee is denied", "0 tokens");
+
+      assertThat(logIn(lee, PAWL_LOGIN, own::open, /* succeeds= */ false)).contains("pawl deny");
+    }
   }
 
   @Test

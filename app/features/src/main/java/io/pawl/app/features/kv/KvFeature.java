@@ -5,10 +5,10 @@ import io.pawl.app.features.kv.http.KvMetadataRoutes;
 import io.pawl.app.features.kv.http.KvRoutes;
 import io.pawl.app.features.kv.http.ValueRoutes;
 import io.pawl.app.features.kv.service.ChangeHub;
-import io.pawl.app.features.kv.service.ValueGrants;
 import io.pawl.app.features.kv.service.ValueReads;
 import io.pawl.app.features.kv.service.ValueWrites;
 import io.pawl.app.features.kv.state.KvSlice;
+import io.pawl.app.server.service.access.AccessService;
 import io.pawl.app.server.spi.Feature;
 import io.pawl.app.server.spi.Host;
 import io.pawl.domain.machine.Slice;
@@ -32,6 +32,6 @@ public final class KvFeature implements Feature {
         host.provide(ValueWrites.class, new ValueWrites(host.storageCipher(), reads));
     new KvRoutes(reads, writes).addTo(host.vaultRoutes());
     new KvMetadataRoutes(reads, writes).addTo(host.vaultRoutes());
-    new ValueRoutes(reads, writes, new ValueGrants()).addTo(host.nativeRoutes());
+    new ValueRoutes(reads, writes, new AccessService()).addTo(host.nativeRoutes());
   }
 }

@@ -66,7 +66,7 @@ final class DenialProperties {
         case 1 -> add(company.api.withCertificate(name).post("auth/cert/login"));
         case 2 -> add(holder.post(create, "display_name", name));
         case 3 -> add(holder.post(create, "display_name", name, "policies", "staff"));
-        case 4 -> add(company.operator.post("tokens", "name", name, "operator", true));
+        case 4 -> add(company.operator.post("tokens", "name", "app:" + name, "operator", true));
         case 5 -> addOld("auth/sso/people", "sso-" + name);
         case 6 -> addOld("auth/token/" + name, "token-" + name);
         default ->
@@ -95,7 +95,7 @@ final class DenialProperties {
     }
 
     void denyAndCheck(String name) {
-      Reply reply = company.deny(name + any(List.of("", "?force=true")));
+      Reply reply = company.deny(name);
       assertThat(reply.status())
           .as(reply.body())
           .isIn(name.equals("ops") ? List.of(400) : List.of(200, 404, 409));

@@ -7,8 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.app.server.http.InMemoryApi;
 import io.pawl.app.server.http.InMemoryApi.Client;
 import io.pawl.app.server.http.InMemoryApi.Reply;
-import java.time.Duration;
+import io.pawl.app.server.state.policy.Identity;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.app.server.state.token.TokenChange;
+import io.pawl.app.server.state.token.TokenSpec;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +25,7 @@ final class PeopleTest {
   private final Client operator = company.operator;
 
   private Reply allow(String name) {
-    return operator.post("access/" + name, "level", "write", "prefix", "own/");
+    return company.allow(name, "write", "own/");
   }
 
   @Test
@@ -45,8 +49,7 @@ final class PeopleTest {
     Client dana = company.signIn("1", "dana");
 
     api.against(() -> company.deny(DANA), () -> dana.send("PUT", "values/db", "x")).expect(403);
-    api.against(() -> company.deny("auth/sso/sub:2?force=true"), () -> company.login("2", "eric"))
-        .expect(403);
+    api.against(() -> company.deny("auth/sso/sub:2"), () -> company.login("2", "eric")).expect(403);
   }
 
   @Test
@@ -89,21 +92,21 @@ final class PeopleTest {
   void a_name_that_two_principals_have_is_refused() {
     Client dana = company.signIn("1", "dana");
     company.signIn("2", "Dana");
+    operator.post("tokens", "name", "app:sso-eric", "operator", false).expect(200);
     company.signIn("3", "eric");
-    operator.post("tokens", "name", "sso-eric", "operator", false).expect(200);
 
     Stream.of(company.deny("dana"), allow("sso-dana"), operator.get("access/sso-dana?path=a"))
         .forEach(reply -> reply.expect(409, "PRINCIPAL_AMBIGUOUS", DANA, "auth/sso/sub:2"));
-    company.deny("sso-eric").expect(409, "principal:sso-eric", "auth/sso/sub:3");
+    company.deny("sso-eric").expect(409, "app:sso-eric", "auth/sso/sub:3");
 
     assertReads(dana, 200);
-    assertThat(company.deny("principal:sso-eric").text("principal")).isEqualTo("sso-eric");
+    assertThat(company.deny("app:sso-eric").text("principal")).isEqualTo("sso-eric");
   }
 
   @Test
   void nobody_obtains_or_deflects_anything_by_choosing_a_name_or_a_subject() {
     company.enable("other");
-    allow("billing").expect(200);
+    allow("app:billing").expect(200);
     allow("auth/other/sub:1").expect(200);
     List<Client> impostors =
         Stream.of("ops", "billing", "ci", "people", "../other/sub:1", "a\nb\u202e", "x".repeat(999))
@@ -113,15 +116,16 @@ final class PeopleTest {
     impostors.forEach(client -> client.send("PUT", "values/own/a", "x").expect(403));
     company.signIn("1", "dana").send("PUT", "values/own/a", "x").expect(403);
     assertThat(operator.get("tokens").body()).doesNotContain("\\n", "\u202e", "\\u202e");
-    allow("ci").expect(409, "principal:ci");
-    assertThat(company.deny("billing").text("principal")).isEqualTo("billing");
+    allow("ci").expect(409, "display name");
+    company.deny("billing").expect(409, "app:billing");
+    assertThat(company.deny("app:billing").text("principal")).isEqualTo("billing");
     assertThat(company.deny("auth/sso/people").text("principal")).isEqualTo("auth/sso/people");
   }
 
   @Test
   void rules_follow_the_subject_and_not_the_name() {
     Client dana = company.signIn("1", "dana");
-    allow("sso-dana").expect(200, DANA);
+    allow(DANA).expect(200, "sso-dana");
     Client restricted = api.withToken(dana.post("auth/token/create", "policies", "default"));
 
     dana.send("PUT", "values/own/a", "x").expect(204);
@@ -131,20 +135,38 @@ final class PeopleTest {
   }
 
   @Test
-  void a_name_outlasts_the_tokens_only_of_those_with_rules() {
-    company.signIn("1", "dana");
-    company.signIn("2", "eric");
-    company.deny("dana").expect(200);
-    api.advance(Duration.ofHours(2));
-    api.runJobs();
+  void denying_a_role_lists_what_its_people_created() {
+    company.group("operators", "root");
+    operator
+        .post("auth/sso/role/other", "user_claim", "name", "bound_audiences", "pawl")
+        .expect(204);
+    Reply created =
+        createOperator(
+            api.withToken(company.login("sso", "people", "1", "dana", "operators")), "backdoor");
+    TokenSpec withoutRole = TokenSpec.of(Identity.named("older", true), 0).createdBy(List.of(DANA));
+    Token older = Token.issue(Token.digestOf("older"), withoutRole, Optional.empty(), 0);
+    api.commit(List.of(new TokenChange.Create(older)));
 
-    operator.get("access").expect(200, "sso-dana");
-    operator.post("access/dana?restore=true").expect(200, DANA);
-    company.deny("eric").expect(404, "pawl audit");
-    allow("sso-eric").expect(200, "No person");
-    company.deny("auth/sso/sub:2").expect(404);
-    company.deny("auth/sso/sub:2?force=true").expect(200);
-    company.login("2", "eric").expect(403);
+    company.deny("sso/people").expect(200, created.text("id"), older.accessor());
+    assertThat(company.deny("sso/other").expect(200).body()).doesNotContain(created.text("id"));
+  }
+
+  @Test
+  void a_token_that_an_operator_of_a_group_creates_for_an_application_is_its_own_principal() {
+    company.group("operators", "root");
+    Client dana = api.withToken(company.login("sso", "people", "1", "dana", "operators"));
+    Reply application = dana.post("auth/token/create-orphan", "policies", "staff");
+    Client own = api.withToken(dana.post("auth/token/create-orphan"));
+
+    company.deny("dana").expect(200, application.text("auth.accessor"));
+
+    assertReads(api.withToken(application), 200);
+    assertReads(own, 403);
+    assertThat(api.auditLog())
+        .anyMatch(
+            entry ->
+                entry.principal().equals("auth/token/" + application.text("auth.accessor"))
+                    && entry.displayName().isEmpty());
   }
 
   @Test
@@ -152,7 +174,8 @@ final class PeopleTest {
     company.signIn("1", "dana");
     company.signIn("2", "eric");
     company.deny("dana").expect(200);
-    allow("sso-eric").expect(200);
+    allow("auth/sso/sub:2").expect(200);
+    company.deny("eric").expect(200);
     operator.send("DELETE", "sys/auth/sso", "").expect(204);
 
     operator.post("sys/auth/sso", "type", "jwt").expect(400, "auth/sso/sub:2");
@@ -212,7 +235,7 @@ final class PeopleTest {
     alice.send("DELETE", "tokens/" + first.text("id"), "").expect(200);
 
     company.deny("alice").expect(200, second.text("id"));
-    company.deny("first?force=true").expect(200, second.text("id"));
+    company.deny("app:first").expect(200, second.text("id"));
   }
 
   @Test
@@ -257,9 +280,9 @@ final class PeopleTest {
     Company old = new Company();
     String dana = old.issueOldToken("auth/sso/people", "sso-dana", "staff");
     old.issueOldToken("auth/sso/people", "sso-former name", "staff");
-    String ci = old.issueOldToken("auth/token/ci", "token-ci", "staff");
+    String ci = old.issueOldToken("auth/token/1", "token-ci", "staff");
     old.issueOldToken("alice", "alice", "root");
-    old.deny("sso-dana").expect(404, Company.accessorOf(dana));
+    old.deny("sso-dana").expect(404);
 
     old.signIn("1", "dana");
 
@@ -267,7 +290,7 @@ final class PeopleTest {
     old.signIn("2", "sso-former name");
     old.deny("sso-former%20name")
         .expect(200, "\"uncovered\"", "of sso-former name (auth/sso/people)");
-    old.deny("ci?force=true").expect(200, Company.accessorOf(ci));
+    old.deny("app:ci").expect(200, Company.accessorOf(ci));
     old.deny("alice").expect(200, "does not record who created");
     assertReads(old.api.withToken(dana), 200);
   }

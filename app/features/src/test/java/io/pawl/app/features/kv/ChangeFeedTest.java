@@ -14,7 +14,6 @@ import io.pawl.app.features.kv.service.ChangeFeed;
 import io.pawl.app.features.kv.service.ChangeFeed.Batch;
 import io.pawl.app.features.kv.service.Edit;
 import io.pawl.app.features.kv.service.FeedEvent;
-import io.pawl.app.features.kv.service.ValueGrants;
 import io.pawl.app.features.kv.service.ValuePath;
 import io.pawl.app.features.kv.service.ValuePrefix;
 import io.pawl.app.features.kv.service.ValueReads;
@@ -32,6 +31,7 @@ import io.pawl.app.server.ScriptedFollower;
 import io.pawl.app.server.pipeline.Caller;
 import io.pawl.app.server.pipeline.MemoryBudget.Lease;
 import io.pawl.app.server.pipeline.Request;
+import io.pawl.app.server.service.access.Grant;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
 import io.pawl.app.server.state.mount.MountTable;
@@ -82,7 +82,7 @@ final class ChangeFeedTest {
   @Test
   void a_batch_contains_only_changes_that_the_current_policies_reveal() {
     put(List.of("app/a", "app/private/b"));
-    List<Rule> rules = new ArrayList<>(ValueGrants.rules(Level.READ, KvMounts.DEFAULT, "app/"));
+    List<Rule> rules = new ArrayList<>(Grant.of(Level.READ, KvMounts.DEFAULT, "app/").rules());
     rules.add(Rule.of("secret/data/app/private/*", Capability.DENY));
     follower.commitElsewhere(new PolicyChange.Put(Policy.of(PolicyName.ownedBy("bob"), rules)));
     follower.catchUp();

@@ -18,16 +18,14 @@ import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.ScriptedFollower;
 import io.pawl.app.server.service.access.TokenRef;
 import io.pawl.app.server.state.policy.Capability;
-import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.Rule;
 import io.pawl.app.server.state.token.Token;
-import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.wire.Bytes;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,8 +137,7 @@ final class ListingsTest {
   void issuing_and_revoking_a_token_does_not_read_all_the_others() {
     addTokens(1000);
 
-    TokenSpec spec = TokenSpec.of(Identity.named("bob", false), Duration.ofHours(1).toMillis());
-    Token token = follower.succeed(member.tokens.create(spec)).token();
+    Token token = follower.succeed(member.tokens.create("app0", false, Set.of(), 0)).token();
     follower.succeed(member.tokens.revoke(new TokenRef.ByAccessor(token.accessor())));
 
     assertThat(follower.store.rowsScanned).isLessThan(250);

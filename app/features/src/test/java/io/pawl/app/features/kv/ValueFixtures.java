@@ -2,7 +2,6 @@
 package io.pawl.app.features.kv;
 
 import io.pawl.app.api.Level;
-import io.pawl.app.features.kv.service.ValueGrants;
 import io.pawl.app.features.kv.service.ValuePath;
 import io.pawl.app.features.kv.service.ValuePrefix;
 import io.pawl.app.features.kv.state.KvMounts;
@@ -10,6 +9,7 @@ import io.pawl.app.features.kv.state.ValueChange;
 import io.pawl.app.features.kv.state.ValueName;
 import io.pawl.app.features.kv.state.Write;
 import io.pawl.app.server.AccessFixtures;
+import io.pawl.app.server.service.access.Grant;
 import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.machine.Command;
@@ -43,6 +43,6 @@ public final class ValueFixtures {
 
   /** Replaces a principal's own policy with one that grants access to a prefix. */
   public static Command allow(String principal, Level level, String prefix) {
-    return AccessFixtures.ownPolicy(principal, ValueGrants.rules(level, KvMounts.DEFAULT, prefix));
+    return AccessFixtures.ownPolicy(principal, Grant.of(level, KvMounts.DEFAULT, prefix).rules());
   }
 }

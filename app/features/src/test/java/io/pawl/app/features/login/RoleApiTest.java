@@ -254,7 +254,9 @@ final class RoleApiTest {
         .expect(200, "reader", "secret/data/web/*");
     operator.get("access/auth/approle/other?path=x").expect(404);
 
-    operator.send("DELETE", "access/auth/approle/Web", "").expect(400, "lower case");
+    operator
+        .send("DELETE", "access/auth/approle/Web", "")
+        .expect(404, "Did you mean the role auth/approle/web?");
     operator
         .post("sys/policy/principal:auth/approle/web", "policy", Policy.DENY_ALL.toString())
         .expect(204);

@@ -120,10 +120,10 @@ final class RestoreRulesTest {
   void a_denial_survives_but_cached_permissions_do_not() {
     Client intruder = api.withCertificate("intruder");
     Client newcomer = api.withCertificate("newcomer");
-    operator.post("access/intruder", "level", "write", "prefix", "").expect(200);
+    operator.post("access/app:intruder", "level", "write", "prefix", "").expect(200);
     Bytes backup = InMemoryRestore.backUp(api);
     operator.send("DELETE", "access/intruder", "").expect(200);
-    operator.post("access/newcomer", "level", "write", "prefix", "").expect(200);
+    operator.post("access/app:newcomer", "level", "write", "prefix", "").expect(200);
     newcomer.race("GET", "values/db", "").forEach(reply -> reply.expect(200));
 
     InMemoryRestore.run(api, backup, /* keepTokens= */ true);

@@ -5,22 +5,22 @@ import static io.pawl.app.simulation.Incident.MAX_CLOCK_SKEW;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.pawl.app.api.Level;
-import io.pawl.app.features.kv.service.ValueGrants;
 import io.pawl.app.features.kv.state.KvMounts;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.AccessService.Changed;
+import io.pawl.app.server.service.access.Grant;
 import io.pawl.app.server.service.access.TokenRef;
 import io.pawl.app.server.service.access.TokenRequest;
 import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.state.policy.Identity;
-import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.Result.Done;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -33,7 +33,6 @@ final class Operator {
 
   private static final Identity IDENTITY = Identity.named(PRINCIPAL, false);
 
-  private static final Identity ISSUER = Identity.named("issuer", true);
   private static final TokenRequest CHILD =
       new TokenRequest(
           IDENTITY.policies(), false, false, 0, 0, 0, false, 0, "", ImmutableSortedMap.of());
@@ -59,8 +58,9 @@ final class Operator {
   CompletableFuture<Done> setUp() {
     return client.callAsOperator(
         member ->
-            new ValueGrants()
-                .allow(PRINCIPAL, Level.WRITE, KvMounts.DEFAULT, PREFIX)
+            member
+                .access
+                .allow("app:" + PRINCIPAL, Grant.of(Level.WRITE, KvMounts.DEFAULT, PREFIX))
                 .map(Changed::write));
   }
 
@@ -93,7 +93,7 @@ final class Operator {
 
   private CompletableFuture<Void> issueAndRevokeToken() {
     return client
-        .callAsOperator(member -> member.tokens.create(TokenSpec.of(IDENTITY, 0)))
+        .callAsOperator(member -> member.tokens.create(PRINCIPAL, false, Set.of(), 0))
         .thenCompose(
             token ->
                 issueThenRevoke(credentialOf(token), revocationOf(token), Event.TOKEN_REVOKED));
@@ -101,7 +101,7 @@ final class Operator {
 
   private CompletableFuture<Void> issueChildAndRevokeParent() {
     return client
-        .callAsOperator(member -> member.tokens.create(TokenSpec.of(ISSUER, 0)))
+        .callAsOperator(member -> member.tokens.create("issuer", true, Set.of(), 0))
         .thenCompose(
             parent ->
                 client
@@ -127,13 +127,13 @@ final class Operator {
     String name = "guest" + issued.size();
     return client
         .callAsOperator(
-            member -> new ValueGrants().allow(name, Level.WRITE, KvMounts.DEFAULT, PREFIX))
+            member ->
+                member.access.allow("app:" + name, Grant.of(Level.WRITE, KvMounts.DEFAULT, PREFIX)))
         .thenCompose(
             allowed ->
                 issueThenRevoke(
                     new Credential(name, InMemoryMember.certificate(name)),
-                    member ->
-                        member.access.deny(name, /* evenIfUnknown= */ false).map(Changed::write),
+                    member -> member.access.deny(name).map(Changed::write),
                     Event.PRINCIPAL_DENIED));
   }
 
@@ -164,7 +164,7 @@ final class Operator {
     Duration earliestExpiry = world.now().plus(TOKEN_TTL).minus(tolerance);
     return client
         .callAsOperator(
-            member -> member.tokens.create(TokenSpec.of(IDENTITY, TOKEN_TTL.toMillis())))
+            member -> member.tokens.create(PRINCIPAL, false, Set.of(), TOKEN_TTL.toMillis()))
         .thenAccept(
             token -> {
               Credential credential = credentialOf(token);

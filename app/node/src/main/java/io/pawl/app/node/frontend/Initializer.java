@@ -9,6 +9,7 @@ import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.peers.Promise;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** What turns this node into the first member of a cluster. Its methods block. */
 public interface Initializer {
@@ -21,10 +22,10 @@ public interface Initializer {
   /**
    * Starts a cluster from the backup that was received, with or without its tokens.
    *
-   * @param amendments take effect before the cluster serves
-   * @param check must accept the restored state
+   * @param amendments derives from the backup the commands that take effect before the cluster
+   *     serves
    */
-  ClusterId restore(boolean keepTokens, List<Command> amendments, Consumer<State> check);
+  ClusterId restore(boolean keepTokens, Function<State, List<Command>> amendments);
 
   /**
    * Starts a cluster from this node's own data, unless its cluster can still elect a leader.

@@ -11,6 +11,7 @@ import io.pawl.ports.peers.Promise;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.event.Level;
 
 /**
@@ -22,10 +23,10 @@ public interface Platform {
   /**
    * How to restore the backup that was uploaded.
    *
-   * @param amendments are applied before the cluster serves, such as denials
-   * @param check must accept the restored state
+   * @param amendments derives from the backup what to apply before the cluster serves, such as
+   *     denials
    */
-  record Backup(boolean keepTokens, List<Command> amendments, Consumer<State> check) {}
+  record Backup(boolean keepTokens, Function<State, List<Command>> amendments) {}
 
   /** Creates the files of a member that will join a cluster. */
   MemberIdentity allocate(ClusterId cluster);

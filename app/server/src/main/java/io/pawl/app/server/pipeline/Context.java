@@ -131,23 +131,19 @@ public abstract class Context implements Threads {
     }
 
     /**
-     * The creators of a new credential: the caller, and those of its token, so that revoking that
-     * token hides nothing from a denial.
+     * The creators of a new credential: the caller, a person's role, and those of its token, so
+     * that revoking that token hides nothing from a denial.
      */
     public List<String> creators() {
-      Set<String> creators = new TreeSet<>(Set.of(principal().name()));
+      Set<String> creators =
+          new TreeSet<>(identity().map(Identity::principals).orElse(List.of(principal().name())));
       token().ifPresent(own -> creators.addAll(own.spec().creators()));
       return List.copyOf(creators);
     }
 
-    /** The identity that this member gives to a client certificate. */
-    public Identity identityOfCertificate(String name) {
-      return execution.environment().authenticator().identityOf(name);
-    }
-
-    /** Whether this member takes a client certificate with this name for an operator's. */
-    public boolean isOperatorCertificate(String name) {
-      return execution.environment().authenticator().operators().contains(name);
+    /** The names of the client certificates that this member takes for operators'. */
+    public Set<String> operatorCertificates() {
+      return execution.environment().authenticator().operators();
     }
 
     /**

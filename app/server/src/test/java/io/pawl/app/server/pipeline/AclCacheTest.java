@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class AclCacheTest {
@@ -147,6 +148,11 @@ final class AclCacheTest {
       return mountId == 1 && alias.equals("readers")
           ? Optional.of(new Memberships.Grant(alias, ImmutableSortedSet.of(GRANTING)))
           : Optional.empty();
+    }
+
+    @Override
+    public Stream<Memberships.GroupSummary> groups(State state) {
+      return Stream.empty();
     }
 
     @Override

@@ -24,10 +24,8 @@ import io.pawl.app.server.service.access.TokenListing;
 import io.pawl.app.server.service.access.TokenRef;
 import io.pawl.app.server.service.cluster.ClusterService;
 import io.pawl.app.server.state.policy.Capability;
-import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.Rule;
-import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.Purpose;
@@ -38,6 +36,7 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.LogError;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
@@ -246,10 +245,7 @@ final class PipelineTest {
   @Test
   void a_retried_token_creation_returns_the_token_that_was_stored() {
     follower.loseNextResponse(() -> {});
-    String secret =
-        follower
-            .succeed(member.tokens.create(TokenSpec.of(Identity.named("app", false), 0)))
-            .secret();
+    String secret = follower.succeed(member.tokens.create("app", false, Set.of(), 0)).secret();
 
     assertThat(follower.run(token(secret), put("second"))).isInstanceOf(Outcome.Success.class);
     assertThat(follower.succeed(TokenListing.page(Bytes.EMPTY)).tokens()).hasSize(2);

@@ -15,7 +15,9 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteReader;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The stored form of the AppRole login method, and its secret IDs. */
@@ -46,18 +48,19 @@ public final class AppRoleSlice extends LoginMethod implements Sweepable, Creden
   }
 
   @Override
-  public Stream<String> createdBy(State state, String principal, long now) {
+  public Stream<String> createdBy(State state, Predicate<List<String>> creators, long now) {
     return MountTable.all(state).stream()
         .filter(mount -> mount.type().equals(AppRoleBinding.METHOD))
-        .flatMap(mount -> createdBy(state, principal, now, mount));
+        .flatMap(mount -> createdBy(state, creators, now, mount));
   }
 
-  private static Stream<String> createdBy(State state, String principal, long now, Mount mount) {
+  private static Stream<String> createdBy(
+      State state, Predicate<List<String>> creators, long now, Mount mount) {
     return LoginTable.roleNames(state, mount.id())
         .flatMap(
             role ->
                 SecretIdTable.all(state, mount.id(), new RoleName(role))
-                    .filter(it -> it.isValidAt(now) && it.creators().contains(principal))
+                    .filter(it -> it.isValidAt(now) && creators.test(it.creators()))
                     .map(it -> "%s of %s%s".formatted(it, mount.path(), role)));
   }
 }

@@ -10,6 +10,7 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The groups and their aliases. */
 public final class GroupSlice
@@ -24,6 +25,15 @@ public final class GroupSlice
   @Override
   public List<Bytes> rulePrefixes() {
     return GroupTable.RULES;
+  }
+
+  @Override
+  public Stream<Memberships.GroupSummary> groups(State state) {
+    return GroupTable.all(state)
+        .map(
+            group ->
+                new Memberships.GroupSummary(
+                    group.name(), group.alias().map(Group.Alias::name), group.policies()));
   }
 
   @Override

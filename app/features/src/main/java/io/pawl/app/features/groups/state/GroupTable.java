@@ -106,6 +106,11 @@ public final class GroupTable {
         .filter(group -> indexKeys(group).contains(indexKey));
   }
 
+  /** Scans the store. */
+  static Stream<Group> all(State state) {
+    return state.all(Selector.ID.of(""), (id, row) -> Rows.parse(row, Group::read));
+  }
+
   /** Lists the values of a selector. Scans the store. */
   public static Stream<String> list(State state, Selector selector) {
     return state.names(selector.of(""));

@@ -11,10 +11,7 @@ public interface ClaimBinding extends Binding {
 
   ClaimMapping mapping();
 
-  /**
-   * Whether each subject is a principal. Workloads share that of their role instead, because they
-   * can often choose their subjects, and would get a share of each member for every one.
-   */
+  @Override
   default boolean admitsPeople() {
     return true;
   }

@@ -12,7 +12,6 @@ import io.pawl.app.api.ValueApi;
 import io.pawl.app.features.kv.service.ChangeFeed;
 import io.pawl.app.features.kv.service.Edit;
 import io.pawl.app.features.kv.service.FeedEvent;
-import io.pawl.app.features.kv.service.ValueGrants;
 import io.pawl.app.features.kv.service.ValuePath;
 import io.pawl.app.features.kv.service.ValueReads;
 import io.pawl.app.features.kv.service.ValueWrites;
@@ -25,6 +24,8 @@ import io.pawl.app.server.http.Routes;
 import io.pawl.app.server.http.v1.AccessRoutes;
 import io.pawl.app.server.pipeline.MountLookup;
 import io.pawl.app.server.pipeline.Operation;
+import io.pawl.app.server.service.access.AccessService;
+import io.pawl.app.server.service.access.Grant;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.wire.Bytes;
 import java.time.Instant;
@@ -36,7 +37,7 @@ import java.util.Optional;
  * {@code ETag} of a value is the revision that stored it, which never repeats, even if the value is
  * purged and recreated.
  */
-public record ValueRoutes(ValueReads reads, ValueWrites writes, ValueGrants grants) {
+public record ValueRoutes(ValueReads reads, ValueWrites writes, AccessService access) {
   private static final String VERSION = "Pawl-Version";
   private static final String OCTET_STREAM = "application/octet-stream";
 
@@ -86,14 +87,16 @@ public record ValueRoutes(ValueReads reads, ValueWrites writes, ValueGrants gran
         mounts,
         grant.prefix(),
         scope ->
-            grants
-                .allow(principal(call), grant.level(), scope.mount(), scope.inMount(grant.prefix()))
+            access
+                .allow(
+                    principal(call),
+                    Grant.of(grant.level(), scope.mount(), scope.inMount(grant.prefix())))
                 .map(AccessRoutes::changed));
   }
 
   private Operation<Response> removeGrant(Call call, Scope scope) {
-    return grants
-        .remove(principal(call), scope.mount(), scope.inMount(prefix(call)))
+    return access
+        .disallow(principal(call), scope.mount(), scope.inMount(prefix(call)))
         .map(AccessRoutes::changed);
   }
 

@@ -3,6 +3,7 @@ package io.pawl.app.features.login.service;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.error.LoginError;
 import io.pawl.app.features.login.state.LoginConfig;
 import io.pawl.app.features.login.state.LoginTable;
@@ -31,17 +32,12 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Exchanges a credential for a token. Each login method supplies only the verification. */
 public final class LoginService {
   private static final Logger LOG = LoggerFactory.getLogger(LoginService.class);
-
-  /** Control and format characters, which could forge a line of output or reverse its direction. */
-  private static final Pattern UNPRINTABLE =
-      Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]");
 
   private static final int MAX_USER_LENGTH = 256;
 
@@ -70,7 +66,7 @@ public final class LoginService {
 
     /** Prefixes a user's name with the mount's, as Vault does. The result is safe to print. */
     public String displayName(String user) {
-      String printable = UNPRINTABLE.matcher(user).replaceAll("?");
+      String printable = AccessApi.printable(user);
       int length = Math.min(printable.codePointCount(0, printable.length()), MAX_USER_LENGTH);
       return Person.displayPrefix(mount.path())
           + printable.substring(0, printable.offsetByCodePoints(0, length));

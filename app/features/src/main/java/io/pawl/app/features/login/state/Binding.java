@@ -18,6 +18,14 @@ public interface Binding {
   /** Writes the fields. The caller records the method. */
   ByteWriter writeTo(ByteWriter out);
 
+  /**
+   * Whether each subject is a principal. Workloads share that of their role instead, because they
+   * can often choose their subjects, and would get a share of each member for every one.
+   */
+  default boolean admitsPeople() {
+    return false;
+  }
+
   /** What selects the role at login instead of its name. It is unique within the mount. */
   default Optional<String> alias() {
     return Optional.empty();

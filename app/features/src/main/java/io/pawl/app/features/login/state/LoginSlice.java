@@ -2,6 +2,7 @@
 package io.pawl.app.features.login.state;
 
 import io.pawl.app.server.state.Rules;
+import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountData;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.token.RoleOwner;
@@ -12,6 +13,7 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The roles and configurations of every {@link LoginMethod}. */
 public final class LoginSlice implements Slice, Rules.Owner, RoleOwner, MountData.Owner {
@@ -29,8 +31,25 @@ public final class LoginSlice implements Slice, Rules.Owner, RoleOwner, MountDat
 
   @Override
   public Optional<Identity> identityOf(State state, TokenSpec.Login login) {
-    return LoginTable.role(state, login.mountId(), new RoleName(login.role()))
-        .map(role -> role.identity(login));
+    return role(state, login).map(role -> role.identity(login));
+  }
+
+  @Override
+  public Stream<TokenSpec.Login> rolesOf(State state, Mount method) {
+    return LoginTable.roleNames(state, method.id())
+        .map(name -> new TokenSpec.Login(method.path(), method.id(), name));
+  }
+
+  @Override
+  public boolean admitsPeople(State state, TokenSpec.Login login) {
+    return role(state, login).filter(role -> role.binding().admitsPeople()).isPresent();
+  }
+
+  /** The name must be spelled as in the role's principal. */
+  private static Optional<Role> role(State state, TokenSpec.Login login) {
+    return RoleName.tryParse(login.role())
+        .filter(name -> name.value().equals(login.role()))
+        .flatMap(name -> LoginTable.role(state, login.mountId(), name));
   }
 
   @Override

@@ -34,7 +34,10 @@ final class PoliciesModel {
 
   void verify(OrderedBytes rows) {
     State state = CATALOG.state(rows);
-    assertThat(PolicyTable.list(state, "", "").items())
+    assertThat(
+            PolicyTable.names(state)
+                .map(name -> PolicyTable.get(state, new PolicyName(name)).orElseThrow())
+                .toList())
         .as("policies")
         .isEqualTo(List.copyOf(policies.values()));
     assertThat(PolicyTable.get(state, PolicyName.DEFAULT))

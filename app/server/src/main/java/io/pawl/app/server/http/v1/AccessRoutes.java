@@ -13,16 +13,15 @@ import io.pawl.app.server.http.Response;
 import io.pawl.app.server.http.Routes;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.AccessService;
+import io.pawl.app.server.service.access.Explanation;
+import io.pawl.app.server.service.access.PrincipalListing;
 import io.pawl.app.server.service.access.TokenListing;
 import io.pawl.app.server.service.access.TokenRef;
 import io.pawl.app.server.service.access.TokenService;
-import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.Person;
-import io.pawl.app.server.state.policy.Policy;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.policy.Rule;
 import io.pawl.app.server.state.token.Token;
-import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.wire.Bytes;
 import java.time.Instant;
@@ -41,16 +40,20 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
 
     routes.get(
         "/v1/access",
-        call -> access.list(call.parameter("after").orElse("")).map(AccessRoutes::ruleList));
+        call ->
+            PrincipalListing.page(call.parameter("after").orElse(""))
+                .map(AccessRoutes::principalList));
     routes.get(
         "/v1/access/*?path",
         call ->
-            access
-                .explain(principal(call), call.parameter("path").orElseThrow())
+            Explanation.of(principal(call), call.parameter("path").orElseThrow())
                 .map(AccessRoutes::explanation));
+    routes.get(
+        "/v1/access/*",
+        call -> PrincipalListing.entry(principal(call)).map(entry -> Response.json(info(entry))));
     routes.post(
         "/v1/access/*?restore=true",
-        call -> access.restore(principal(call)).map(AccessRoutes::changed));
+        call -> access.readmit(principal(call)).map(AccessRoutes::changed));
     routes.delete("/v1/access/*", this::deny);
   }
 
@@ -71,15 +74,14 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
         policies.isEmpty() || !(spec.operator() || policies.contains(PolicyName.ROOT)),
         "An operator's token has only the root policy. Ask for an operator, and omit the policies.");
     return tokens
-        .create(TokenSpec.of(Identity.named(spec.name(), spec.operator()).plus(policies), ttl))
-        .afterBarrier()
-        .mapInContext(
-            (issued, context) ->
+        .create(spec.name(), spec.operator(), policies, ttl)
+        .map(
+            issued ->
                 Response.json(
                     new AccessApi.CreateTokenResponse(
                         issued.secret(),
                         issued.token().accessor(),
-                        unlessEmpty(AccessService.warningsAbout(spec.name(), policies, context)))));
+                        unlessEmpty(issued.lease().warnings()))));
   }
 
   private Operation<Response> revokeToken(Call call) {
@@ -92,9 +94,9 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
   private Operation<Response> deny(Call call) {
     // Reject unknown parameters, so that a misspelled ?prefix does not revoke everything.
     checkArgument(
-        Set.of("force").containsAll(call.parameterNames()),
-        "The only query parameters are ?prefix and ?force.");
-    return access.deny(principal(call), call.isTrue("force")).map(AccessRoutes::changed);
+        call.parameterNames().isEmpty(),
+        "A denial takes no query parameters. Instead of ?force, name a certificate as app:NAME. To remove a grant, pass ?prefix.");
+    return access.deny(principal(call)).map(AccessRoutes::changed);
   }
 
   public static String principal(Call call) {
@@ -108,6 +110,8 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
             change.write().revision(),
             change.principal().name(),
             change.principal().person(),
+            Optional.of(change.principal().kind()),
+            Optional.of(change.tokens()),
             unlessEmpty(change.uncovered()),
             unlessEmpty(change.warnings())));
   }
@@ -135,36 +139,45 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
         token.expiry().map(Instant::ofEpochMilli));
   }
 
-  private static Response ruleList(Page<Policy> page) {
+  private static Response principalList(Page<PrincipalListing.Entry> page) {
     return Response.json(
-        new AccessApi.RuleList(
-            Lists.transform(page.items(), AccessRoutes::rules),
-            page.next(policy -> policy.name().owner())));
+        new AccessApi.PrincipalList(
+            Lists.transform(page.items(), AccessRoutes::info),
+            page.next(entry -> entry.principal().name())));
   }
 
-  private static AccessApi.PrincipalRules rules(Policy policy) {
-    return new AccessApi.PrincipalRules(
-        policy.name().owner(),
-        policy.ownerDisplayName(),
-        policy.suspendsOwner(),
-        Lists.transform(policy.rules(), AccessRoutes::rule));
+  private static AccessApi.PrincipalInfo info(PrincipalListing.Entry entry) {
+    return new AccessApi.PrincipalInfo(
+        entry.principal().qualifiedName(),
+        entry.principal().kind(),
+        entry.principal().label(),
+        entry.isDenied(),
+        entry.deniedRole(),
+        Lists.transform(entry.grants(), grant -> new AccessApi.Grant(grant.level(), grant.path())),
+        Lists.transform(entry.otherRules(), AccessRoutes::rule),
+        names(entry.policies()),
+        entry.groups(),
+        entry.tokens(),
+        entry.lastLogin().map(Instant::ofEpochMilli));
   }
 
-  private static Response explanation(AccessService.Explanation found) {
+  private static Response explanation(Explanation found) {
     List<AccessApi.GroupPolicies> groups =
         Lists.transform(
             found.groups(),
             grant -> new AccessApi.GroupPolicies(grant.group(), names(grant.policies())));
     return Response.json(
         new AccessApi.Explanation(
-            found.identity().name(),
-            found.identity().person().map(Person::displayName),
-            names(found.identity().directPolicies()),
+            found.principal().name(),
+            found.principal().person(),
+            Optional.of(found.principal().kind()),
+            names(found.policies()),
             unlessEmpty(groups),
-            found.isSuspended(),
+            found.isDenied(),
             Lists.transform(
                 found.matches(),
-                match -> new AccessApi.Match(rule(match.rule()), names(match.policies())))));
+                match -> new AccessApi.Match(rule(match.rule()), names(match.policies()))),
+            unlessEmpty(found.notes())));
   }
 
   private static List<String> names(Set<PolicyName> policies) {

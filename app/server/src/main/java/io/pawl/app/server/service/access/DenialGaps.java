@@ -2,6 +2,7 @@
 package io.pawl.app.server.service.access;
 
 import io.pawl.app.api.AccessApi;
+import io.pawl.app.server.state.mount.TokenMount;
 import io.pawl.app.server.state.policy.Person;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.policy.Principal;
@@ -23,13 +24,19 @@ import java.util.stream.Stream;
 record DenialGaps(String given, NamedPrincipal denied, State state, long now) {
   private static final int MAX_LISTED = 100;
 
-  /** Describes the working credentials that the principal created, or that have its name. */
+  /**
+   * Describes the working credentials that the principal created, or that have its name or its
+   * grants.
+   */
   List<String> uncovered() {
     Stream<String> others =
         state.slices().implementing(CredentialOwner.class).stream()
-            .flatMap(slice -> slice.createdBy(state, denied.name(), now));
+            .flatMap(slice -> slice.createdBy(state, this::isAmong, now));
     Stream<String> tokens =
-        working(token -> isCreatedByIt(token) || hasItsName(token)).map(DenialGaps::describe);
+        working(
+                token ->
+                    isAmong(token.spec().creators()) || hasItsName(token) || hasItsGrants(token))
+            .map(DenialGaps::describe);
     List<String> found = Stream.concat(tokens, others).limit(MAX_LISTED + 1).toList();
     return found.size() <= MAX_LISTED
         ? found
@@ -68,25 +75,38 @@ record DenialGaps(String given, NamedPrincipal denied, State state, long now) {
         .filter(filter)
         .filter(
             token ->
-                TokenService.isUsable(token, state, now) && !token.identity().isSuspendedIn(state));
+                TokenTable.isUsable(state, token, now) && !token.identity().isSuspendedIn(state));
   }
 
-  private boolean isCreatedByIt(Token token) {
-    return token.spec().creators().contains(denied.name());
+  /** Pawl 2.0 recorded a person without their role, so they may have used any of the method's. */
+  private boolean isAmong(List<String> creators) {
+    List<String> ofMethod =
+        creators.stream().filter(creator -> creator.startsWith(denied.method())).toList();
+    boolean lacksRole =
+        !ofMethod.isEmpty()
+            && ofMethod.stream().allMatch(creator -> Person.methodOf(creator).isPresent());
+    return creators.contains(denied.name()) || (denied.kind() == AccessApi.Kind.ROLE && lacksRole);
+  }
+
+  private boolean hasItsGrants(Token token) {
+    return token.identity().policies().contains(PolicyName.ownedBy(denied.name()));
   }
 
   /**
-   * A person's namesake is somebody else, unless the subject is the same too: two login methods may
-   * have one provider. Any other token with that label may be theirs.
+   * A person is somebody else, unless the subject is the same: two login methods may have one
+   * provider. Any other token with that label may be theirs.
    */
   private boolean hasItsName(Token token) {
-    Optional<Person> person = token.identity().person();
-    if (person.isPresent() && Person.methodOf(denied.name()).isPresent()) {
-      return subjectOf(token.identity().name()).equals(subjectOf(denied.name()));
+    String principal = token.identity().name();
+    if (token.identity().person().isPresent()) {
+      return denied.kind() == AccessApi.Kind.PERSON
+          && subjectOf(principal).equals(denied.localName());
     }
-    String label = person.map(Person::displayName).orElse(token.spec().displayName());
-    return Stream.of(given, denied.person().orElse(denied.name()))
-        .anyMatch(name -> standsFor(name, label, token.identity().name()));
+    Stream<String> names =
+        denied.kind() == AccessApi.Kind.PERSON
+            ? denied.shortNames()
+            : Stream.of(given, denied.name());
+    return names.anyMatch(name -> standsFor(name, token.spec().displayName(), principal));
   }
 
   private static String subjectOf(String person) {
@@ -117,7 +137,7 @@ record DenialGaps(String given, NamedPrincipal denied, State state, long now) {
   private static boolean lacksCreator(Token token) {
     String principal = token.identity().name();
     return token.spec().creators().isEmpty()
-        && (!principal.startsWith(Principal.ASSIGNED) || principal.startsWith(TokenService.PATH));
+        && (!principal.startsWith(Principal.ASSIGNED) || principal.startsWith(TokenMount.PATH));
   }
 
   private static String describe(Token token) {

@@ -19,7 +19,6 @@ import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.Person;
 import io.pawl.app.server.state.policy.Policy;
-import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.policy.PolicyTable;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.State;
@@ -224,34 +223,53 @@ public final class MountService {
             "mount.add",
             target.permission("", Capability.UPDATE),
             context ->
-                requireNoGrants(mount, context)
-                    .thenCompose(none -> context.proposeOrFail(new MountChange.Add(mount)))));
+                requireNoStaleGrants(mount, context)
+                    .thenCompose(checked -> context.proposeOrFail(new MountChange.Add(checked)))));
+  }
+
+  /** Returns a new or changed mount, unless it would give existing grants another meaning. */
+  private static CompletableFuture<Mount> requireNoStaleGrants(Mount mount, Context context) {
+    State state = context.unguardedState();
+    if (MountTable.get(context.state(), mount.path())
+        .map(Mount::type)
+        .equals(Optional.of(mount.type()))) {
+      return completedFuture(mount);
+    }
+    return context.blocking(
+        () -> {
+          if (mount.type().isLoginMethod()) {
+            PolicyTable.owned(state, mount.path())
+                .forEach(policy -> requireNoFormerPerson(policy, mount));
+          } else if (Grant.isVersioned(mount)) {
+            PolicyTable.owned(state, "")
+                .forEach(policy -> requireNoUnversionedGrant(policy, mount));
+          }
+          return mount;
+        });
   }
 
   /**
    * Another provider's subjects must not inherit what the people of an earlier method were given.
    */
-  private static CompletableFuture<Void> requireNoGrants(Mount mount, Context context) {
-    State state = context.unguardedState();
-    if (!mount.type().isLoginMethod()
-        || MountTable.get(context.state(), mount.path()).isPresent()) {
-      return completedFuture(null);
+  private static void requireNoFormerPerson(Policy policy, Mount method) {
+    String owner = policy.name().owner();
+    checkArgument(
+        AccessService.withoutDenial(policy.rules()).isEmpty()
+            || !Person.methodOf(owner).equals(Optional.of(method.path())),
+        "%s still has grants from an earlier login method. Choose another path, or ask an operator to remove them with `pawl disallow`.",
+        owner);
+  }
+
+  /**
+   * In version 2, a grant on {@code kv/data/} would cover the whole mount, and most others nothing.
+   */
+  private static void requireNoUnversionedGrant(Policy policy, Mount mount) {
+    List<Grant> stale = Grant.unversionedAmong(policy.rules(), mount.path());
+    if (!stale.isEmpty()) {
+      throw AccessError.GRANT_CONFLICT.fault(
+          "%s has a grant on %s for KV version 1, which would cover other values in version 2. While version 1 is mounted there, remove all such grants with `pawl disallow`. Add them again afterward.",
+          policy.name().owner(), stale.get(0).path());
     }
-    return context
-        .blocking(
-            () ->
-                PolicyTable.owned(state, mount.path())
-                    .filter(policy -> !policy.suspendsOwner())
-                    .map(Policy::name)
-                    .filter(
-                        policy -> Person.methodOf(policy.owner()).equals(Optional.of(mount.path())))
-                    .findFirst())
-        .thenAccept(
-            policy ->
-                checkArgument(
-                    policy.isEmpty(),
-                    "%s still has rules from an earlier login method. Choose another path, or ask an operator to remove them.",
-                    policy.map(PolicyName::owner).orElse("")));
   }
 
   /** Changes a mount. The proposal's guard ensures that no concurrent change is lost. */
@@ -262,9 +280,9 @@ public final class MountService {
                 "mount.tune",
                 target.permission("/tune", Capability.UPDATE),
                 context ->
-                    completedFuture(
-                        new MountChange.Tune(
-                            change.apply(controlled(target.find(context), context)))))
+                    requireNoStaleGrants(
+                            change.apply(controlled(target.find(context), context)), context)
+                        .thenApply(MountChange.Tune::new))
             .map(Decided::orThrow));
   }
 

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.service.access;
 
-import static io.pawl.app.server.service.access.TokenService.isUsable;
-
 import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.TokenService.Lease;
+import io.pawl.app.server.state.mount.TokenMount;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.token.Token;
@@ -38,7 +37,7 @@ public record TokenListing(List<Lease> tokens, Optional<Bytes> next) {
   }
 
   private static <T> Operation<T> listing(Function<Context, T> scan) {
-    String path = TokenService.PATH + "accessors/";
+    String path = TokenMount.PATH + "accessors/";
     return Operation.read(
             "token.list",
             Permission.on(path, Capability.LIST),
@@ -51,7 +50,10 @@ public record TokenListing(List<Lease> tokens, Optional<Bytes> next) {
     List<Optional<String>> stored =
         TokenTable.all(state)
             .limit(MAX_LISTED_ACCESSORS + 1)
-            .map(token -> Optional.of(token.accessor()).filter(id -> isUsable(token, state, now)))
+            .map(
+                token ->
+                    Optional.of(token.accessor())
+                        .filter(id -> TokenTable.isUsable(state, token, now)))
             .toList();
     if (stored.size() > MAX_LISTED_ACCESSORS) {
       throw RequestError.DIRECTORY_TOO_LARGE.fault(
@@ -64,7 +66,7 @@ public record TokenListing(List<Lease> tokens, Optional<Bytes> next) {
     Page<Token> page = TokenTable.list(context.state(), after, Page.MAX_ITEMS);
     return new TokenListing(
         page.items().stream()
-            .filter(token -> isUsable(token, context.state(), now))
+            .filter(token -> TokenTable.isUsable(context.state(), token, now))
             .map(token -> Lease.of(token, now, context))
             .toList(),
         page.next(Token::digest));

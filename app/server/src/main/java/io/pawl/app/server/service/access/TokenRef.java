@@ -3,9 +3,11 @@ package io.pawl.app.server.service.access;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.pawl.app.api.error.AccessError;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenTable;
+import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +23,13 @@ public sealed interface TokenRef {
 
   /** The token's accessor for the audit log, unless it is the caller's own. */
   List<String> resources();
+
+  /** Returns the token that was found, or fails unless it can serve another request. */
+  static Token requireUsable(Optional<Token> found, State state, long now) {
+    return found
+        .filter(token -> TokenTable.isUsable(state, token, now))
+        .orElseThrow(() -> AccessError.TOKEN_NOT_FOUND.fault("There is no such valid token."));
+  }
 
   /** The token that the request presents. */
   record Self() implements TokenRef {
@@ -65,17 +74,9 @@ public sealed interface TokenRef {
       return "-accessor";
     }
 
-    /** An accessor is a prefix of the digest, so the token is the first one after it. */
     @Override
     public CompletableFuture<Optional<Token>> find(Context.Read context) {
-      if (!Token.isAccessor(accessor)) {
-        return completedFuture(Optional.empty());
-      }
-      return context.blocking(
-          () ->
-              TokenTable.list(context.state(), Bytes.ofHex(accessor), 1).items().stream()
-                  .filter(token -> token.accessor().equals(accessor))
-                  .findFirst());
+      return context.blocking(() -> TokenTable.withAccessor(context.state(), accessor));
     }
 
     /** Omits a malformed accessor, which may be a secret that was pasted in the wrong place. */

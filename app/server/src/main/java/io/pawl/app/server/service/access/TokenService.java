@@ -5,7 +5,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.io.BaseEncoding;
-import io.pawl.app.api.error.AccessError;
 import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
@@ -18,7 +17,6 @@ import io.pawl.app.server.state.token.RoleOwner;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.app.server.state.token.TokenSpec;
-import io.pawl.app.server.state.token.TokenTable;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
@@ -27,12 +25,13 @@ import io.pawl.ports.system.Entropy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 
 /** Issues, renews and revokes tokens. The cluster stores only their digests. */
 public record TokenService(Entropy entropy) {
-  static final String PATH = "auth/token/";
+  private static final String PATH = TokenMount.PATH;
   private static final String SECRET_PREFIX = "pawl_";
   private static final int SECRET_BYTES = 24;
   private static final Duration CERTIFICATE_LOGIN_TTL = Duration.ofHours(12);
@@ -81,17 +80,45 @@ public record TokenService(Entropy entropy) {
     }
   }
 
-  /** Issues a token to a named principal. It has no parent. */
-  public Operation<Issued> create(TokenSpec spec) {
+  /**
+   * Issues a token to an application, which may be new. It has no parent.
+   *
+   * @param policies in addition to {@code default} and its own, unless it is an operator
+   * @param ttl in milliseconds, or 0 if it never expires
+   */
+  public Operation<Issued> create(
+      String name, boolean isOperator, Set<PolicyName> policies, long ttl) {
     String secret = generateSecret();
-    Identity owner = spec.identity();
     return issuing(
             "token.create",
             Permission.OPERATOR,
-            context -> issue(secret, spec, Optional.empty(), context))
-        .withResources(
-            owner.name() + (owner.policies().contains(PolicyName.ROOT) ? " (operator)" : ""),
-            accessorOf(secret));
+            context ->
+                context
+                    .blocking(() -> application(name, context))
+                    .thenCompose(
+                        application -> {
+                          Identity identity =
+                              Identity.named(application.name(), isOperator).plus(policies);
+                          Warnings warnings =
+                              application.warnings().ifUnknown(policies, context.unguardedState());
+                          return issue(
+                                  secret, TokenSpec.of(identity, ttl), Optional.empty(), context)
+                              .thenApply(issued -> issued.with(warnings));
+                        }))
+        .afterBarrier()
+        .withResources(name + (isOperator ? " (operator)" : ""), accessorOf(secret));
+  }
+
+  private record Application(String name, Warnings warnings) {}
+
+  private static Application application(String name, Context.Read context) {
+    NameResolver resolver = new NameResolver(Principals.of(context));
+    NamedPrincipal found = resolver.resolveApplication(name);
+    return new Application(
+        found.name(),
+        new Warnings()
+            .ifPresent(resolver.noticeIfNew(found))
+            .ifDenied(found, context.unguardedState()));
   }
 
   /** Issues a token with the caller's policies or some of them. It is a child of the caller's. */
@@ -150,13 +177,17 @@ public record TokenService(Entropy entropy) {
     Identity creator = self(context);
     SortedSet<PolicyName> policies = request.policiesFor(creator.policies(), hasSudo);
     boolean isRoot = policies.contains(PolicyName.ROOT);
-    boolean isDelegated = creator.policies().contains(PolicyName.ROOT) && !isRoot;
+    boolean isDelegated =
+        context.permits(Permission.OPERATOR) && !request.policies().isEmpty() && !isRoot;
     return new TokenSpec(
         new Identity(
             isDelegated ? PATH + accessor : creator.name(),
             policies,
             request.membershipsFor(creator, hasSudo),
-            creator.person().map(it -> request.policies().isEmpty() ? it : it.restricted())),
+            creator
+                .person()
+                .filter(it -> !isDelegated)
+                .map(it -> request.policies().isEmpty() ? it : it.restricted())),
         request.lifetime(
             isRoot,
             context.token().flatMap(Token::expiry).isPresent(),
@@ -306,16 +337,7 @@ public record TokenService(Entropy entropy) {
 
   static CompletableFuture<Token> findValid(TokenRef ref, Context.Read context) {
     return ref.find(context)
-        .thenApply(
-            found ->
-                found
-                    .filter(token -> isUsable(token, context.unguardedState(), context.now()))
-                    .orElseThrow(
-                        () -> AccessError.TOKEN_NOT_FOUND.fault("There is no such valid token.")));
-  }
-
-  static boolean isUsable(Token token, State state, long now) {
-    return !token.isUsedUp() && TokenTable.isValid(state, token, now);
+        .thenApply(found -> TokenRef.requireUsable(found, context.unguardedState(), context.now()));
   }
 
   /** Revokes a token and its descendants. The result is empty if there is no such token. */

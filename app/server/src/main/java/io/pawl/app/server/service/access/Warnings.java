@@ -9,6 +9,7 @@ import io.pawl.domain.machine.State;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Collects the ways in which a successful request has less effect than its sender expects. */
@@ -18,10 +19,25 @@ public final class Warnings {
   /** A result, and the warnings of the request that produced it. */
   public record Warned<T>(T value, List<String> warnings) {}
 
+  Warnings ifPresent(Optional<String> message) {
+    message.ifPresent(messages::add);
+    return this;
+  }
+
+  /** Warns if a principal's new token permits nothing. */
+  Warnings ifDenied(NamedPrincipal owner, State state) {
+    if (PolicyTable.isSuspended(state, owner.name())) {
+      messages.add(
+          "The %s is denied, so the token permits nothing until `pawl readmit %s`."
+              .formatted(owner, owner.qualifiedName()));
+    }
+    return this;
+  }
+
   /** Warns of each policy that does not exist, and therefore neither grants nor denies anything. */
   public Warnings ifUnknown(Set<PolicyName> policies, State state) {
     policies.stream()
-        .filter(name -> !name.equals(PolicyName.ROOT) && PolicyTable.get(state, name).isEmpty())
+        .filter(name -> !PolicyTable.exists(state, name))
         .sorted()
         .map(
             name ->

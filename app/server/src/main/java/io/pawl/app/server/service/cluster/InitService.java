@@ -5,10 +5,8 @@ import io.pawl.app.node.frontend.Initializer;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.AccessService;
-import io.pawl.app.server.service.access.NamedPrincipal;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.machine.Command;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.peers.Promise;
@@ -37,17 +35,15 @@ public record InitService(Initializer node) {
 
   /** Starts a cluster from the uploaded backup, in which these principals are suspended. */
   public Operation<ClusterId> restore(boolean keepTokens, List<String> denied) {
-    List<Command> denials = denied.stream().map(AccessService::suspension).toList();
     return operation(
             "cluster.restore",
-            context -> {
-              denied.forEach(principal -> AccessService.requireOther(principal, context));
-              return node.restore(
-                  keepTokens,
-                  denials,
-                  state ->
-                      denied.forEach(name -> NamedPrincipal.requireNoDisplayName(name, state)));
-            })
+            context ->
+                node.restore(
+                    keepTokens,
+                    backup ->
+                        denied.stream()
+                            .map(name -> AccessService.denialIn(backup, name, context))
+                            .toList()))
         .withResources(
             Stream.concat(Stream.of(keepTokens ? "with tokens" : "without tokens"), denied.stream())
                 .toList());

@@ -136,6 +136,10 @@ public final class Acl {
             .anyMatch(match -> match.rule().capabilities().stream().anyMatch(match::grants));
   }
 
+  public Stream<PathPattern> patterns() {
+    return all().map(match -> match.rule().pattern());
+  }
+
   private Stream<Match> all() {
     return Stream.concat(exact.values().stream(), wildcards.stream());
   }

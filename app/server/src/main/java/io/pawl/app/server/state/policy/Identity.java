@@ -26,10 +26,7 @@ public record Identity(
 
   public Identity {
     policies = ImmutableSortedSet.copyOf(policies);
-    checkArgument(
-        Principal.isValidName(name),
-        "A principal's name must have 1 to %s bytes.",
-        Principal.MAX_NAME_BYTES);
+    Principal.requireValid(name);
     checkArgument(
         policies.size() <= MAX_POLICIES, "A token can have at most %s policies.", MAX_POLICIES);
   }
@@ -44,13 +41,8 @@ public record Identity(
 
   /** The identity of a certificate, or of a token that an operator issues to a name. */
   public static Identity named(String name, boolean isOperator) {
-    checkArgument(
-        Principal.isAvailable(name),
-        "A principal's name must have 1 to %s bytes, and must not start with %s.",
-        Principal.MAX_NAME_BYTES,
-        Principal.ASSIGNED);
     return new Identity(
-        name,
+        Principal.requireAvailable(name),
         isOperator
             ? ImmutableSortedSet.of(PolicyName.ROOT)
             : ImmutableSortedSet.of(PolicyName.DEFAULT, PolicyName.ownedBy(name)));
@@ -95,12 +87,16 @@ public record Identity(
         groups(state).stream().flatMap(group -> group.policies().stream()).toList());
   }
 
+  public Set<PolicyName> allPolicies(State state) {
+    return ImmutableSortedSet.copyOf(Sets.union(directPolicies(), groupPolicies(state)));
+  }
+
   /** Combines its own policies with those of its groups. One that does not exist grants nothing. */
   public Acl acl(State state) {
     if (isSuspendedIn(state)) {
       return Acl.SUSPENDED;
     }
-    Set<PolicyName> all = Sets.union(directPolicies(), groupPolicies(state));
+    Set<PolicyName> all = allPolicies(state);
     return all.contains(PolicyName.ROOT)
         ? Acl.ROOT
         : new Acl(all.stream().flatMap(policy -> PolicyTable.get(state, policy).stream()).toList());

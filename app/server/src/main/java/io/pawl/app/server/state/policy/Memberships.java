@@ -28,11 +28,17 @@ public record Memberships(long mountId, SortedSet<String> aliases) {
 
   /** A slice that stores groups. */
   public interface Directory {
+    /** All groups. Scans the store. */
+    Stream<GroupSummary> groups(State state);
+
     Optional<Grant> grantOf(State state, long mountId, String alias);
 
     /** Whether an alias of this login method selects a group of operators. It reads a rule. */
     boolean admitsOperators(State state, long mountId);
   }
+
+  /** A group, and what its identity provider calls it. */
+  public record GroupSummary(String name, Optional<String> alias, SortedSet<PolicyName> policies) {}
 
   /** The policies that a group gives to its members. */
   public record Grant(String group, SortedSet<PolicyName> policies) {
@@ -68,6 +74,12 @@ public record Memberships(long mountId, SortedSet<String> aliases) {
   public static boolean admitsOperators(State state, long mountId) {
     return state.slices().implementing(Directory.class).stream()
         .anyMatch(slice -> slice.admitsOperators(state, mountId));
+  }
+
+  /** The groups of every slice. Scans the store. */
+  public static Stream<GroupSummary> groupsIn(State state) {
+    return state.slices().implementing(Directory.class).stream()
+        .flatMap(slice -> slice.groups(state));
   }
 
   public boolean grantRootIn(State state) {

@@ -6,6 +6,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.base.Utf8;
 import io.pawl.domain.wire.Bytes;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -48,6 +49,25 @@ public record PathPattern(String text) {
       }
     }
     return segmentWildcards() > 0 && matches(directory.substring(0, directory.length() - 1));
+  }
+
+  /**
+   * The most general path with this prefix that the pattern matches, if any. Where the prefix
+   * leaves a wildcard open, the path has a character that no name can contain.
+   */
+  public Optional<String> exampleStartingWith(String prefix) {
+    StringBuilder path = new StringBuilder();
+    for (int i = 0; i < text.length(); i++) {
+      String rest = prefix.substring(Math.min(path.length(), prefix.length()));
+      if (isSegmentWildcard(i) && rest.contains("/")) {
+        path.append(rest, 0, rest.indexOf('/'));
+      } else if (isSegmentWildcard(i) || i == literalLength()) {
+        path.append(rest).append('\0');
+      } else {
+        path.append(text.charAt(i));
+      }
+    }
+    return Optional.of(path.toString()).filter(example -> example.startsWith(prefix));
   }
 
   public boolean isExact() {

@@ -4,7 +4,6 @@ package io.pawl.app.server.state.policy;
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.common.base.Ascii;
 import com.google.common.hash.Hashing;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
@@ -64,29 +63,14 @@ public record Person(String displayName, String role, boolean hasOwnRules, boole
   }
 
   /**
-   * The principal that a name means if it is not a display name, as {@code principal:NAME} never
-   * is.
+   * Replaces an unusual subject in a person's principal with its digest. Other names stay as they
+   * are.
    */
-  public static String literal(String name) {
-    String principal =
-        name.startsWith(PolicyName.OWN) ? name.substring(PolicyName.OWN.length()) : name;
-    Matcher parts = PRINCIPAL.matcher(principal);
+  public static String canonical(String name) {
+    Matcher parts = PRINCIPAL.matcher(name);
     return parts.matches() && parts.group(2).equals(SUBJECT)
         ? principal(parts.group(1), parts.group(3))
-        : principal;
-  }
-
-  /** Whether a name is a principal, or its display name with or without the method's prefix. */
-  public static boolean answersTo(String name, String principal, Optional<String> displayName) {
-    if (displayName.isEmpty() || !mayBeDisplayName(name)) {
-      return principal.equals(literal(name));
-    }
-    return Ascii.equalsIgnoreCase(displayName.get(), name)
-        || Ascii.equalsIgnoreCase(displayName.get(), displayPrefix(principal) + name);
-  }
-
-  public static boolean mayBeDisplayName(String name) {
-    return !name.startsWith(PolicyName.OWN) && !name.startsWith(Principal.ASSIGNED);
+        : name;
   }
 
   /** For a token with selected policies, which has no others. */

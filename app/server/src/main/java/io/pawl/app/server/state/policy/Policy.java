@@ -37,7 +37,7 @@ public record Policy(PolicyName name, String source, List<Rule> rules) {
     rules = List.copyOf(rules);
     checkArgument(!name.equals(PolicyName.ROOT), "The root policy cannot be changed.");
     checkArgument(
-        Utf8.encodedLength(source) <= MAX_SOURCE_BYTES && rules.size() <= MAX_RULES,
+        isWithinLimits(source, rules),
         "A policy must not exceed %s bytes or %s rules. Split it, or use shorter prefixes.",
         MAX_SOURCE_BYTES,
         MAX_RULES);
@@ -45,14 +45,28 @@ public record Policy(PolicyName name, String source, List<Rule> rules) {
 
   /** A policy whose source is generated from its rules. */
   public static Policy of(PolicyName name, List<Rule> rules) {
-    return new Policy(name, rules.stream().map(rule -> rule + "\n").collect(joining()), rules);
+    return new Policy(name, sourceOf(Optional.empty(), rules), rules);
   }
 
-  /** A principal's own policy. A comment keeps a person's display name beyond their tokens. */
+  /**
+   * A principal's own policy. A comment names a person, who has no record before cluster version 4.
+   */
   public static Policy ownedBy(String principal, Optional<String> displayName, List<Rule> rules) {
-    Policy plain = of(PolicyName.ownedBy(principal), rules);
-    String comment = displayName.map(it -> DISPLAY_NAME + it + "\n").orElse("");
-    return new Policy(plain.name, comment + plain.source, rules);
+    return new Policy(PolicyName.ownedBy(principal), sourceOf(displayName, rules), rules);
+  }
+
+  /** Whether {@link #ownedBy} would stay within the limits. */
+  public static boolean fits(Optional<String> displayName, List<Rule> rules) {
+    return isWithinLimits(sourceOf(displayName, rules), rules);
+  }
+
+  private static boolean isWithinLimits(String source, List<Rule> rules) {
+    return Utf8.encodedLength(source) <= MAX_SOURCE_BYTES && rules.size() <= MAX_RULES;
+  }
+
+  private static String sourceOf(Optional<String> displayName, List<Rule> rules) {
+    return displayName.map(it -> DISPLAY_NAME + it + "\n").orElse("")
+        + rules.stream().map(rule -> rule + "\n").collect(joining());
   }
 
   /** The display name that {@link #ownedBy} has kept. */

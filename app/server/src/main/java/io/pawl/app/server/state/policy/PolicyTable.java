@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.state.policy;
 
-import com.google.common.collect.Comparators;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
-import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteWriter;
@@ -42,6 +40,10 @@ public final class PolicyTable {
         .or(() -> Optional.of(Policy.DEFAULT).filter(builtIn -> builtIn.name().equals(name)));
   }
 
+  public static boolean exists(State state, PolicyName name) {
+    return name.equals(PolicyName.ROOT) || get(state, name).isPresent();
+  }
+
   /** Whether {@code pawl deny} has suspended a principal. */
   public static boolean isSuspended(State state, String principal) {
     return get(state, PolicyName.ownedBy(principal)).filter(Policy::suspendsOwner).isPresent();
@@ -57,15 +59,6 @@ public final class PolicyTable {
   public static Stream<Policy> owned(State state, String prefix) {
     String names = PolicyName.ownedBy(prefix).value();
     return state.all(key(names), (name, row) -> Rows.parse(row, PolicyCodec::read));
-  }
-
-  /** Lists the stored policies whose names start with a prefix and follow {@code after}. */
-  public static Page<Policy> list(State state, String prefix, String after) {
-    return state.page(
-        key(prefix),
-        Comparators.max(key(prefix), Rows.successor(key(after))),
-        Page.MAX_ITEMS,
-        (name, row) -> Rows.parse(row, PolicyCodec::read));
   }
 
   /** Lists the names of the stored policies. Scans the store. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.state.policy;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.common.base.Utf8;
 
 /**
@@ -42,6 +44,20 @@ public record Principal(String name, Kind kind) {
   /** Whether a certificate or an operator may choose this name. */
   public static boolean isAvailable(String name) {
     return isValidName(name) && !name.startsWith(ASSIGNED);
+  }
+
+  public static void requireValid(String name) {
+    checkArgument(isValidName(name), "A principal's name must have 1 to %s bytes.", MAX_NAME_BYTES);
+  }
+
+  /** Returns the name, provided that it is {@linkplain #isAvailable available}. */
+  public static String requireAvailable(String name) {
+    checkArgument(
+        isAvailable(name),
+        "A principal's name must have 1 to %s bytes, and must not start with %s.",
+        MAX_NAME_BYTES,
+        ASSIGNED);
+    return name;
   }
 
   /** Whether policies apply to this principal. */

@@ -140,7 +140,10 @@ final class PolicyApiTest {
     assertProbe(api.withToken(certificate.post("auth/cert/login")), 403);
     assertProbe(
         api.withToken(
-            operator.post("tokens", "name", name, "operator", false).expect(200).text("token")),
+            operator
+                .post("tokens", "name", "app:" + name, "operator", false)
+                .expect(200)
+                .text("token")),
         403);
   }
 

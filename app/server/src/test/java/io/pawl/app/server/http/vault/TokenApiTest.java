@@ -322,8 +322,7 @@ final class TokenApiTest {
 
     operator
         .send("DELETE", "access/dana", "")
-        .expect(
-            404, "(ID %1$s, principal auth/token/%1$s), run `pawl token revoke ID`".formatted(id));
+        .expect(404, "token-Dana (auth/token/%s)?".formatted(id));
     assertValid(api.withToken(issued));
 
     operator.send("DELETE", "access/auth/token/" + id, "").expect(200);
@@ -331,16 +330,18 @@ final class TokenApiTest {
   }
 
   @Test
-  void an_unknown_name_is_denied_only_by_force() {
+  void an_unknown_name_is_denied_only_if_it_is_qualified() {
     api.putPolicy("principal:billing", Rule.of("secret/*", Capability.READ));
     Client unknown = api.withCertificate("biling");
 
-    operator.send("DELETE", "access/biling", "").expect(404, "Did you mean billing?");
-    operator.send("DELETE", "access/biling?force=false", "").expect(404);
-    operator.send("DELETE", "access/biling?force=true&prefx=a", "").expect(400);
+    operator
+        .send("DELETE", "access/biling", "")
+        .expect(404, "Did you mean the application app:billing?");
+
+    operator.send("DELETE", "access/app:biling?prefx=a", "").expect(400);
     assertValid(unknown);
 
-    operator.send("DELETE", "access/biling?force=true", "").expect(200);
+    operator.send("DELETE", "access/app:biling", "").expect(200);
     unknown.get(LOOKUP_SELF).expect(403, "pawl deny");
   }
 

@@ -8,7 +8,6 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.log.Result.Refused;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class PolicyTableTest {
@@ -25,19 +24,6 @@ class PolicyTableTest {
     assertThat(state.execute(new PolicyChange.Put(suspension))).isInstanceOf(Done.class);
     assertThat(put("app", "abc")).isInstanceOf(Done.class);
     assertThat(put("other", "")).isInstanceOf(Refused.class);
-  }
-
-  @Test
-  void policies_are_listed_by_prefix_and_after_a_name() {
-    Stream.of("a", "b", "b1", "b2", "c").forEach(name -> put(name, ""));
-
-    assertThat(PolicyTable.names(state.view())).containsExactly("a", "b", "b1", "b2", "c");
-    assertThat(PolicyTable.list(state.view(), "b", "").items())
-        .map(Policy::name)
-        .hasToString("[b, b1, b2]");
-    assertThat(PolicyTable.list(state.view(), "b", "b1").items())
-        .map(Policy::name)
-        .hasToString("[b2]");
   }
 
   private Result put(String name, String source) {

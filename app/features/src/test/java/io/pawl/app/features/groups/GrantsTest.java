@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.groups;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.api.Level;
+import io.pawl.app.features.kv.state.KvMounts;
+import io.pawl.app.server.http.InMemoryApi;
+import io.pawl.app.server.http.InMemoryApi.Client;
+import io.pawl.app.server.http.InMemoryApi.Reply;
+import io.pawl.app.server.service.access.Grant;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Policy;
+import io.pawl.app.server.state.policy.Rule;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Adding a grant never takes access away, and removing one never adds any. */
+final class GrantsTest {
+  private final Company company = new Company();
+  private final InMemoryApi api = company.api;
+  private final Client operator = company.operator;
+  private final Client web = api.withCertificate("web");
+
+  @Test
+  void a_read_grant_cannot_be_nested_in_a_write_grant_in_either_order() {
+    company.allow("app:web", "write", "app/").expect(200, "new application");
+    company
+        .allow("web", "read", "app/prod/")
+        .expect(409, "would take access away", "secret/data/app/*");
+    company.allow("web", "read", "app/").expect(200, "may still write");
+
+    company.allow("web", "read", "team/prod/").expect(200);
+    company
+        .allow("web", "write", "team/")
+        .expect(409, "`pawl allow app:web write secret/team/prod/`");
+    web.post("secret/destroy/team/prod/db", "versions", List.of(1)).expect(403);
+
+    company.allow("app:web", "write", "team/prod/").expect(200);
+    company.allow("web", "write", "team/").expect(200);
+    company.allow("web", "read", "+/").expect(400, "wildcard");
+  }
+
+  @Test
+  void a_nested_grant_from_an_earlier_release_is_only_removed_after_the_wider_one() {
+    api.putPolicy(
+        "principal:web",
+        Stream.of(
+                Grant.of(Level.WRITE, KvMounts.DEFAULT, "app/"),
+                Grant.of(Level.READ, KvMounts.DEFAULT, "app/prod/"))
+            .flatMap(grant -> grant.rules().stream())
+            .toArray(Rule[]::new));
+
+    company.disallow("web", "app/prod/").expect(409, "more access");
+    web.send("PUT", "values/app/prod/db", "x").expect(403);
+
+    company.disallow("web", "app/").expect(200, "still has access", "secret/data/app/prod/*");
+    company.disallow("web", "app/prod/").expect(200);
+    company.disallow("web", "app/prod/").expect(404, "no grant");
+  }
+
+  @Test
+  void a_grant_accounts_for_the_groups_of_a_person_who_is_signed_out() {
+    api.putPolicy(
+        "staff",
+        Rule.of("secret/data/+/logs/*", Capability.UPDATE),
+        Rule.of("secret/data/app/root", Capability.DENY),
+        Rule.of("secret/data/hr/*", Capability.DENY));
+    company.signIn("1", "dana").post("auth/token/revoke-self").expect(204);
+
+    company.allow("auth/sso/sub:1", "read", "app/").expect(409, "secret/data/+/logs/* in staff");
+    company.allow("auth/sso/sub:1", "write", "hr/").expect(409, "denies it");
+    company
+        .allow("auth/sso/sub:1", "write", "app/")
+        .expect(200, "does not apply", "secret/data/app/root");
+  }
+
+  @Test
+  void a_denial_keeps_the_grants_but_not_one_that_is_removed_concurrently() {
+    company.allow("app:web", "write", "a/").expect(200);
+    company.allow("web", "write", "b/").expect(200);
+    api.beforeNextProposal(() -> company.disallow("web", "b/").expect(200));
+
+    company.deny("web").expect(200);
+    web.send("PUT", "values/a/x", "x").expect(403);
+    company.allow("web", "read", "c/").expect(409, "`pawl readmit app:web`");
+    company.readmit("web").expect(200);
+
+    web.send("PUT", "values/a/x", "x").expect(204);
+    web.send("PUT", "values/b/x", "x").expect(403);
+    company.readmit("web").expect(404, "not denied");
+  }
+
+  @Test
+  void neither_editing_nor_filling_its_own_policy_prevents_a_denial() {
+    AtomicInteger edits = new AtomicInteger();
+    api.against(
+            () -> company.allow("app:web", "read", edits.incrementAndGet() + "/"),
+            () -> company.deny("app:web"))
+        .expect(200);
+    web.get("auth/token/lookup-self").expect(403);
+
+    api.putPolicy(
+        "principal:full",
+        IntStream.range(0, Policy.MAX_RULES)
+            .mapToObj(i -> Rule.of("a" + i, Capability.READ))
+            .toArray(Rule[]::new));
+    company.deny("full").expect(200, "its rules were removed");
+  }
+
+  @Test
+  void a_retry_gets_the_result_of_the_attempt_that_took_effect() {
+    company.allow("app:web", "read", "a/").expect(200);
+    Client retrying =
+        operator.withHeader(
+            "Idempotency-Key", operator.get("revision").text("revision") + "-" + "a".repeat(32));
+
+    Reply first = retrying.send("DELETE", "access/web?prefix=a/", "").expect(200);
+
+    assertThat(retrying.send("DELETE", "access/web?prefix=a/", "")).isEqualTo(first);
+  }
+
+  @Test
+  void a_grant_for_kv_version_1_never_applies_to_version_2() {
+    operator.post("sys/mounts/kv", "type", "kv").expect(204);
+    company.allow("app:web?mount=kv", "read", "data/").expect(200);
+
+    upgrade().expect(400, "web has a grant on kv/data/");
+    operator.send("DELETE", "sys/mounts/kv", "").expect(204);
+    operator.post("sys/mounts/kv", "type", "kv-v2").expect(400, "web has a grant on kv/data/");
+
+    operator.post("sys/mounts/kv", "type", "kv").expect(204);
+    company.disallow("web", "data/&mount=kv").expect(200);
+    assertThat(upgrade().status()).isIn(200, 204);
+    web.get("kv/data/db").expect(403);
+  }
+
+  private Reply upgrade() {
+    return operator.post("sys/mounts/kv/tune", "options", Map.of("version", 2));
+  }
+
+  @Test
+  void a_grant_that_an_earlier_release_left_on_an_upgraded_mount_can_be_removed() {
+    api.putPolicy("principal:web", Rule.of("secret/data/*", Capability.READ, Capability.LIST));
+    operator.get("access/web").expect(200, "\"other_rules\":[{\"path\":\"secret/data/*\"");
+
+    company.disallow("web", "data/").expect(200);
+
+    Company.assertReads(web, 403);
+  }
+}

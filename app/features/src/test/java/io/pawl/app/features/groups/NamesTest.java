@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.features.groups;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.server.http.InMemoryApi.Client;
+import io.pawl.app.server.http.InMemoryApi.Reply;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** A name means one thing that exists, or the request is refused. */
+final class NamesTest {
+  private final Company company = new Company();
+  private final Client operator = company.operator;
+
+  private Reply createToken(String name) {
+    return operator.post("tokens", "name", name, "operator", false);
+  }
+
+  @Test
+  void an_unknown_name_is_refused_everywhere_with_its_near_matches() {
+    company.signIn("1", "frank");
+
+    for (String name : List.of("frnak", "sso-Frank", "fra")) {
+      Stream.of(
+              company.allow(name, "read", ""),
+              company.disallow(name, ""),
+              company.deny(name),
+              company.readmit(name),
+              operator.get("access/" + name),
+              operator.get("access/" + name + "?path=a"))
+          .forEach(
+              reply -> reply.expect(404, "Did you mean the person sso-frank (auth/sso/sub:1)?"));
+    }
+    company.deny("frnak?force=true").expect(400, "app:NAME");
+    company.deny("principal:frank").expect(400, "app:NAME");
+  }
+
+  @Test
+  void a_qualified_name_does_not_force_a_mistake_through() {
+    company.signIn("1", "frank");
+    operator.post("sys/auth/approle", "type", "approle").expect(204);
+    operator.post("auth/approle/role/web").expect(204);
+
+    company.deny("app:sso-frank").expect(409, "auth/sso/sub:1");
+    company.deny("auth/sso/sub:frank").expect(409, "auth/sso/sub:1");
+    company.deny("app:approle/web").expect(409, "role auth/approle/web");
+    company.deny("auth/soo/sub:1").expect(404, "auth/sso/sub:1");
+    company.deny("auth/approle/sub:1").expect(404, "signs people in");
+
+    company.deny("auth/sso/sub:2").expect(200, "new person");
+    company.login("2", "eric").expect(403);
+  }
+
+  @Test
+  void a_command_for_a_role_or_a_group_works_or_says_which_does() {
+    Client dana = company.signIn("1", "dana");
+    String group =
+        operator.post("identity/group", "name", "team", "type", "external").text("data.id");
+    company.alias(operator, "developers", group).expect(200);
+
+    for (String role : List.of("sso/people", "auth/sso/people")) {
+      company.allow(role, "read", "").expect(400, "`pawl role put sso/people");
+    }
+    for (String name : List.of("team", "developers", "group:team")) {
+      company.allow(name, "read", "").expect(400, "`pawl group put team");
+      company.deny(name).expect(400, "`pawl group delete team`");
+    }
+    operator.get("access/staff?path=secret/data/db").expect(200, "\"kind\":\"group\"", "update");
+
+    company.deny("sso/people").expect(200, "\"kind\":\"role\"", "\"tokens\":1");
+    Company.assertReads(dana, 403);
+    company.readmit("dana").expect(404, "`pawl readmit auth/sso/people`");
+  }
+
+  @Test
+  void a_new_application_is_reported_and_must_not_resemble_anything() {
+    company.signIn("1", "frank");
+    createToken("billing1").expect(200, "billing1 is a new application");
+    assertThat(createToken("billing1").expect(200).body()).doesNotContain("new application");
+    createToken("billing2").expect(200);
+
+    for (String name : List.of("biling1", "frank", "staff", "sso-newcomer")) {
+      createToken(name).expect(409, "name it app:" + name);
+      createToken("app:" + name).expect(200, "new application");
+    }
+    for (String name : List.of("Billing1", "app:Billing1", "sso_frank", "sso/people")) {
+      createToken(name).expect(409, "would be mistaken");
+    }
+  }
+
+  @Test
+  void a_display_name_never_receives_a_grant() {
+    company.enable("sso-corp");
+    Client guest = company.signIn("1", "corp-dana");
+
+    company.allow("sso-corp-dana", "write", "").expect(409, "display name", "auth/sso/sub:1");
+
+    guest.send("PUT", "values/a", "x").expect(403);
+  }
+
+  @Test
+  void no_name_in_a_response_can_control_a_terminal() {
+    Client alice =
+        company.api.withToken(
+            operator.post("tokens", "name", "alice", "operator", true).text("token"));
+    alice.post("tokens", "name", "evil\u001b[2J", "operator", false).expect(200);
+
+    company.deny("alice").expect(200, "evil?[2J");
+    company.deny("evil").expect(404, "evil?[2J");
+  }
+}
