@@ -52,6 +52,7 @@ public final class ConsoleFiles {
           "access/groups.js",
           "access/methods.js",
           "access/policies.js",
+          "access/principals.js",
           "access/roles.js",
           "access/tokens.js",
           "cluster/chart.js",

@@ -7,6 +7,7 @@ import { OPERATOR } from "../session/permissions.js";
 import { explainTab } from "./explain.js";
 import { groupsTab } from "./groups.js";
 import { policiesTab } from "./policies.js";
+import { principalsTab } from "./principals.js";
 import { rolesTab } from "./roles.js";
 import { CREATE_TOKENS, LIST_TOKENS, tokensTab } from "./tokens.js";
 
@@ -25,6 +26,7 @@ export const ACCESS_TABS = [
   },
   { id: "roles", title: "Roles", render: rolesTab, anyOf: [{ "sys/auth": ["read"] }] },
   { id: "tokens", title: "Tokens", render: tokensTab, anyOf: [LIST_TOKENS, CREATE_TOKENS] },
+  { id: "principals", title: "Principals", render: principalsTab, anyOf: [OPERATOR] },
   { id: "explain", title: "Explain", render: explainTab, anyOf: [OPERATOR] },
 ];
 
@@ -43,5 +45,5 @@ export function accessView({ session, parameters }) {
       current.render(session, parameters),
     ];
   }
-  return [pageHeader("Access", "Policies, groups, login roles and tokens"), load(render)];
+  return [pageHeader("Access", "Policies, groups, roles, tokens and principals"), load(render)];
 }

@@ -37,7 +37,7 @@ export function explainTab(session, { principal = "", path = "", policyPath }) {
       field(
         "Principal",
         input({ name: "principal", value: principal, required: true }),
-        "A person, a certificate's name, a token's accessor, or a role such as `auth/approle/billing`.",
+        "A person, an application, a group, a token's accessor, or a role such as `approle/billing`.",
       ),
       field(
         "Path",
@@ -65,7 +65,7 @@ export function explainTab(session, { principal = "", path = "", policyPath }) {
 }
 
 function result(explanation) {
-  const { denied, groups = [], matches } = explanation;
+  const { denied, groups = [], matches, notes = [] } = explanation;
   const policies = [...explanation.policies, ...groups.flatMap((group) => group.policies)];
   const decisive = denied || policies.includes("root") ? null : matches[0];
   const columns = {
@@ -74,9 +74,11 @@ function result(explanation) {
     "From policies": (match) => match.policies.join(", "),
     Effect: (match) => (match === decisive ? badge("decides", "accent") : badge("overridden")),
   };
+  const subject = `The ${explanation.kind} ${explanation.principal}`;
   const note = "In order of precedence. Only the first one counts";
   return [
     verdict({ ...explanation, policies, principal: explanation.person ?? explanation.principal }),
+    notes.length > 0 && notice("accent", subject, notes.join(" ")),
     matches.length > 0 && card("Matching rules", note, table(columns, matches)),
     groups.length > 0 && groupsCard(groups),
   ];
