@@ -23,7 +23,6 @@ public enum Kind {
   /** The request may have taken effect, or may still do so. */
   UNRESOLVED(Retry.SHORTLY),
   OVERLOADED(Retry.WITH_BACKOFF),
-  RATE_LIMITED(Retry.ONCE_RESOLVED),
   NO_SPACE(Retry.ONCE_RESOLVED),
   /** The state machine did not consider the command at all. */
   NOT_ADMITTED(Retry.ONCE_RESOLVED),

@@ -44,7 +44,7 @@ public record Problem(String title, int status, String detail, String sentinel, 
       case REQUEST_TOO_LARGE -> 413;
       case RESULT_TOO_LARGE -> 422;
       case PRECONDITION_REQUIRED -> 428;
-      case OVERLOADED, RATE_LIMITED -> 429;
+      case OVERLOADED -> 429;
       case BUG -> 500;
       case STALE, NO_QUORUM, UNRESOLVED, DEPENDENCY_FAILED, NOT_SERVING, STORE_FAILED -> 503;
       case NO_SPACE -> 507;

@@ -271,11 +271,7 @@ final class RouteAccessTest {
     for (int i = 0; i < senders.size(); i++) {
       Sender sender = senders.get(i);
       connection(sender)
-          .send(
-              expected.method(),
-              expected.target().replace("SENDER", sender.name()),
-              presented.get(i),
-              expected.body().replace("SENDER", sender.name()));
+          .send(expected.method(), expected.target(), presented.get(i), expected.body());
     }
     ListMultimap<String, String> outcomes = ArrayListMultimap.create();
     for (Sender sender : senders) {

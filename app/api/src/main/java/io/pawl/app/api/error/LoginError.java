@@ -14,10 +14,6 @@ public enum LoginError implements Sentinel {
       Kind.FORBIDDEN,
       "Kubernetes or the role did not accept the service account token.",
       "Check the token's account, audience and expiry. Without a reviewer token, the account needs the cluster role system:auth-delegator."),
-  LOGIN_RATE_LIMITED(
-      Kind.RATE_LIMITED,
-      "Too many logins have failed.",
-      "Fix the client's credential, and wait a second before retrying."),
   ROLE_UNKNOWN(
       Kind.NOT_FOUND,
       "The login method has no such role or configuration.",

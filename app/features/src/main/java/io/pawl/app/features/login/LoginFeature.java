@@ -13,7 +13,7 @@ import io.pawl.domain.machine.Slice;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** What the login methods share: roles, one rate limit, and the connections to providers. */
+/** What the login methods share: roles, and the connections to providers. */
 public final class LoginFeature implements Feature {
   private static final int THREADS = 2;
 
@@ -24,9 +24,7 @@ public final class LoginFeature implements Feature {
 
   @Override
   public void install(Host host) {
-    host.provide(
-        LoginService.class,
-        new LoginService(host.require(TokenService.class), host.scheduler()::nanos));
+    host.provide(LoginService.class, new LoginService(host.require(TokenService.class)));
     host.provide(ConfigService.class, new ConfigService(host.require(ValueReads.class)));
     // Use a separate pool, because anonymous clients can keep these threads busy.
     ExecutorService threads =

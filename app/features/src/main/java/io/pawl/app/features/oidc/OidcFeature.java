@@ -9,7 +9,6 @@ import io.pawl.app.features.oidc.http.OidcRoutes;
 import io.pawl.app.features.oidc.io.NimbusOidcProvider;
 import io.pawl.app.features.oidc.service.OidcLogin;
 import io.pawl.app.features.oidc.service.OidcProvider;
-import io.pawl.app.features.oidc.service.RedemptionLimiter;
 import io.pawl.app.features.oidc.state.OidcSlice;
 import io.pawl.app.server.spi.Feature;
 import io.pawl.app.server.spi.Host;
@@ -35,7 +34,6 @@ public final class OidcFeature implements Feature {
             host.require(JwtLogin.class),
             host.require(ConfigService.class),
             provider,
-            new RedemptionLimiter(),
             host.entropy());
     new OidcRoutes(login).addTo(host.vaultRoutes());
   }

@@ -16,7 +16,6 @@ import io.pawl.domain.wire.Bytes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,14 +109,16 @@ final class AppRoleApiTest {
   }
 
   @Test
-  void a_client_that_keeps_failing_is_limited_without_locking_out_its_neighbors() {
+  void failed_logins_do_not_lock_out_their_role_or_their_address() {
     String valid = secretId();
-    List<Integer> statuses = Stream.generate(() -> logIn("stale").status()).limit(60).toList();
 
-    assertThat(statuses).startsWith(400).contains(429).containsOnly(400, 429);
-    logIn(valid).expect(200);
-    api.advance(Duration.ofSeconds(1));
-    logIn("stale").expect(400);
+    for (int i = 0; i < 200; i++) {
+      api.anonymous("10.0.0.9")
+          .race("POST", LOGIN, credentials("web-id", "guess-" + i))
+          .forEach(reply -> reply.expect(400));
+    }
+
+    api.anonymous("10.0.0.9").send("POST", LOGIN, credentials("web-id", valid)).expect(200);
   }
 
   /** Each login goes to another member than the change before it. */

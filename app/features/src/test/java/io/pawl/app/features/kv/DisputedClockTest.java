@@ -7,26 +7,22 @@ import static io.pawl.app.server.InMemoryMember.OPERATOR;
 import static io.pawl.app.server.InMemoryMember.resultOf;
 import static io.pawl.app.server.ScriptedFollower.assertFails;
 import static io.pawl.ports.peers.ClusterError.CLOCK_UNTRUSTED;
-import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.api.error.KvError;
-import io.pawl.app.api.error.LoginError;
 import io.pawl.app.features.kv.service.Edit;
 import io.pawl.app.features.kv.service.ValueReads;
 import io.pawl.app.features.kv.service.ValueWrites;
 import io.pawl.app.features.kv.state.KvMounts;
 import io.pawl.app.features.kv.state.ValueChange.Condition;
-import io.pawl.app.features.login.service.LoginService;
 import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.replica.clock.ClockComparison;
 import io.pawl.app.server.AccessFixtures;
 import io.pawl.app.server.InMemoryMember;
 import io.pawl.app.server.ScriptedFollower;
 import io.pawl.app.server.pipeline.Caller;
-import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.TokenRef;
 import io.pawl.app.server.state.mount.ValueSettings;
@@ -95,20 +91,6 @@ final class DisputedClockTest {
 
     Caller node = certificate("n3", /* isMember= */ true);
     assertFails(follower.run(node, follower.member.keys.list()), CLOCK_UNTRUSTED);
-  }
-
-  @Test
-  void a_login_that_the_clock_prevents_does_not_count_as_a_failure() {
-    LoginService logins = new LoginService(follower.member.tokens, follower.time::nanos);
-    LoginService.Attempt attempt = new LoginService.Attempt(KvMounts.DEFAULT, "role", "secret");
-    Operation.Body<Context.Login, LoginService.Verified> verifier =
-        context -> failedFuture(LoginError.LOGIN_FAILED.fault("Expired by %s.", context.now()));
-    dispute(8);
-
-    for (int i = 0; i < 20; i++) {
-      assertFails(
-          follower.run(OPERATOR, logins.login(attempt, verifier).afterBarrier()), CLOCK_UNTRUSTED);
-    }
   }
 
   @ParameterizedTest

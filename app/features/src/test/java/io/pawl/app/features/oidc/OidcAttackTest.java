@@ -90,18 +90,16 @@ class OidcAttackTest extends ProviderFixture {
   }
 
   @Test
-  void callbacks_that_cannot_reach_the_provider_do_not_block_logins_from_their_address() {
+  void invalid_codes_do_not_block_a_login_from_their_address() {
     enable("oidc", corporate, CLI);
-    String used = callback("oidc", corporate, CLI);
-    proxy.get(used).expect(200);
+    String valid = callback("oidc", corporate, CLI);
 
-    for (int i = 0; i < 150; i++) {
-      proxy.get("auth/oidc/oidc/callback?code=a&state=" + i).expect(400, "another client");
-    }
-    for (int i = 0; i < 20; i++) {
-      proxy.get(used).expect(400, "already been used");
+    for (int i = 0; i < 12; i++) {
+      proxy
+          .race("GET", valid.replaceFirst("code=[^&]*", "code=" + i), "")
+          .forEach(reply -> reply.expect(400, "refused the code"));
     }
 
-    proxy.get(callback("oidc", corporate, CLI)).expect(200);
+    proxy.get(valid).expect(200);
   }
 }

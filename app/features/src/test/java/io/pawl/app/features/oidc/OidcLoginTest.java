@@ -29,7 +29,6 @@ import io.pawl.domain.wire.Bytes;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -305,24 +304,10 @@ class OidcLoginTest extends ProviderFixture {
   }
 
   @Test
-  void codes_that_a_provider_throttles_count_as_failed_logins() {
-    String callback = callbackFor(authUrl());
+  void a_provider_that_limits_requests_is_reported() {
     provider.on("/token", reply(429, ""));
 
-    assertThat(Stream.generate(() -> anonymous.get(callback).status()).limit(60)).contains(429);
-  }
-
-  @Test
-  void one_address_cannot_take_all_connections_to_the_provider() {
-    String callback = callbackFor(authUrl());
-    List<String> responses = new ArrayList<>();
-    // Each callback arrives while all earlier ones are waiting for the provider.
-    for (int i = 0; i < 30; i++) {
-      providers.duringNextCall(() -> responses.add(anonymous.get(callback).body()));
-    }
-
-    anonymous.get(callback).expect(200);
-    assertThat(responses).first().asString().contains("waiting for the provider");
+    login().expect(400, "limiting requests");
   }
 
   @Test

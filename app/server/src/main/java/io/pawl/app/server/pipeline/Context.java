@@ -20,6 +20,7 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
+import io.pawl.ports.log.LogError;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -228,14 +229,17 @@ public abstract class Context implements Threads {
       super(execution);
     }
 
-    /** Where the request comes from, whatever credentials it has. */
-    public Account origin() {
-      return Account.anonymous(execution.request().caller().address());
-    }
-
-    /** Whether the state is known to be current. If not, a refusal is retried after a barrier. */
-    public boolean isCurrent() {
-      return execution.attempts().isConfirmed();
+    /** Runs a task in the caller's turn, unless the request's deadline has passed by then. */
+    public <T> CompletableFuture<T> inTurn(FairQueue queue, Supplier<CompletableFuture<T>> task) {
+      return execution.inTurn(
+          queue,
+          1,
+          () -> {
+            if (execution.isOverdue()) {
+              throw LogError.OVERLOADED.fault("The login waited too long for its turn.");
+            }
+            return task.get();
+          });
     }
 
     /** Records in the audit log whom a provider has vouched for, even if the login then fails. */

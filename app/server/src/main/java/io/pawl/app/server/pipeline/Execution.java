@@ -102,7 +102,7 @@ final class Execution {
    * Runs a task in its account's turn. The turn lasts until a worker has picked up the result, so
    * that results cannot pile up waiting for one.
    */
-  private <T> CompletableFuture<T> inTurn(
+  <T> CompletableFuture<T> inTurn(
       FairQueue queue, long weight, Supplier<CompletableFuture<T>> task) {
     return queue.submit(
         request.lease().account(),

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.login.service;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
+import com.google.common.collect.MapMaker;
 import io.pawl.app.api.error.LoginError;
 import io.pawl.app.features.login.state.LoginConfig;
 import io.pawl.app.features.login.state.LoginTable;
@@ -10,6 +9,7 @@ import io.pawl.app.features.login.state.Role;
 import io.pawl.app.features.login.state.RoleName;
 import io.pawl.app.features.login.state.TokenSettings;
 import io.pawl.app.server.pipeline.Context;
+import io.pawl.app.server.pipeline.FairQueue;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.TokenService;
 import io.pawl.app.server.service.access.TokenService.Issued;
@@ -29,8 +29,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentMap;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,8 +45,15 @@ public final class LoginService {
 
   private static final int MAX_USER_LENGTH = 256;
 
+  /** How many credentials of one address a method verifies at a time. */
+  static final int MAX_VERIFICATIONS = 16;
+
   private final TokenService tokens;
-  private final LoginLimiter limiter;
+
+  /**
+   * By mount id, so that a slow provider delays no other method. Only its logins retain a queue.
+   */
+  private final ConcurrentMap<Long, FairQueue> queues = new MapMaker().weakValues().makeMap();
 
   /**
    * A login as the client sent it.
@@ -98,30 +105,19 @@ public final class LoginService {
       List<String> groups,
       Function<Token, Command> issuance) {}
 
-  public LoginService(TokenService tokens, LongSupplier nanos) {
+  public LoginService(TokenService tokens) {
     this.tokens = tokens;
-    this.limiter = new LoginLimiter(nanos);
   }
 
   /**
    * Logs in. The token is only stored if its role and configuration have not changed since the
    * verifier started. Otherwise, the verifier runs again.
    *
-   * @param verifier throws or fails with a {@link Fault} unless the credential is valid. It does
-   *     not run while the client is rate-limited
+   * @param verifier throws or fails with a {@link Fault} unless the credential is valid. Failures
+   *     are not limited, so the credential must be impossible to guess (ADR 0061)
    */
   public Operation<Issued> login(
       Attempt attempt, Operation.Body<Context.Login, Verified> verifier) {
-    return screenedLogin(attempt, context -> completedFuture(verifier));
-  }
-
-  /**
-   * Like {@link #login}, with a first step that returns the verifier. Its refusals are not counted
-   * as failed logins, so it must neither call a provider nor check anything that can be guessed.
-   */
-  public Operation<Issued> screenedLogin(
-      Attempt attempt,
-      Operation.Body<Context.Login, Operation.Body<Context.Login, Verified>> screening) {
     String secret = tokens.generateSecret();
     Bytes digest = Token.digestOf(secret);
     return Operation.login(
@@ -134,9 +130,8 @@ public final class LoginService {
                       ? context
                           .loggedIn(earlier.get().identity())
                           .thenApply(audited -> earlier.get())
-                      : screening
-                          .run(context)
-                          .thenCompose(verifier -> verify(attempt, verifier, context))
+                      : context
+                          .inTurn(queueOf(attempt.mount()), () -> verifier.run(context))
                           .thenCompose(
                               verified -> issue(digest, attempt.mount(), verified, context));
               return token.thenApply(
@@ -155,25 +150,8 @@ public final class LoginService {
     return new Warnings().ifCapped(requested.ttl(), requested.period(), token.spec().lifetime());
   }
 
-  private CompletableFuture<Verified> verify(
-      Attempt attempt, Operation.Body<Context.Login, Verified> verifier, Context.Login context) {
-    context.time().requireTrusted(); // In the verifier, this would count as a failed login.
-    List<LoginLimiter.Bucket> buckets = LoginLimiter.bucketsOf(context.origin(), attempt);
-    limiter.admit(buckets);
-    return completedFuture(context)
-        .thenCompose(verifier::run)
-        .whenComplete(
-            (verified, failure) -> {
-              if (failure != null && context.isCurrent() && !isOutage(failure)) {
-                limiter.recordFailure(buckets);
-              }
-            });
-  }
-
-  /** Whether the provider is down. Such failures are not counted, so retries lock nobody out. */
-  private static boolean isOutage(Throwable failure) {
-    return failure.getCause() instanceof Fault fault
-        && fault.sentinel() == LoginError.PROVIDER_UNAVAILABLE;
+  private FairQueue queueOf(Mount method) {
+    return queues.computeIfAbsent(method.id(), id -> new FairQueue(MAX_VERIFICATIONS));
   }
 
   private static CompletableFuture<Token> issue(

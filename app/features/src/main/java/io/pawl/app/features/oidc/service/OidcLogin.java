@@ -34,11 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The OIDC login method: the authorization code flow with PKCE. */
 public record OidcLogin(
-    JwtLogin jwt,
-    ConfigService configs,
-    OidcProvider provider,
-    RedemptionLimiter limiter,
-    Entropy entropy) {
+    JwtLogin jwt, ConfigService configs, OidcProvider provider, Entropy entropy) {
   /** How long a user may take at the provider. */
   private static final Duration FLOW_TTL = Duration.ofMinutes(10);
 
@@ -105,9 +101,7 @@ public record OidcLogin(
   public Operation<TokenService.Issued> finish(Mount mount, Callback callback) {
     Attempt attempt = new Attempt(mount, "", callback.state());
     // Pass a barrier first: a stale configuration could send the code to an untrusted provider.
-    return jwt.logins()
-        .screenedLogin(attempt, new Verifier(attempt, callback)::screen)
-        .afterBarrier();
+    return jwt.logins().login(attempt, new Verifier(attempt, callback)::verify).afterBarrier();
   }
 
   private CompletableFuture<RelyingParty> relyingParty(Attempt attempt, Context context) {
@@ -143,25 +137,23 @@ public record OidcLogin(
       this.callback = callback;
     }
 
-    /** Refuses an unusable state first, so that it cannot block the logins from its address. */
-    CompletableFuture<Operation.Body<Context.Login, Verified>> screen(Context.Login context) {
+    CompletableFuture<Verified> verify(Context.Login context) {
       return relyingParty(attempt, context)
-          .thenApply(client -> verifierOf(client, pendingFlow(client, context)));
+          .thenCompose(
+              client -> {
+                Flow flow = pendingFlow(client, context);
+                return RedirectOwners.require(
+                        attempt.mount(), client.config(), flow.redirectUri(), context)
+                    .thenCompose(checked -> redeem(client, flow, context));
+              });
     }
 
-    private Operation.Body<Context.Login, Verified> verifierOf(RelyingParty client, Flow flow) {
-      return context ->
-          RedirectOwners.require(attempt.mount(), client.config(), flow.redirectUri(), context)
-              .thenCompose(isOwner -> verify(client, flow, context));
-    }
-
-    private CompletableFuture<Verified> verify(
+    private CompletableFuture<Verified> redeem(
         RelyingParty client, Flow flow, Context.Login context) {
       Role role = attempt.roleNamed(flow.role().value(), context);
       OidcBinding binding = requireAllowed(flow.redirectUri(), role);
       if (redemption == null) {
-        redemption =
-            limiter.run(context.origin(), () -> provider.redeem(client, flow, callback.code()));
+        redemption = provider.redeem(client, flow, callback.code());
       }
       return context
           .resume(redemption)

@@ -4,12 +4,13 @@ package io.pawl.app.features.login.service;
 import static io.pawl.app.features.TestFeatures.APPROLE;
 import static io.pawl.app.features.TestFeatures.KV;
 import static io.pawl.app.features.TestFeatures.LOGIN;
+import static io.pawl.app.features.login.service.LoginService.MAX_VERIFICATIONS;
 import static io.pawl.app.server.InMemoryMember.resultOf;
-import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.api.error.LoginError;
 import io.pawl.app.features.approle.service.AppRoleService;
 import io.pawl.app.features.approle.service.AppRoleService.SecretIdRequest;
@@ -22,6 +23,7 @@ import io.pawl.app.server.ScriptedFollower;
 import io.pawl.app.server.pipeline.Caller;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.pipeline.Outcome;
+import io.pawl.app.server.pipeline.Request;
 import io.pawl.app.server.service.access.TokenService.Issued;
 import io.pawl.app.server.state.Annotations;
 import io.pawl.app.server.state.mount.Mount;
@@ -30,14 +32,18 @@ import io.pawl.app.server.state.mount.MountTable;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenTable;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.State;
+import io.pawl.ports.log.LogError;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Exact interleavings of a login with the rest of the cluster. */
 final class LoginServiceTest {
@@ -50,6 +56,8 @@ final class LoginServiceTest {
       new AppRoleService(
           follower.member.server.require(LoginService.class),
           follower.member.environment.entropy());
+  private final CompletableFuture<LoginService.Verified> provider = new CompletableFuture<>();
+  private final AtomicInteger providerCalls = new AtomicInteger();
   private final Mount mount;
   private final String secretId;
 
@@ -92,22 +100,54 @@ final class LoginServiceTest {
         .contains(issued.token());
   }
 
-  @Test
-  void a_limited_login_is_not_verified() {
-    AtomicInteger verified = new AtomicInteger();
+  /** Starts one login more than can be verified, all waiting for the provider. Returns the last. */
+  @CanIgnoreReturnValue
+  private CompletableFuture<Outcome<Issued>> flood(Caller caller, Mount method) {
     Operation<Issued> login =
         appRoles
             .logins()
             .login(
-                new LoginService.Attempt(mount, "web", "forged"),
+                new LoginService.Attempt(method, "web", "forged"),
                 context -> {
-                  verified.incrementAndGet();
-                  return failedFuture(new Fault(LoginError.LOGIN_FAILED, "It is forged."));
+                  providerCalls.incrementAndGet();
+                  return provider;
                 })
             .afterBarrier();
+    List<CompletableFuture<Outcome<Issued>>> outcomes =
+        Stream.generate(
+                () ->
+                    new Request(
+                        caller,
+                        "TEST /",
+                        Optional.empty(),
+                        0,
+                        Runnable::run,
+                        follower.member.lease(caller)))
+            .limit(MAX_VERIFICATIONS + 1)
+            .map(request -> follower.member.serve(request, () -> login))
+            .toList();
+    follower.await(follower.time.after(Duration.ofSeconds(1)));
+    return outcomes.get(MAX_VERIFICATIONS);
+  }
 
-    assertThat(Stream.generate(() -> follower.run(ANONYMOUS, login)).limit(20).toList())
-        .allMatch(Outcome.Failure.class::isInstance);
-    assertThat(verified).hasValue(10);
+  @Test
+  void a_flood_delays_neither_other_addresses_nor_other_methods() {
+    flood(new Caller("10.0.0.8", Optional.empty(), Optional.empty()), mount);
+    flood(ANONYMOUS, new Mount("auth/other/", 999, mount.type(), mount.settings()));
+
+    assertThat(logIn().secret()).isNotEmpty();
+    assertThat(providerCalls).hasValue(2 * MAX_VERIFICATIONS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_login_waits_for_its_turn_until_its_deadline(boolean isLate) {
+    CompletableFuture<Outcome<Issued>> last = flood(ANONYMOUS, mount);
+
+    follower.await(follower.time.after(Duration.ofSeconds(isLate ? 10 : 1)));
+    provider.completeExceptionally(LoginError.LOGIN_FAILED.fault("It is forged."));
+
+    ScriptedFollower.assertFails(
+        follower.await(last), isLate ? LogError.OVERLOADED : LoginError.LOGIN_FAILED);
   }
 }
