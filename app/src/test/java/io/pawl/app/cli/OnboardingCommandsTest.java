@@ -305,6 +305,17 @@ final class OnboardingCommandsTest {
   }
 
   @Test
+  void operators_keep_their_alias_until_it_is_replaced() {
+    operator("auth add jwt --path kept");
+    operator("group put rival --alias taken --method kept");
+    operator("group put operators --policy root --alias on-call --method kept");
+
+    assertThat(user("group put operators --policy root --alias taken --method kept").err())
+        .contains("Another group");
+    assertThat(operator("group list")).contains("on-call");
+  }
+
+  @Test
   void a_developer_lists_only_the_mounts_that_a_policy_grants() {
     operator("mount add kv-v2 --path granted");
     operator("mount add kv-v2 --path withheld");

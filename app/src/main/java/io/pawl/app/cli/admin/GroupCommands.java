@@ -137,7 +137,9 @@ public final class GroupCommands extends Noun {
     /**
      * Stores the group and its alias, in an order that is safe to interrupt. It looks up the login
      * method first, so that a wrong one changes nothing. It then deletes any different alias before
-     * storing the group, so that the old alias's members never receive the new policies.
+     * storing the group, so that the old alias's members never receive the new policies. Operators
+     * have nothing to gain, and keep their alias until it is replaced: at cluster version 3, only
+     * that alias protects their login method.
      */
     private void storeWithAlias(VaultApiClient api, String name) {
       String path = MountPaths.loginMethod(method) + "/";
@@ -145,10 +147,12 @@ public final class GroupCommands extends Noun {
       if (accessor.isEmpty()) {
         throw AccessError.LOGIN_METHOD_UNKNOWN.fault("auth/%s does not exist.", path);
       }
-      Data old = api.read(group.path()).orElse(Data.EMPTY).object("alias");
+      Data current = api.read(group.path()).orElse(Data.EMPTY);
+      Data old = current.object("alias");
       boolean isUnchanged =
           old.string("name").equals(name) && old.string("mount_accessor").equals(accessor);
-      if (policies != null && !old.string("id").isEmpty() && !isUnchanged) {
+      boolean mayGain = policies != null && !current.strings("policies").contains("root");
+      if (mayGain && !old.string("id").isEmpty() && !isUnchanged) {
         api.delete("identity/group-alias/id/" + old.string("id"));
       }
       store(api);

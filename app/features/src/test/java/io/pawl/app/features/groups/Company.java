@@ -22,6 +22,7 @@ import io.pawl.app.server.state.policy.Rule;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.app.server.state.token.TokenSpec;
+import io.pawl.domain.log.ClusterVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,9 +40,14 @@ final class Company {
   private int oldTokens;
 
   Company() {
+    this(ClusterVersion.SUPPORTED);
+  }
+
+  Company(ClusterVersion version) {
     api =
         new InMemoryApi(
-            List.of(new SynchronousProviders().asFeature(), KV, GROUPS, LOGIN, JWT, APPROLE));
+            List.of(new SynchronousProviders().asFeature(), KV, GROUPS, LOGIN, JWT, APPROLE),
+            version);
     operator = api.operator;
     enable("sso");
     api.putPolicy(

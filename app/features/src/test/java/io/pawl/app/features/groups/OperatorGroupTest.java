@@ -10,6 +10,9 @@ import io.pawl.app.server.http.InMemoryApi.Reply;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Principal;
 import io.pawl.app.server.state.policy.Rule;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.wire.Bytes;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Function;
@@ -132,7 +135,27 @@ final class OperatorGroupTest {
     company.alias(mallory, "admins", id).expect(200);
 
     Stream.of(alice, admin()).forEach(client -> assertOperates(client, 403));
-    mallory.post(ROLE, "groups_claim", "name").expect(204);
+    mallory.post(ROLE, "groups_claim", "name").expect(403);
+  }
+
+  @Test
+  void a_method_that_is_reserved_at_the_upgrade_stays_so_until_it_is_disabled() {
+    Company old = new Company(ClusterVersion.V3);
+    old.api.putPolicy("principal:mallory", Rule.of(ROLE, Capability.UPDATE));
+    String rootAlias = old.group("admins", "root");
+    old.api.commit(
+        List.of(new Command.Upgrade(ClusterVersion.V4, List.of("n1-1", "n2-1", "n3-1"))));
+
+    old.operator.send("DELETE", rootAlias, "").expect(204);
+
+    old.api.withCertificate("mallory").post(ROLE).expect(403, "not an operator");
+    assertSweptWithMethod(old, "!group-operators|");
+  }
+
+  private static void assertSweptWithMethod(Company owner, String table) {
+    owner.operator.send("DELETE", "sys/auth/sso", "").expect(204);
+    owner.api.runJobs();
+    assertThat(owner.api.states().get(0).all(Bytes.utf8(table), (key, row) -> key)).isEmpty();
   }
 
   static Stream<Named<Function<OperatorGroupTest, Reply>>> takeovers() {

@@ -7,6 +7,7 @@ import io.pawl.app.server.state.policy.Memberships;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +40,10 @@ public final class GroupSlice
 
   @Override
   public List<MountData> mountData() {
-    return List.of(new MountData(GroupTable.CLAIMS, GroupTable::purgeAlias));
+    // Before cluster version 4, the last alias takes the reservation with it, so no sweep names
+    // one.
+    return List.of(
+        new MountData(GroupTable.CLAIMS, GroupTable::purgeAlias),
+        new MountData(GroupTable.OPERATORS, Transaction::remove));
   }
 }

@@ -2,6 +2,7 @@
 package io.pawl.app.features.groups.state;
 
 import io.pawl.app.server.state.Rules;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Rows;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  * "!group-claim|" mount_id u64 | alias_name  the id of the group
  * "!group-root|" id                          the id again, if the group has the root policy
  * "!group-bytes"                             u64, the size of all these rows
- * "!group-operators|" mount_id u64           u64, the number of such groups with an alias there
+ * "!group-operators|" mount_id u64           u64, present if the method is reserved for operators
  * </pre>
  */
 public final class GroupTable {
@@ -31,7 +32,7 @@ public final class GroupTable {
   static final Bytes CLAIMS = Bytes.utf8("!group-claim|");
 
   private static final Bytes ROOTS = Bytes.utf8("!group-root|");
-  private static final Bytes OPERATORS = Bytes.utf8("!group-operators|");
+  static final Bytes OPERATORS = Bytes.utf8("!group-operators|");
   private static final Bytes SIZE = Bytes.utf8("!group-bytes");
 
   /** What a request can identify a group by. */
@@ -92,9 +93,18 @@ public final class GroupTable {
     return state.counter(OPERATORS.concat(Rows.u64(mountId))) > 0;
   }
 
-  private static void countOperators(Transaction tx, Group group, int delta) {
-    if (group.grantsRoot()) {
-      group.alias().ifPresent(alias -> tx.add(OPERATORS.concat(Rows.u64(alias.mountId())), delta));
+  /**
+   * Reserves the login method of a group of operators. From cluster version 4, it stays reserved
+   * until it is disabled. Before that, the row counts the aliases of such groups.
+   */
+  private static void reserveMethod(Transaction tx, Group group, int aliasDelta) {
+    if (group.grantsRoot() && group.alias().isPresent()) {
+      Bytes key = OPERATORS.concat(Rows.u64(group.alias().get().mountId()));
+      if (ClusterVersion.V4.isAfter(tx.clusterVersion())) {
+        tx.add(key, aliasDelta);
+      } else {
+        tx.put(key, Rows.u64(1));
+      }
     }
   }
 
@@ -123,14 +133,14 @@ public final class GroupTable {
   static void add(Transaction tx, Group group) {
     tx.putCounted(Selector.ID.of(group.id()), group.writeTo(new ByteWriter()).toBytes(), SIZE);
     indexKeys(group).forEach(key -> tx.putCounted(key, Bytes.utf8(group.id()), SIZE));
-    countOperators(tx, group, 1);
+    reserveMethod(tx, group, 1);
   }
 
   static void remove(Transaction tx, String id) {
     Optional<Group> group = get(tx, Selector.ID, id);
     if (group.isPresent()) {
       indexKeys(group.get()).forEach(key -> tx.removeCounted(key, SIZE));
-      countOperators(tx, group.get(), -1);
+      reserveMethod(tx, group.get(), -1);
     }
     tx.removeCounted(Selector.ID.of(id), SIZE);
   }

@@ -30,7 +30,7 @@ public record Memberships(long mountId, SortedSet<String> aliases) {
   public interface Directory {
     Optional<Grant> grantOf(State state, long mountId, String alias);
 
-    /** Whether an alias of this login method selects a group of operators. It reads a rule. */
+    /** Whether an alias of this login method has selected a group of operators. It reads a rule. */
     boolean admitsOperators(State state, long mountId);
   }
 
