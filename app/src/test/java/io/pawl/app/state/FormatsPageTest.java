@@ -91,7 +91,12 @@ class FormatsPageTest {
     SignOnFixtures.commands(
             state.view().revision() + 1, UnencryptedEnvelope.of(KeyFixtures.STORAGE, Bytes.EMPTY))
         .forEach(command -> state.execute(command).orThrow());
-    Stream.of("!results-from", "!transit-restored", "!group-root|", "!group-operators|")
+    Stream.of(
+            "!results-from",
+            "!transit-restored",
+            "!group-root|",
+            "!group-operators|",
+            "!login-delegated|")
         .forEach(key -> state.putCounter(key, 1));
     // Triggers a cleanup, which writes its cursor.
     state.skipTo(1_000_999);

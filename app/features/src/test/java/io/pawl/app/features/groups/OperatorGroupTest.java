@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A group with the root policy makes its people operators, and nobody else can take it over. */
 final class OperatorGroupTest {
@@ -142,6 +143,7 @@ final class OperatorGroupTest {
   void a_method_that_is_reserved_at_the_upgrade_stays_so_until_it_is_disabled() {
     Company old = new Company(ClusterVersion.V3);
     old.api.putPolicy("principal:mallory", Rule.of(ROLE, Capability.UPDATE));
+    old.api.withCertificate("mallory").post(ROLE).expect(204);
     String rootAlias = old.group("admins", "root");
     old.api.commit(
         List.of(new Command.Upgrade(ClusterVersion.V4, List.of("n1-1", "n2-1", "n3-1"))));
@@ -150,6 +152,29 @@ final class OperatorGroupTest {
 
     old.api.withCertificate("mallory").post(ROLE).expect(403, "not an operator");
     assertSweptWithMethod(old, "!group-operators|");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_method_that_someone_else_has_written_cannot_admit_operators(boolean writesRole) {
+    String id =
+        operator
+            .post("identity/group/name/root", "type", "external", "policies", "root")
+            .text("data.id");
+    api.beforeNextProposal(
+        writesRole
+            ? () -> mallory.post(ROLE, "groups_claim", "name").expect(204)
+            : () ->
+                mallory
+                    .post("auth/sso/config", "jwt_validation_pubkeys", Company.ISSUER.pem())
+                    .expect(204));
+
+    company.alias(operator, "operators", id).expect(400, "another login method");
+    operator.post(alias, "canonical_id", id).expect(400, "another login method");
+
+    assertSweptWithMethod(company, "!login-delegated|");
+    company.enable("sso");
+    company.alias(operator, "operators", id).expect(200);
   }
 
   private static void assertSweptWithMethod(Company owner, String table) {

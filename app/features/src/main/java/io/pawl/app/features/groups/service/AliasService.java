@@ -15,6 +15,7 @@ import io.pawl.app.server.state.mount.MountTable;
 import io.pawl.app.server.state.mount.MountType;
 import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Permission;
+import io.pawl.app.server.state.token.RoleOwner;
 import io.pawl.domain.log.Result.Done;
 import java.util.List;
 import java.util.Optional;
@@ -74,6 +75,11 @@ public record AliasService(GroupService groups) {
     // This lookup guards the proposal, so that a disabled method cannot gain an alias.
     checkArgument(alias.mount(context.state()).isPresent(), "The login method has been disabled.");
     Group owner = requireControlOf(to, context).with(alias);
+    checkArgument(
+        !owner.grantsRoot() || !RoleOwner.hasDelegate(context.state(), alias.mountId()),
+        "Someone who is not an operator has written a role or the configuration of %s, and could use"
+            + " that to become one. As an operator, set up another login method for this group.",
+        alias.mountPath());
     List<Group> changed =
         from.map(it -> List.of(requireControlOf(it, context).withoutAlias(), owner))
             .orElse(List.of(owner));

@@ -51,7 +51,10 @@ public record ConfigService(ValueReads values) {
               return context
                   .resume(check.get())
                   .thenCompose(usable -> encrypt(config.secretName(mount.id()), secret, context))
-                  .thenApply(envelope -> new LoginChange.Configure(mount.id(), config, envelope))
+                  .thenApply(
+                      envelope ->
+                          new LoginChange.Configure(
+                              mount.id(), config, envelope, RoleService.isByDelegate(context)))
                   .thenCompose(context::proposeOrFail);
             })
         .withResources(mount.path());

@@ -70,7 +70,8 @@ public final class RoleService {
               if (role.tokens().policies().stream().anyMatch(PolicyName::isOwnedByPrincipal)) {
                 context.require(Permission.OPERATOR);
               }
-              return completedFuture(new LoginChange.PutRole(mount.id(), role));
+              return completedFuture(
+                  new LoginChange.PutRole(mount.id(), role, isByDelegate(context)));
             })
         .mapInContext(
             (decided, context) -> {
@@ -85,6 +86,11 @@ public final class RoleService {
                 new Warned<>(
                     role, role.map(it -> warnings(it.tokens(), mount, context)).orElse(List.of())))
         .withResources(path);
+  }
+
+  /** Whether a write marks its method as {@linkplain LoginTable#isDelegated delegated}. */
+  static boolean isByDelegate(Context.Read context) {
+    return !context.permits(Permission.OPERATOR) && LoginTable.recordsWrites(context.state());
   }
 
   private static List<String> warnings(TokenSettings tokens, Mount mount, Context context) {

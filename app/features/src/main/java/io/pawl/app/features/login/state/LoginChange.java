@@ -33,8 +33,16 @@ public sealed interface LoginChange extends Command {
   /** The limit for an encoded binding or configuration. Every login decodes them. */
   int MAX_BYTES = 64 << 10;
 
-  /** Creates or replaces a role. Existing tokens keep their policies and lifetimes. */
-  record PutRole(long mountId, Role role) implements LoginChange {
+  /**
+   * Creates or replaces a role. Existing tokens keep their policies and lifetimes.
+   *
+   * @param byDelegate whether to mark the method as {@linkplain LoginTable#isDelegated delegated}
+   */
+  record PutRole(long mountId, Role role, boolean byDelegate) implements LoginChange {
+    public PutRole(long mountId, Role role) {
+      this(mountId, role, /* byDelegate= */ false);
+    }
+
     public PutRole {
       requireFits("A role", role.binding().writeTo(new ByteWriter()));
     }
@@ -47,17 +55,20 @@ public sealed interface LoginChange extends Command {
         return Refusal.of(LoginRefusal.ROLE_ID_IN_USE);
       }
       LoginTable.put(tx, mountId, role);
+      if (byDelegate) {
+        LoginTable.markDelegated(tx, mountId);
+      }
       return finish(tx);
     }
 
     @Override
     public void writeTo(ByteWriter out) {
-      LoginCodec.write(CommandHeader.write(out, OPCODE).u8(1).u64(mountId), role);
+      LoginCodec.write(CommandHeader.write(out, OPCODE).u8(byDelegate ? 4 : 1).u64(mountId), role);
     }
 
     @Override
     public ClusterVersion since() {
-      return role.binding().since();
+      return byDelegate ? ClusterVersion.V4.max(role.binding().since()) : role.binding().since();
     }
   }
 
@@ -88,9 +99,14 @@ public sealed interface LoginChange extends Command {
    * Replaces the configuration, and destroys the secret of the previous one.
    *
    * @param secret the envelope for {@link LoginConfig#secretName}
+   * @param byDelegate whether to mark the method as {@linkplain LoginTable#isDelegated delegated}
    */
-  record Configure(long mountId, LoginConfig config, Optional<Bytes> secret)
+  record Configure(long mountId, LoginConfig config, Optional<Bytes> secret, boolean byDelegate)
       implements LoginChange {
+    public Configure(long mountId, LoginConfig config, Optional<Bytes> secret) {
+      this(mountId, config, secret, /* byDelegate= */ false);
+    }
+
     public Configure {
       checkArgument(
           secret.isPresent() == config.secretName(mountId).isPresent()
@@ -105,6 +121,9 @@ public sealed interface LoginChange extends Command {
           .flatMap(old -> old.secretName(mountId))
           .ifPresent(name -> ValueTable.purge(tx, name));
       LoginTable.put(tx, mountId, config);
+      if (byDelegate) {
+        LoginTable.markDelegated(tx, mountId);
+      }
       return writeOfSecret()
           .map(write -> write.decide(tx))
           .filter(Refusal.class::isInstance)
@@ -113,13 +132,13 @@ public sealed interface LoginChange extends Command {
 
     @Override
     public void writeTo(ByteWriter out) {
-      LoginCodec.write(CommandHeader.write(out, OPCODE).u8(3).u64(mountId), config)
+      LoginCodec.write(CommandHeader.write(out, OPCODE).u8(byDelegate ? 5 : 3).u64(mountId), config)
           .optional(secret, envelope -> out.u16(envelope.length()).bytes(envelope));
     }
 
     @Override
     public ClusterVersion since() {
-      return config.since();
+      return byDelegate ? ClusterVersion.V4.max(config.since()) : config.since();
     }
 
     @Override
@@ -147,13 +166,14 @@ public sealed interface LoginChange extends Command {
     int kind = in.u8("kind");
     long mountId = in.u64("mount_id");
     return switch (kind) {
-      case 1 -> new PutRole(mountId, LoginCodec.readRole(in, slices));
+      case 1, 4 -> new PutRole(mountId, LoginCodec.readRole(in, slices), kind == 4);
       case 2 -> new DeleteRole(mountId, LoginCodec.readName(in));
-      case 3 ->
+      case 3, 5 ->
           new Configure(
               mountId,
               LoginCodec.readConfig(in, slices),
-              in.optional("has_secret", it -> it.bytes(it.u16("length"), "envelope")));
+              in.optional("has_secret", it -> it.bytes(it.u16("length"), "envelope")),
+              kind == 5);
       default -> throw CoreError.ENTRY_MALFORMED.fault("Unknown login change %s.", kind);
     };
   }

@@ -16,6 +16,7 @@ import io.pawl.domain.wire.ByteWriter;
  * change    put role 1     mount_id u64 | role
  *           delete role 2  mount_id u64 | name
  *           configure 3    mount_id u64 | config | has_secret u8 | if so: length u16 | envelope
+ *           4 and 5        like 1 and 3, but by a delegate; from cluster version 4
  * role      name | count u8 | policies | omits_default u8 | ttl_ms u64 | max_ttl_ms u64
  *           | explicit_max_ttl_ms u64 | period_ms u64 | max_uses u64
  *           | if there are any, from cluster version 2: 00 | annotations

@@ -9,6 +9,7 @@ import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,7 @@ public final class LoginSlice implements Slice, Rules.Owner, RoleOwner, MountDat
 
   @Override
   public List<Bytes> rulePrefixes() {
-    return List.of(LoginTable.ROLES, LoginTable.ALIASES, LoginTable.CONFIGS);
+    return List.of(LoginTable.ROLES, LoginTable.ALIASES, LoginTable.CONFIGS, LoginTable.DELEGATED);
   }
 
   @Override
@@ -34,9 +35,15 @@ public final class LoginSlice implements Slice, Rules.Owner, RoleOwner, MountDat
   }
 
   @Override
+  public boolean isDelegated(State state, long mountId) {
+    return LoginTable.isDelegated(state, mountId);
+  }
+
+  @Override
   public List<MountData> mountData() {
     return List.of(
         new MountData(LoginTable.ROLES, LoginTable::purgeRole),
-        new MountData(LoginTable.CONFIGS, LoginTable::purgeConfig));
+        new MountData(LoginTable.CONFIGS, LoginTable::purgeConfig),
+        new MountData(LoginTable.DELEGATED, Transaction::remove));
   }
 }

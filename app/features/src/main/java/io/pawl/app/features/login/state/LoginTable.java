@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.login.state;
 
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * "!role-id|" mount_id u64 | role_id    the name of the role with this alias
  * "!login-config|" mount_id u64         the configuration
  * "!login-bytes"                        u64, the size of all these rows
+ * "!login-delegated|" mount_id u64      empty, if the method is delegated
  * </pre>
  */
 public final class LoginTable {
@@ -29,6 +31,7 @@ public final class LoginTable {
   static final Bytes CONFIGS = Bytes.utf8("!login-config|");
   static final Bytes ALIASES = Bytes.utf8("!role-id|");
 
+  static final Bytes DELEGATED = Bytes.utf8("!login-delegated|");
   private static final Bytes SIZE = Bytes.utf8("!login-bytes");
 
   private LoginTable() {}
@@ -38,6 +41,7 @@ public final class LoginTable {
         Table.of(ROLES, in -> LoginCodec.readRole(in, slices)).withSecretKeys(),
         Table.of(CONFIGS, in -> LoginCodec.readConfig(in, slices)),
         Table.index(ALIASES).withSecretKeys(),
+        Table.index(DELEGATED),
         Table.ofNumbers(SIZE));
   }
 
@@ -60,6 +64,20 @@ public final class LoginTable {
 
   public static Optional<LoginConfig> config(State state, long mountId) {
     return state.get(key(CONFIGS, mountId, ""), in -> LoginCodec.readConfig(in, state.slices()));
+  }
+
+  /** Whether writes leave a record. If not, an older member may halt on a guard that names one. */
+  public static boolean recordsWrites(State state) {
+    return !ClusterVersion.V4.isAfter(state.clusterVersion());
+  }
+
+  /** Whether anyone but an operator is known to have written a role or the configuration. */
+  public static boolean isDelegated(State state, long mountId) {
+    return recordsWrites(state) && state.get(key(DELEGATED, mountId, "")).isPresent();
+  }
+
+  static void markDelegated(Transaction tx, long mountId) {
+    tx.put(key(DELEGATED, mountId, ""), Bytes.EMPTY);
   }
 
   static long bytes(State state) {
