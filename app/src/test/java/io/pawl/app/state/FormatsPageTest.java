@@ -96,7 +96,8 @@ class FormatsPageTest {
             "!transit-restored",
             "!group-root|",
             "!group-operators|",
-            "!login-delegated|")
+            "!login-delegated|",
+            "!login-written|")
         .forEach(key -> state.putCounter(key, 1));
     // Triggers a cleanup, which writes its cursor.
     state.skipTo(1_000_999);

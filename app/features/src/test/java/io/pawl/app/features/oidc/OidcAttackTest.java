@@ -12,6 +12,9 @@ import io.pawl.app.features.login.io.ProviderFixture;
 import io.pawl.app.protocol.json.Json;
 import io.pawl.app.server.http.InMemoryApi;
 import io.pawl.app.server.http.InMemoryApi.Client;
+import io.pawl.app.server.http.InMemoryApi.Reply;
+import io.pawl.app.server.spi.Feature;
+import io.pawl.domain.log.ClusterVersion;
 import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,9 +27,9 @@ class OidcAttackTest extends ProviderFixture {
   private static final String CLI = "http://localhost:8250/oidc/callback";
   private static final String OTHER_PORT = "http://localhost:8251/oidc/callback";
 
-  private final InMemoryApi api =
-      new InMemoryApi(List.of(new SynchronousProviders().asFeature(), KV, LOGIN, JWT, OIDC));
-  private final Client proxy = api.anonymous("10.0.0.9");
+  private final List<Feature> features =
+      List.of(new SynchronousProviders().asFeature(), KV, LOGIN, JWT, OIDC);
+  private InMemoryApi api = new InMemoryApi(features);
   private TestOpenIdProvider corporate;
   private TestOpenIdProvider partner;
 
@@ -37,18 +40,28 @@ class OidcAttackTest extends ProviderFixture {
   }
 
   private void enable(String path, TestOpenIdProvider openId, String... redirectUris) {
-    String role = "auth/" + path + "/role/people";
     api.operator.post("sys/auth/" + path, "type", "oidc").expect(204);
-    api.operator.send("POST", "auth/" + path + "/config", Json.write(openId.config())).expect(204);
-    api.operator
-        .post(role, "user_claim", "sub", "allowed_redirect_uris", List.of(redirectUris))
-        .expect(204);
+    configure(path, openId).expect(204);
+    allow(path + "/role/people", redirectUris).expect(204);
+  }
+
+  private Reply configure(String path, TestOpenIdProvider openId) {
+    return api.operator.send("POST", "auth/" + path + "/config", Json.write(openId.config()));
+  }
+
+  private Reply allow(String role, String... redirectUris) {
+    return api.operator.post(
+        "auth/" + role, "user_claim", "sub", "allowed_redirect_uris", List.of(redirectUris));
+  }
+
+  private Client proxy() {
+    return api.anonymous("10.0.0.9");
   }
 
   /** Signs in, and returns the callback as Vault's CLI sends it: without {@code iss}. */
   private String callback(String path, TestOpenIdProvider openId, String redirectUri) {
     String url =
-        proxy
+        proxy()
             .post("auth/" + path + "/oidc/auth_url", "redirect_uri", redirectUri)
             .text("data.auth_url");
     String query = openId.authorize(URI.create(url)).getRawQuery();
@@ -57,36 +70,70 @@ class OidcAttackTest extends ProviderFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {CLI, "http://127.0.0.1:8250/oidc/callback?a=b", "http://[::1]:8250/"})
-  void a_code_from_the_listener_of_another_provider_is_never_redeemed(String sameListener) {
-    enable("corporate", corporate, sameListener);
-    enable("partner", partner, CLI, OTHER_PORT);
+  void a_role_cannot_claim_the_listener_of_another_provider(String sameListener) {
+    enable("oidc", partner, OTHER_PORT);
+    enable("corporate", corporate, CLI);
 
-    proxy.get(callback("partner", partner, CLI)).expect(400, "auth/corporate/", "--port");
+    allow("oidc/role/people", sameListener).expect(400, "auth/corporate/", "--port");
 
-    assertThat(provider.requests).noneMatch(request -> request.path().endsWith("/token"));
-    proxy.get(callback("partner", partner, OTHER_PORT)).expect(200);
+    proxy().get(callback("corporate", corporate, CLI)).expect(200);
   }
 
   @Test
-  void the_default_method_keeps_its_redirect_uri_and_shares_it_only_with_the_same_provider() {
-    enable("partner", partner, CLI);
-    enable("oidc", corporate, CLI);
-    enable("admins", corporate, OTHER_PORT);
-    enable("auditors", corporate, OTHER_PORT);
+  void methods_share_a_redirect_uri_only_while_they_have_the_same_provider() {
+    enable("admins", corporate, CLI);
+    enable("auditors", corporate, CLI);
+    api.operator.post("sys/auth/new", "type", "oidc").expect(204);
+    allow("new/role/people", CLI).expect(204);
 
-    proxy.get(callback("oidc", corporate, CLI)).expect(200);
-    proxy.get(callback("auditors", corporate, OTHER_PORT)).expect(200);
-    proxy.get(callback("partner", partner, CLI)).expect(400, "auth/oidc/");
+    configure("auditors", partner).expect(400, "auth/admins/");
+    configure("new", partner).expect(400, "auth/admins/");
+
+    proxy().get(callback("auditors", corporate, CLI)).expect(200);
+  }
+
+  @Test
+  void a_write_that_is_overtaken_by_a_conflicting_one_is_refused() {
+    enable("a", corporate, "https://a/");
+    enable("b", corporate, "https://b/");
+
+    api.beforeNextProposal(() -> allow("a/role/new", "https://b/").expect(204));
+    configure("b", partner).expect(400, "auth/a/");
+    allow("a/role/new", "https://a/").expect(204);
+
+    api.beforeNextProposal(() -> configure("b", partner).expect(204));
+    allow("a/role/new", "https://b/").expect(400, "auth/b/");
+
+    api.beforeNextProposal(() -> enable("c", partner, CLI));
+    allow("a/role/new", CLI).expect(400, "auth/c/");
+  }
+
+  @Test
+  void no_code_is_redeemed_for_a_conflict_from_cluster_version_3_until_it_is_resolved() {
+    api = new InMemoryApi(features, ClusterVersion.V3);
+    enable("oidc", partner, OTHER_PORT);
+    api.beforeNextProposal(() -> enable("corporate", corporate, CLI));
+    allow("oidc/role/people", CLI, OTHER_PORT).expect(204);
+    String pending = callback("oidc", partner, CLI);
+
+    proxy().get(pending).expect(400, "different providers");
+    proxy().get(callback("corporate", corporate, CLI)).expect(400, "different providers");
+    configure("corporate", corporate).expect(204);
+    allow("oidc/role/people", OTHER_PORT).expect(204);
+    proxy().get(pending).expect(400);
+
+    assertThat(provider.requests).noneMatch(request -> request.path().endsWith("/token"));
+    proxy().get(callback("corporate", corporate, CLI)).expect(200);
   }
 
   @Test
   void a_console_on_localhost_has_a_redirect_uri_for_each_method() {
     String console = "http://localhost:8200/ui/vault/auth/%s/oidc/callback";
     enable("oidc", corporate, console.formatted("oidc"));
-    enable("partner", partner, console.formatted("partner"), console.formatted("oidc"));
+    enable("partner", partner, console.formatted("partner"));
 
-    proxy.get(callback("partner", partner, console.formatted("partner"))).expect(200);
-    proxy.get(callback("partner", partner, console.formatted("oidc"))).expect(400, "auth/oidc/");
+    proxy().get(callback("partner", partner, console.formatted("partner"))).expect(200);
+    allow("partner/role/people", console.formatted("oidc")).expect(400, "auth/oidc/");
   }
 
   @Test
@@ -95,11 +142,11 @@ class OidcAttackTest extends ProviderFixture {
     String valid = callback("oidc", corporate, CLI);
 
     for (int i = 0; i < 12; i++) {
-      proxy
+      proxy()
           .race("GET", valid.replaceFirst("code=[^&]*", "code=" + i), "")
           .forEach(reply -> reply.expect(400, "refused the code"));
     }
 
-    proxy.get(valid).expect(200);
+    proxy().get(valid).expect(200);
   }
 }

@@ -30,7 +30,7 @@ import java.util.function.Function;
 public record JwtLogin(LoginService logins, ConfigService configs, JwtVerifier verifier) {
   /** Replaces the configuration, provided that its keys can be obtained. */
   public Operation<Done> configure(Mount mount, JwtConfig config) {
-    return configs.put(mount, config, Bytes.EMPTY, () -> verifier.check(config.keys()));
+    return configs.put(mount, config, Bytes.EMPTY, context -> verifier.check(config.keys()));
   }
 
   public Operation<TokenService.Issued> login(Attempt attempt) {

@@ -47,7 +47,7 @@ public record KubernetesLogin(LoginService logins, ConfigService configs, TokenR
         "token_reviewer_jwt must be a bearer token of at most 16 KiB.");
     KubernetesConfig config =
         new KubernetesConfig(server, !reviewerJwt.isEmpty(), ignoresLocalPod, annotations);
-    return configs.put(mount, config, Bytes.utf8(reviewerJwt), () -> reviewer.check(config));
+    return configs.put(mount, config, Bytes.utf8(reviewerJwt), context -> reviewer.check(config));
   }
 
   public Operation<TokenService.Issued> login(Attempt attempt) {

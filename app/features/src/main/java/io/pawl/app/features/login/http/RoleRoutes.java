@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.login.http;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import com.google.common.collect.ImmutableSortedSet;
 import io.pawl.app.features.login.service.RoleService;
 import io.pawl.app.features.login.state.Binding;
@@ -13,9 +15,11 @@ import io.pawl.app.server.http.Routes;
 import io.pawl.app.server.http.vault.AnnotationField;
 import io.pawl.app.server.http.vault.Fields;
 import io.pawl.app.server.http.vault.VaultResponse;
+import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.Warnings.Warned;
 import io.pawl.app.server.state.Annotations;
+import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountType;
 import io.pawl.app.server.state.policy.PolicyName;
 import java.util.ArrayList;
@@ -23,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** {@code role/} below every mount of one login method. */
@@ -44,6 +49,11 @@ public record RoleRoutes<B extends Binding>(
     /** The fields that have no effect, and are only read back. */
     default List<AnnotationField> annotationFields() {
       return List.of();
+    }
+
+    /** Fails if a role that is about to be written conflicts with the rest of the state. */
+    default CompletableFuture<?> check(Mount mount, Role role, Context context) {
+      return completedFuture(null);
     }
 
     /** What to tell the operator about a binding that is valid, but weak. */
@@ -70,7 +80,10 @@ public record RoleRoutes<B extends Binding>(
   private Operation<Response> put(Call call) {
     RoleName name = name(call);
     return RoleService.put(
-            call.mount(), name, current -> Fields.read(call, fields -> read(name, fields, current)))
+            call.mount(),
+            name,
+            current -> Fields.read(call, fields -> read(name, fields, current)),
+            (role, context) -> format.check(call.mount(), role, context))
         .map(this::stored);
   }
 

@@ -19,7 +19,7 @@ import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /** Manages each login method's configuration and {@linkplain LoginConfig#secretName secret}. */
 public record ConfigService(ValueReads values) {
@@ -42,14 +42,17 @@ public record ConfigService(ValueReads values) {
    * @param check validates the configuration, once the caller has been authorized
    */
   public Operation<Done> put(
-      Mount mount, LoginConfig config, Bytes secret, Supplier<CompletableFuture<?>> check) {
+      Mount mount,
+      LoginConfig config,
+      Bytes secret,
+      Function<Context, CompletableFuture<?>> check) {
     return Operation.readThenWrite(
             "login.config.put",
             Permission.on(mount.path() + "config", Capability.UPDATE),
             context -> {
               context.requireControlOf(mount);
               return context
-                  .resume(check.get())
+                  .resume(check.apply(context))
                   .thenCompose(usable -> encrypt(config.secretName(mount.id()), secret, context))
                   .thenApply(
                       envelope ->

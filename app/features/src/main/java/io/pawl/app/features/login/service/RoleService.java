@@ -23,6 +23,8 @@ import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.State;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -53,10 +55,14 @@ public final class RoleService {
    * Creates or updates a role.
    *
    * @param edit derives the role from the current one, if any. It may run more than once
+   * @param check fails if the edited role conflicts with the rest of the state
    * @return the role as written; for a retry, the current one, unless it has been deleted
    */
   public static Operation<Warned<Optional<Role>>> put(
-      Mount mount, RoleName name, Function<Optional<Role>, Role> edit) {
+      Mount mount,
+      RoleName name,
+      Function<Optional<Role>, Role> edit,
+      BiFunction<Role, Context, CompletableFuture<?>> check) {
     String path = path(mount, name);
     return Operation.readModifyWrite(
             "role.put",

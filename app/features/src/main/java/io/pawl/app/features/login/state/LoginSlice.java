@@ -25,7 +25,12 @@ public final class LoginSlice implements Slice, Rules.Owner, RoleOwner, MountDat
 
   @Override
   public List<Bytes> rulePrefixes() {
-    return List.of(LoginTable.ROLES, LoginTable.ALIASES, LoginTable.CONFIGS, LoginTable.DELEGATED);
+    return List.of(
+        LoginTable.ROLES,
+        LoginTable.ALIASES,
+        LoginTable.CONFIGS,
+        LoginTable.DELEGATED,
+        LoginTable.WRITTEN);
   }
 
   @Override

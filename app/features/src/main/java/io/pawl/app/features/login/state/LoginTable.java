@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.login.state;
 
+import io.pawl.app.server.state.mount.MountType;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  * "!login-config|" mount_id u64         the configuration
  * "!login-bytes"                        u64, the size of all these rows
  * "!login-delegated|" mount_id u64      empty, if the method is delegated
+ * "!login-written|" type u8             u64, the revision of the last write to such a method
  * </pre>
  */
 public final class LoginTable {
@@ -32,6 +34,7 @@ public final class LoginTable {
   static final Bytes ALIASES = Bytes.utf8("!role-id|");
 
   static final Bytes DELEGATED = Bytes.utf8("!login-delegated|");
+  static final Bytes WRITTEN = Bytes.utf8("!login-written|");
   private static final Bytes SIZE = Bytes.utf8("!login-bytes");
 
   private LoginTable() {}
@@ -42,6 +45,7 @@ public final class LoginTable {
         Table.of(CONFIGS, in -> LoginCodec.readConfig(in, slices)),
         Table.index(ALIASES).withSecretKeys(),
         Table.index(DELEGATED),
+        Table.ofNumbers(WRITTEN),
         Table.ofNumbers(SIZE));
   }
 
@@ -80,6 +84,26 @@ public final class LoginTable {
     tx.put(key(DELEGATED, mountId, ""), Bytes.EMPTY);
   }
 
+  /**
+   * Makes a guard fail if any role or configuration of this type is written from now on. Call it
+   * before scanning them, because a guard covers only the rows that were looked up.
+   */
+  public static void relyOnAll(State guarded, MountType type) {
+    if (recordsWrites(guarded)) {
+      var unused = guarded.get(writtenKey(type));
+    }
+  }
+
+  private static void markWritten(Transaction tx, MountType type) {
+    if (recordsWrites(tx)) {
+      tx.put(writtenKey(type), Rows.u64(tx.newRevision()));
+    }
+  }
+
+  private static Bytes writtenKey(MountType type) {
+    return new ByteWriter().bytes(WRITTEN).u8(type.code()).toBytes();
+  }
+
   static long bytes(State state) {
     return state.counter(SIZE);
   }
@@ -90,6 +114,7 @@ public final class LoginTable {
     tx.putCounted(
         key(ROLES, mountId, name), LoginCodec.write(new ByteWriter(), role).toBytes(), SIZE);
     aliasKey(mountId, role).ifPresent(key -> tx.putCounted(key, Bytes.utf8(name), SIZE));
+    markWritten(tx, role.binding().method());
   }
 
   static void remove(Transaction tx, long mountId, RoleName name) {
@@ -109,6 +134,7 @@ public final class LoginTable {
   static void put(Transaction tx, long mountId, LoginConfig config) {
     tx.putCounted(
         key(CONFIGS, mountId, ""), LoginCodec.write(new ByteWriter(), config).toBytes(), SIZE);
+    markWritten(tx, config.method());
   }
 
   static void purgeRole(Transaction tx, Bytes rowKey) {

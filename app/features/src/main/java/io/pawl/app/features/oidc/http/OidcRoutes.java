@@ -6,7 +6,9 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.pawl.app.features.jwt.http.JwtFields;
 import io.pawl.app.features.login.http.RoleRoutes;
 import io.pawl.app.features.login.service.ConfigService;
+import io.pawl.app.features.login.state.Role;
 import io.pawl.app.features.oidc.service.OidcLogin;
+import io.pawl.app.features.oidc.service.RedirectUris;
 import io.pawl.app.features.oidc.state.OidcBinding;
 import io.pawl.app.features.oidc.state.OidcConfig;
 import io.pawl.app.server.http.Call;
@@ -15,11 +17,14 @@ import io.pawl.app.server.http.Routes;
 import io.pawl.app.server.http.vault.Fields;
 import io.pawl.app.server.http.vault.TokenRoutes;
 import io.pawl.app.server.http.vault.VaultResponse;
+import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.Annotations;
+import io.pawl.app.server.state.mount.Mount;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** The routes below every mount of the OIDC login method. */
@@ -98,5 +103,10 @@ public record OidcRoutes(OidcLogin oidc) implements RoleRoutes.Format<OidcBindin
     Map<String, Object> data = JwtFields.describe(binding);
     data.put("oidc_scopes", binding.scopes());
     return data;
+  }
+
+  @Override
+  public CompletableFuture<?> check(Mount mount, Role role, Context context) {
+    return RedirectUris.checkRole(mount, role, context);
   }
 }

@@ -65,7 +65,10 @@ public record OidcLogin(
         mount,
         config,
         RelyingParty.withNewFlowKey(clientSecret, entropy),
-        () -> allOf(provider.check(config), jwt.verifier().check(config.jwt().keys())));
+        context ->
+            context
+                .resume(allOf(provider.check(config), jwt.verifier().check(config.jwt().keys())))
+                .thenCompose(usable -> RedirectUris.checkConfig(mount, config, context)));
   }
 
   /** Starts a flow, and returns the provider's URL. Anyone may call this, so it stores nothing. */
@@ -142,7 +145,7 @@ public record OidcLogin(
           .thenCompose(
               client -> {
                 Flow flow = pendingFlow(client, context);
-                return RedirectOwners.require(
+                return RedirectUris.checkLogin(
                         attempt.mount(), client.config(), flow.redirectUri(), context)
                     .thenCompose(checked -> redeem(client, flow, context));
               });

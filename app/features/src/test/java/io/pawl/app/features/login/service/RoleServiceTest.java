@@ -5,6 +5,7 @@ import static io.pawl.app.features.TestFeatures.APPROLE;
 import static io.pawl.app.features.TestFeatures.KV;
 import static io.pawl.app.features.TestFeatures.LOGIN;
 import static io.pawl.app.server.InMemoryMember.resultOf;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.features.approle.state.AppRoleBinding;
@@ -64,7 +65,9 @@ final class RoleServiceTest {
         InMemoryMember.certificate("bob"),
         Optional.of(seenRevision + "-abcdefgh"),
         0,
-        () -> RoleService.put(mount, WEB, edit).map(Warned::value));
+        () ->
+            RoleService.put(mount, WEB, edit, (role, context) -> completedFuture(null))
+                .map(Warned::value));
   }
 
   @Test
@@ -95,7 +98,10 @@ final class RoleServiceTest {
 
   @Test
   void an_idempotency_key_that_becomes_valid_before_apply_does_not_permit_an_update() {
-    var unused = follower.succeed(RoleService.put(mount, WEB, current -> role("original")));
+    var unused =
+        follower.succeed(
+            RoleService.put(
+                mount, WEB, current -> role("original"), (role, context) -> completedFuture(null)));
     follower.script.add(
         proposal -> {
           follower.commitElsewhere(new Command.Noop());
