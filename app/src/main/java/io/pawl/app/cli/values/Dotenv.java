@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.CharMatcher;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -83,9 +84,13 @@ final class Dotenv {
 
   /** Returns a file from which {@link #parse} and a POSIX shell read exactly these values. */
   static String format(Map<String, String> variables) {
-    if (!variables.keySet().stream().allMatch(NAME.asMatchPredicate())) {
+    List<String> refused =
+        variables.keySet().stream().filter(name -> !VariableNames.isExportable(name)).toList();
+    if (!refused.isEmpty()) {
       throw INPUT_MALFORMED.fault(
-          "In a .env file, the name of a field may contain only letters, digits and ._-.");
+          "These fields are not valid variable names, or can control a shell or its programs: '%s'."
+              + " Rename them, or read each field with `pawl get PATH//FIELD`.",
+          String.join("', '", refused));
     }
     return variables.entrySet().stream()
         .map(variable -> variable.getKey() + "=" + quote(variable.getValue()) + "\n")

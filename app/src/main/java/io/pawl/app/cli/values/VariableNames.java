@@ -27,13 +27,27 @@ final class VariableNames {
               + "|SSL|OPENSSL|CURL|REQUESTS|HTTPS?|ALL|DOCKER|AWS|VAULT|PAWL"
               + "|BUN|DENO|UV|ERL|ELIXIR|RUSTC|RUSTUP|CGO|COR|COMPLUS|GTK|GIO|QT|KRB5.*|R|TF|ANSIBLE");
 
-  /** Other such variables, whatever their first word. */
+  /** The shapes of other such variables, whatever their first word. */
+  private static final Pattern RESERVED_AFFIX =
+      Pattern.compile(
+          "_.*|.*(PATH|PRELOAD|OPTS|_OPTIONS|_HOME|_PROXY|_COMMAND|_RSH|ASKPASS|EDITOR|PAGER)");
+
+  /** Variables that are known to be dangerous, rather than only named like such a variable. */
   private static final Pattern RESERVED_NAME =
       Pattern.compile(
-          "_.*|ENV|IFS|HOME|SHELL|PS[0-4]|ZDOTDIR|TMPDIR|VISUAL|BROWSER|CC|CXX|MAKEFILES|VIMINIT"
+          "ENV|IFS|HOME|SHELL|PS[0-4]|ZDOTDIR|TMPDIR|VISUAL|BROWSER|CC|CXX|MAKEFILES|VIMINIT"
               + "|LESS(OPEN|CLOSE)|TERM(INFO|CAP).*|HOSTALIASES|LOCALDOMAIN|KUBECONFIG|SSLKEYLOGFILE"
               + "|GO(ENV|ROOT|PROXY|TOOLCHAIN)|(C|CPP|CXX|LD|GO|RUST|M|MAKE)FLAGS|(PHP|PSQL|WGET|INPUT)RC"
-              + "|.*(PATH|PRELOAD|OPTS|_OPTIONS|_HOME|_PROXY|_COMMAND|_RSH|ASKPASS|EDITOR|PAGER)");
+              + "|(CD|F|MAIL|CLASS|PYTHON|NODE_|GCONV_|LD_LIBRARY_)?PATH|LD_(PRELOAD|AUDIT)|DYLD_.*"
+              + "|(NODE|_JAVA|JDK_JAVA|JAVA_TOOL)_OPTIONS|JAVA_HOME|PYTHON(HOME|STARTUP)|(PERL5|RUBY)(OPT|LIB)"
+              + "|GIT_(SSH(_COMMAND)?|CONFIG.*)|.*ASKPASS|(GIT_)?(EDITOR|PAGER)");
+
+  /** Variables whose values bash or zsh evaluates, quotes in an error, or does not keep. */
+  private static final Pattern SHELL_VARIABLE =
+      Pattern.compile(
+          "_|BASH.*|ZSH_.*|SHELLOPTS|POSIXLY_CORRECT|OPTIND|S?RANDOM|(EPOCH)?SECONDS|EPOCHREALTIME|LINENO"
+              + "|PPID|E?[UG]ID|GROUPS|DIRSTACK|FUNC(NAME|NEST)|PIPESTATUS|SHLVL|LINES|COLUMNS|TMOUT|MAILCHECK"
+              + "|HIST(CMD|FILE|SIZE|FILESIZE)|SAVEHIST|[RS]?PROMPT[2-4]?|PROMPT_COMMAND|RPS[12]|LANG|LC_[A-Z]+");
 
   /** Credentials and plain settings, which are harmless even after a reserved word. */
   private static final Pattern HARMLESS =
@@ -69,11 +83,22 @@ final class VariableNames {
     String upper = Ascii.toUpperCase(name);
     boolean isReserved =
         RESERVED_NAME.matcher(upper).matches()
+            || RESERVED_AFFIX.matcher(upper).matches()
             || RESERVED_WORD.matcher(upper.replaceFirst("_.*", "")).matches();
     if (isReserved && !HARMLESS.matcher(upper).matches()) {
       throw INPUT_MALFORMED.fault(
           "The variable %s can control programs. If you trust its value, name it with --env.",
           name);
     }
+  }
+
+  /**
+   * Whether a file that a shell may source can assign to this name. Unlike {@link #checkField}, it
+   * accepts a name that only looks dangerous, because an export has no way to make an exception.
+   */
+  static boolean isExportable(String name) {
+    return VALID.matcher(name).matches()
+        && !RESERVED_NAME.matcher(name).matches()
+        && !SHELL_VARIABLE.matcher(name).matches();
   }
 }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +31,7 @@ final class DotenvProperties {
     Arbitrary<String> names =
         Arbitraries.oneOf(
             Arbitraries.just("export"),
-            Arbitraries.strings().withChars("aZ0_.-").ofMinLength(1).ofMaxLength(4));
+            Arbitraries.strings().withChars("aZ0_").ofMaxLength(3).map("a"::concat));
     return Arbitraries.maps(names, Arbitraries.oneOf(values(), Arbitraries.strings())).ofMaxSize(5);
   }
 
@@ -42,9 +44,26 @@ final class DotenvProperties {
   void a_shell_reads_the_same_value_and_runs_nothing(@ForAll("values") String value)
       throws IOException {
     String script = Dotenv.format(Map.of("A", value)) + "printf %s \"$A\"";
-    Process shell = new ProcessBuilder("sh", "-c", script).redirectErrorStream(true).start();
 
-    assertThat(new String(shell.getInputStream().readAllBytes(), UTF_8)).isEqualTo(value);
+    assertThat(run("sh", "-c", script)).isEqualTo(value);
+  }
+
+  @Example
+  void each_variable_of_bash_is_refused_or_only_stores_its_value() throws IOException {
+    String value = "x[$(echo ran >&2)]";
+    List<String> names =
+        run("env", "-i", "bash", "--norc", "-c", "true; compgen -v").lines().toList();
+    assertThat(names).contains("OPTIND");
+
+    for (String name : names.stream().filter(VariableNames::isExportable).toList()) {
+      String script = Dotenv.format(Map.of(name, value)) + "printf %s \"$" + name + '"';
+      assertThat(run("bash", "-c", script)).as(name).isEqualTo(value);
+    }
+  }
+
+  private static String run(String... command) throws IOException {
+    Process shell = new ProcessBuilder(command).redirectErrorStream(true).start();
+    return new String(shell.getInputStream().readAllBytes(), UTF_8);
   }
 
   @Example
@@ -84,8 +103,15 @@ final class DotenvProperties {
   }
 
   @Example
-  void the_name_of_a_field_cannot_inject_a_line() {
-    assertThatThrownBy(() -> Dotenv.format(Map.of("A=1\nB", "")))
-        .hasMessageStartingWith("INPUT_MALFORMED");
+  void all_unsafe_names_are_reported_at_once_and_no_ordinary_one() {
+    List<String> unsafe =
+        List.of("A=1\nB", "api-key", "a.b", "1A", "OPTIND", "PROMPT_COMMAND", "PATH", "LD_PRELOAD");
+    List<String> ordinary =
+        List.of("AWS_S3_BUCKET", "HTTP_PORT", "UPLOAD_PATH", "GIT_SHA", "NODE_ENV", "USER", "env");
+
+    assertThatThrownBy(
+            () -> Dotenv.format(Maps.toMap(Iterables.concat(ordinary, unsafe), name -> "s3cret")))
+        .hasMessageContaining(": '" + String.join("', '", unsafe) + "'.")
+        .hasMessageNotContaining("s3cret");
   }
 }
