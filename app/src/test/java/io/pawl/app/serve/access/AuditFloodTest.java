@@ -58,6 +58,12 @@ final class AuditFloodTest {
       assertThat(write.body()).contains("AUDIT_THROTTLED", "eve", "--audit-log-size");
       assertThat(http.get(write.uri().getPath()).statusCode()).isEqualTo(404);
 
+      for (String token : tokens) {
+        assertThat(send(http, "POST", "/v1/auth/token/revoke-self", token).statusCode())
+            .isEqualTo(204);
+        assertThat(send(http, "GET", "/v1/values/a", token).body()).contains("TOKEN_UNKNOWN");
+      }
+
       assertThat(flood(http::get).body()).contains("AUDIT_THROTTLED", "ops");
       assertThat(http.send("DELETE", "/v1/tokens/" + nobody.id(), "").statusCode()).isEqualTo(200);
       assertThat(http.get("/metrics").body()).contains("pawl_audit_files_deleted_total 0.0");

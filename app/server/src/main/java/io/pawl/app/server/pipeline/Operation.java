@@ -249,6 +249,14 @@ public final class Operation<T> {
     return with(Trait.OUTLASTS_AUDIT_LOG);
   }
 
+  /**
+   * Marks a write that only gives up the caller's own access. It runs even if the caller has used
+   * up its share of the audit log, and is then counted like a rejection instead of being logged.
+   */
+  public Operation<T> evenIfThrottled() {
+    return with(Trait.OUTLASTS_AUDIT_SHARE);
+  }
+
   /** Ignores a bearer token, so that only the client certificate counts. */
   public Operation<T> certificateOnly() {
     return with(Trait.CERTIFICATE_ONLY);

@@ -71,7 +71,12 @@ final class RequestAudit {
     }
     Optional<Fault> throttled = throttle(operation);
     hasStarted = throttled.isEmpty();
-    return hasStarted ? append(operation, AuditRecord.STARTED) : failedFuture(throttled.get());
+    if (hasStarted) {
+      return append(operation, AuditRecord.STARTED);
+    }
+    return operation.is(Trait.OUTLASTS_AUDIT_SHARE)
+        ? completedFuture(null)
+        : failedFuture(throttled.get());
   }
 
   /**

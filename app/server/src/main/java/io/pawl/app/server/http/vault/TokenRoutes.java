@@ -196,8 +196,9 @@ public record TokenRoutes(TokenService tokens) {
   }
 
   private Operation<Response> revoke(Call call) {
-    return VaultResponse.noContent(
-        tokens.revoke(Fields.read(call, fields -> subject(call, fields)).ref()));
+    TokenRef ref = Fields.read(call, fields -> subject(call, fields)).ref();
+    Operation<Response> revocation = VaultResponse.noContent(tokens.revoke(ref));
+    return ref instanceof TokenRef.Self ? revocation.evenIfThrottled() : revocation;
   }
 
   /** The response to a login, or to the creation of a token. */
