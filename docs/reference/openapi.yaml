@@ -796,7 +796,7 @@ paths:
       tags: [cluster]
       operationId: initFromBackup
       summary: Initialize a cluster from the uploaded backup, and suspend some principals
-      description: With TLS, this requires an operator's certificate.
+      description: With TLS, this requires the certificate of the operator who uploaded it.
       security: [{}]
       requestBody:
         required: true

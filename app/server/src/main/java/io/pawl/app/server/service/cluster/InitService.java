@@ -1,18 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.service.cluster;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.app.node.frontend.Initializer;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.AccessService;
 import io.pawl.app.server.service.access.NamedPrincipal;
 import io.pawl.app.server.state.policy.Permission;
+import io.pawl.app.server.state.policy.Principal;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.peers.Promise;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -20,7 +26,16 @@ import java.util.stream.Stream;
  * Starts a new cluster on this node. There is no quorum to ask whether a token has been revoked, so
  * these operations require a certificate.
  */
-public record InitService(Initializer node) {
+public final class InitService {
+  private final Initializer node;
+
+  /** Who started the current upload of a backup. A restart discards the upload. */
+  @GuardedBy("this")
+  private Optional<Principal> uploader = Optional.empty();
+
+  public InitService(Initializer node) {
+    this.node = node;
+  }
 
   public Operation<ClusterId> initialize() {
     return operation("cluster.init", context -> node.initialize());
@@ -30,7 +45,7 @@ public record InitService(Initializer node) {
     return operation(
         "backup.upload",
         context -> {
-          node.receiveBackup(offset, part);
+          receive(offset, part, context.principal());
           return null;
         });
   }
@@ -42,7 +57,8 @@ public record InitService(Initializer node) {
             "cluster.restore",
             context -> {
               denied.forEach(principal -> AccessService.requireOther(principal, context));
-              return node.restore(
+              return restoreUpload(
+                  context,
                   keepTokens,
                   denials,
                   state ->
@@ -51,6 +67,31 @@ public record InitService(Initializer node) {
         .withResources(
             Stream.concat(Stream.of(keepTokens ? "with tokens" : "without tokens"), denied.stream())
                 .toList());
+  }
+
+  private synchronized void receive(long offset, Bytes part, Principal caller) {
+    if (offset != 0) {
+      requireUploader(caller);
+    }
+    node.receiveBackup(offset, part);
+    uploader = Optional.of(caller);
+  }
+
+  /** Restores the caller's own upload, unless that backup denies the caller. */
+  private synchronized ClusterId restoreUpload(
+      Context.Local context, boolean keepTokens, List<Command> denials, Consumer<State> check) {
+    requireUploader(context.principal());
+    return node.restore(keepTokens, denials, check.andThen(context::authorize));
+  }
+
+  /** An empty node knows no denials, so being an operator must not be enough to use an upload. */
+  private synchronized void requireUploader(Principal caller) {
+    if (uploader.isPresent() && !uploader.get().equals(caller)) {
+      throw RequestError.NOT_PERMITTED.fault(
+          "The backup on this node was uploaded by %s. If that is unexpected, restart the node without"
+              + " that name in --operators. Then run `pawl init --from` again.",
+          uploader.get().name());
+    }
   }
 
   public Operation<ClusterId> recover(boolean force) {
