@@ -41,7 +41,8 @@ final class CertsCommandTest {
     Map<String, X509Certificate> before =
         Map.of("n1", certificate(home, "n1"), "admin", certificate(home, "admin"));
 
-    run("pawl certs renew . n1 admin --days 2");
+    assertThat(run("pawl certs renew . n1 admin --days 2"))
+        .contains("revokes nothing", "pawl deny");
 
     for (var entry : before.entrySet()) {
       X509Certificate old = entry.getValue();

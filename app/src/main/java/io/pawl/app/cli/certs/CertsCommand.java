@@ -208,7 +208,12 @@ public final class CertsCommand extends PawlCommand {
         }
       }
       try {
-        return Stream.of(new Certificates(certificates.renew(names)));
+        Certificates renewed = new Certificates(certificates.renew(names));
+        console.warn(
+            "Renewing revokes nothing: an old key works until its certificate expires. If a client's key"
+                + " was lost, issue a certificate with a new name, and run `pawl deny` on the old name."
+                + " For the key of a member or a CA, replace the CA.");
+        return Stream.of(renewed);
       } catch (GeneralSecurityException e) {
         throw unusable(directory, e);
       }
