@@ -62,6 +62,7 @@ final class GuidesTest {
         "docs/how-to/install.md",
         "docs/how-to/members.md",
         "docs/how-to/move-data.md",
+        "docs/how-to/offboarding.md",
         "docs/how-to/upgrade.md",
       })
   @ResourceLock(FIXED_PORTS)
