@@ -23,6 +23,8 @@ import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.State;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -53,10 +55,14 @@ public final class RoleService {
    * Creates or updates a role.
    *
    * @param edit derives the role from the current one, if any. It may run more than once
+   * @param check fails if the edited role conflicts with the rest of the state
    * @return the role as written; for a retry, the current one, unless it has been deleted
    */
   public static Operation<Warned<Optional<Role>>> put(
-      Mount mount, RoleName name, Function<Optional<Role>, Role> edit) {
+      Mount mount,
+      RoleName name,
+      Function<Optional<Role>, Role> edit,
+      BiFunction<Role, Context, CompletableFuture<?>> check) {
     String path = path(mount, name);
     return Operation.readModifyWrite(
             "role.put",
@@ -70,7 +76,8 @@ public final class RoleService {
               if (role.tokens().policies().stream().anyMatch(PolicyName::isOwnedByPrincipal)) {
                 context.require(Permission.OPERATOR);
               }
-              return completedFuture(new LoginChange.PutRole(mount.id(), role));
+              return completedFuture(
+                  new LoginChange.PutRole(mount.id(), role, isByDelegate(context)));
             })
         .mapInContext(
             (decided, context) -> {
@@ -85,6 +92,11 @@ public final class RoleService {
                 new Warned<>(
                     role, role.map(it -> warnings(it.tokens(), mount, context)).orElse(List.of())))
         .withResources(path);
+  }
+
+  /** Whether a write marks its method as {@linkplain LoginTable#isDelegated delegated}. */
+  static boolean isByDelegate(Context.Read context) {
+    return !context.permits(Permission.OPERATOR) && LoginTable.recordsWrites(context.state());
   }
 
   private static List<String> warnings(TokenSettings tokens, Mount mount, Context context) {

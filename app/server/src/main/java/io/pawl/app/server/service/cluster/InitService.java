@@ -1,16 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.service.cluster;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.app.node.frontend.Initializer;
+import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.access.AccessService;
 import io.pawl.app.server.state.policy.Permission;
+import io.pawl.app.server.state.policy.Principal;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.peers.Promise;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -18,7 +22,16 @@ import java.util.stream.Stream;
  * Starts a new cluster on this node. There is no quorum to ask whether a token has been revoked, so
  * these operations require a certificate.
  */
-public record InitService(Initializer node) {
+public final class InitService {
+  private final Initializer node;
+
+  /** Who started the current upload of a backup. A restart discards the upload. */
+  @GuardedBy("this")
+  private Optional<Principal> uploader = Optional.empty();
+
+  public InitService(Initializer node) {
+    this.node = node;
+  }
 
   public Operation<ClusterId> initialize() {
     return operation("cluster.init", context -> node.initialize());
@@ -28,25 +41,49 @@ public record InitService(Initializer node) {
     return operation(
         "backup.upload",
         context -> {
-          node.receiveBackup(offset, part);
+          receive(offset, part, context.principal());
           return null;
         });
   }
 
   /** Starts a cluster from the uploaded backup, in which these principals are suspended. */
   public Operation<ClusterId> restore(boolean keepTokens, List<String> denied) {
-    return operation(
-            "cluster.restore",
-            context ->
-                node.restore(
-                    keepTokens,
-                    backup ->
-                        denied.stream()
-                            .map(name -> AccessService.denialIn(backup, name, context))
-                            .toList()))
+    return operation("cluster.restore", context -> restoreUpload(context, keepTokens, denied))
         .withResources(
             Stream.concat(Stream.of(keepTokens ? "with tokens" : "without tokens"), denied.stream())
                 .toList());
+  }
+
+  private synchronized void receive(long offset, Bytes part, Principal caller) {
+    if (offset != 0) {
+      requireUploader(caller);
+    }
+    node.receiveBackup(offset, part);
+    uploader = Optional.of(caller);
+  }
+
+  /** Restores the caller's own upload, unless that backup denies the caller. */
+  private synchronized ClusterId restoreUpload(
+      Context.Local context, boolean keepTokens, List<String> denied) {
+    requireUploader(context.principal());
+    return node.restore(
+        keepTokens,
+        backup -> {
+          context.authorize(backup);
+          return denied.stream()
+              .map(name -> AccessService.denialIn(backup, name, context))
+              .toList();
+        });
+  }
+
+  /** An empty node knows no denials, so being an operator must not be enough to use an upload. */
+  private synchronized void requireUploader(Principal caller) {
+    if (uploader.isPresent() && !uploader.get().equals(caller)) {
+      throw RequestError.NOT_PERMITTED.fault(
+          "The backup on this node was uploaded by %s. If that is unexpected, restart the node without"
+              + " that name in --operators. Then run `pawl init --from` again.",
+          uploader.get().name());
+    }
   }
 
   public Operation<ClusterId> recover(boolean force) {

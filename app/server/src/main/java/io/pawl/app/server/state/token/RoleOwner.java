@@ -34,6 +34,15 @@ public interface RoleOwner {
         .anyMatch(slice -> slice.admitsPeople(state, role));
   }
 
+  /** Whether anyone but an operator is known to have written to a login method. It reads a rule. */
+  boolean isDelegated(State state, long mountId);
+
+  /** Asks every slice whether a login method is delegated. */
+  static boolean hasDelegate(State state, long mountId) {
+    return state.slices().implementing(RoleOwner.class).stream()
+        .anyMatch(slice -> slice.isDelegated(state, mountId));
+  }
+
   /** Asks every slice for a role. */
   static Optional<Identity> find(State state, TokenSpec.Login role) {
     return state.slices().implementing(RoleOwner.class).stream()
