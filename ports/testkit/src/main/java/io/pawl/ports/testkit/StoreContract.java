@@ -306,8 +306,16 @@ public abstract class StoreContract extends StoreFilesContract {
   }
 
   @Property(tries = 30)
-  void the_store_behaves_like_a_sorted_map(@ForAll("histories") List<Step> history)
-      throws IOException {
+  void the_store_behaves_like_a_sorted_map(@ForAll("histories") List<Step> history) {
+    try {
+      withTimeout(() -> compareWithSortedMap(history));
+    } catch (AssertionError | RuntimeException e) {
+      throw RuleReport.violation(
+          "the_store_behaves_like_a_sorted_map", "Members on different engines must agree.", e);
+    }
+  }
+
+  private void compareWithSortedMap(List<Step> history) throws IOException {
     Path directory = Files.createTempDirectory("pawl-store");
     NavigableMap<Bytes, Bytes> expected = new TreeMap<>();
     WriterRegistryStore store = engine().open(directory);
@@ -331,9 +339,6 @@ public abstract class StoreContract extends StoreFilesContract {
           assertGet(store, key, Optional.ofNullable(expected.get(key)));
         }
       }
-    } catch (AssertionError | RuntimeException e) {
-      throw RuleReport.violation(
-          "the_store_behaves_like_a_sorted_map", "Members on different engines must agree.", e);
     } finally {
       store.close();
       MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The part of {@link StoreContract} that covers files, locking and crashes. */
-@ExtendWith(RuleReport.class)
+@ExtendWith({RuleReport.class, RuleTimeout.class})
 abstract class StoreFilesContract extends EngineFixture {
   private static final int CRASH_ROUNDS = Integer.getInteger("pawl.crash.rounds", 3);
 

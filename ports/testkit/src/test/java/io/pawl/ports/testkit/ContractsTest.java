@@ -7,15 +7,18 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
+import io.pawl.ports.store.WriterRegistryStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -127,6 +130,28 @@ final class ContractsTest {
         .containsPattern("KeepsRemovedRows did not run .*the_largest_commit_fits.* by tag or name")
         .contains("Skipping did not run a_rule. It needs a tape drive.")
         .doesNotContain(rule);
+  }
+
+  @Test
+  void a_deadlock_fails_a_rule_and_the_property() {
+    String rule = "an_empty_row_is_not_a_missing_row";
+
+    assertThat(failures("junit-jupiter", selectMethod(Deadlocks.class, rule)).get(rule))
+        .contains(rule, "timed out");
+    assertThat(failures("jqwik", selectClass(Deadlocks.class)).get(MODEL))
+        .contains(MODEL, "timed out");
+  }
+
+  static final class Deadlocks extends BrokenStores.Broken {
+    @Override
+    public WriterRegistryStore open(Path directory) {
+      return new CompletableFuture<WriterRegistryStore>().join(); // Ignores interrupts.
+    }
+
+    @Override
+    protected Duration timeout() {
+      return Duration.ofMillis(10);
+    }
   }
 
   @ExtendWith(RuleReport.class)
