@@ -49,6 +49,11 @@ public final class Transaction extends State {
     return newRevision;
   }
 
+  /** The number of rows that have been written or removed so far. */
+  public int changedRows() {
+    return buffer.writes().size();
+  }
+
   /** The result of a command that succeeds, and has nothing else to report. */
   public Result.Done done() {
     return new Result.Done(newRevision, 0);

@@ -2,6 +2,7 @@
 package io.pawl.app.server.state.restore;
 
 import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableList;
 import io.pawl.app.server.state.Merge;
 import io.pawl.app.server.state.Restorable;
 import io.pawl.app.server.state.restore.Restore.Phase;
@@ -11,6 +12,7 @@ import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.Bytes;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,6 +20,9 @@ import java.util.Optional;
 final class Replacement {
   /** About the size of a batch, and of the rows that one step clears. */
   static final int BYTES_PER_STEP = 1 << 20;
+
+  /** Leaves room for the last row of a step, which may be a key version with 65,536 writers. */
+  private static final int CHANGES_PER_STEP = 100_000;
 
   private Replacement() {}
 
@@ -37,7 +42,7 @@ final class Replacement {
    */
   private static void clear(Transaction tx, Restore restore) {
     Optional<Bytes> cursor = Optional.of(tx.get(RestoreTable.CURSOR).orElse(Bytes.EMPTY));
-    for (int pages = 0; pages < BYTES_PER_STEP / Page.MAX_BYTES; pages++) {
+    for (int pages = 0; pages < BYTES_PER_STEP / Page.MAX_BYTES && !isFull(tx); pages++) {
       cursor = cursor.flatMap(from -> clearPage(tx, from));
     }
     if (cursor.isPresent()) {
@@ -48,7 +53,8 @@ final class Replacement {
   }
 
   /**
-   * Clears tables up to the end of the first full page, and returns where to continue, if at all.
+   * Clears tables up to the end of the first full page or of the step, and returns where to
+   * continue, if at all.
    */
   private static Optional<Bytes> clearPage(Transaction tx, Bytes cursor) {
     List<Long> keptMounts = RestoreTable.keptMounts(tx);
@@ -58,7 +64,12 @@ final class Replacement {
       if (table.content() != Table.Content.CLUSTER && from.startsWith(prefix)) {
         Page<Row> page =
             tx.page(prefix, from, Page.MAX_ITEMS, (rest, row) -> new Row(prefix.concat(rest), row));
-        page.items().forEach(row -> removeUnlessItSurvives(tx, row, keptMounts));
+        for (Row row : page.items()) {
+          if (isFull(tx)) {
+            return Optional.of(row.key());
+          }
+          removeUnlessItSurvives(tx, row, keptMounts);
+        }
         if (page.hasMore()) {
           return page.next(last -> Rows.successor(last.key()));
         }
@@ -86,7 +97,9 @@ final class Replacement {
       RestoreTable.end(tx);
       return;
     }
-    for (Row row : batch.get()) {
+    Iterator<Row> rows = batch.get().iterator();
+    while (rows.hasNext() && !isFull(tx)) {
+      Row row = rows.next();
       boolean hasSurvivor = tx.get(row.key()).isPresent();
       Optional<Merge> merge = mergeOf(tx, row);
       if (merge.isPresent()) {
@@ -96,6 +109,17 @@ final class Replacement {
         count(tx, row);
       }
     }
+    if (rows.hasNext()) {
+      RestoreTable.putBack(tx, ImmutableList.copyOf(rows));
+    }
+  }
+
+  /**
+   * Whether the step must end to stay within the write limits. Only a merge, which needs cluster
+   * version 4, can change many rows for each one that it clears or loads.
+   */
+  private static boolean isFull(Transaction tx) {
+    return tx.changedRows() >= CHANGES_PER_STEP && RestoreTable.isMerging(tx);
   }
 
   private static Optional<Merge> mergeOf(Transaction tx, Row row) {

@@ -152,6 +152,12 @@ public final class RestoreTable {
     return Optional.of(rows);
   }
 
+  /** Makes the remaining rows of the batch that was just taken the oldest batch. */
+  static void putBack(Transaction tx, List<Row> rows) {
+    tx.add(TAKEN, -1);
+    tx.put(batchKey(batchesTaken(tx)), Row.writeAll(new ByteWriter(), rows).toBytes());
+  }
+
   /** Removes what is left of a restore whose batches have all been taken. */
   static void end(Transaction tx) {
     PROGRESS.forEach(tx::remove);
