@@ -168,7 +168,8 @@ final class RunningMember implements AutoCloseable {
         node.settings().diskSpace().floor(),
         node.directory().version()::raiseTo,
         this::status,
-        frontend::onDecryptionFailure);
+        frontend::onDecryptionFailure,
+        /* onJobFailure= */ failure -> {});
   }
 
   private RunningLog startLog(Replica.LogContext context) {

@@ -78,6 +78,7 @@ public final class Replica implements AutoCloseable {
 
   private final Catalog catalog;
   private final Ports ports;
+  private final Consumer<Throwable> onJobFailure;
   private final ResourceStack closeables;
   private final State stored;
   private final UnwrappedKeys keys;
@@ -104,6 +105,7 @@ public final class Replica implements AutoCloseable {
    * @param beforeUpgrade receives each higher cluster version before the store does
    * @param status what it reports to the other members
    * @param onDamage runs whenever a stored envelope fails authentication
+   * @param onJobFailure receives each failure of a job, before the job is retried
    */
   public record Settings(
       Catalog catalog,
@@ -114,7 +116,8 @@ public final class Replica implements AutoCloseable {
       long reservedBytes,
       Consumer<ClusterVersion> beforeUpgrade,
       Supplier<MemberStatus> status,
-      Runnable onDamage) {}
+      Runnable onDamage,
+      Consumer<Throwable> onJobFailure) {}
 
   /**
    * What the log needs from its replica.
@@ -149,6 +152,7 @@ public final class Replica implements AutoCloseable {
     this.closeables = closeables;
     catalog = settings.catalog();
     ports = settings.ports();
+    onJobFailure = settings.onJobFailure();
     stored = settings.catalog().state(store);
     keys = closeables.add(new UnwrappedKeys(ports.kek(), new Keystore(settings.cluster())));
     Optional<KeyRing> ring = KeyTable.ring(stored);
@@ -275,7 +279,13 @@ public final class Replica implements AutoCloseable {
     return new Task(
         interval,
         new LeaderLoop(
-                job, state(), this::isLeader, this::proposeOwn, ports.scheduler(), ports.clock())
+                job,
+                state(),
+                this::isLeader,
+                this::proposeOwn,
+                ports.scheduler(),
+                ports.clock(),
+                onJobFailure)
             ::start);
   }
 

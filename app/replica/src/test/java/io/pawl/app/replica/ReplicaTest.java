@@ -146,7 +146,8 @@ final class ReplicaTest {
             0,
             version -> {},
             () -> fail("No status."),
-            alerts::incrementAndGet);
+            alerts::incrementAndGet,
+            failure -> {});
     return Replica.open(
         settings,
         new InMemoryStore(),

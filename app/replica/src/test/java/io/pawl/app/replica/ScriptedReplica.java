@@ -76,7 +76,8 @@ public final class ScriptedReplica {
             0,
             version -> {},
             peers.n1::status,
-            () -> {});
+            () -> {},
+            failure -> {});
     replica =
         Replica.open(
             settings,

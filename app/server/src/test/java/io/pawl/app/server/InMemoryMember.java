@@ -98,7 +98,8 @@ public final class InMemoryMember {
                   0,
                   version -> {},
                   () -> member.status(self),
-                  () -> {});
+                  () -> {},
+                  failure -> {});
           return Replica.open(settings, store, startLog);
         });
   }

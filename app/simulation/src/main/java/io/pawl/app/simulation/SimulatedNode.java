@@ -78,7 +78,8 @@ public final class SimulatedNode {
                 0,
                 version -> {},
                 this::status,
-                () -> {}),
+                () -> {},
+                this::checkJobFailure),
             store,
             log -> consensus.start(self, log.applier(), log.cipher(), log.notReadyReason()));
     database = new Database(() -> replica, system);
@@ -90,6 +91,14 @@ public final class SimulatedNode {
             SURVEY_INTERVAL, () -> replica.cluster().memberStatuses().thenAccept(clocks::observe)));
     repeat(new Task(Replica.KEY_CHECK_INTERVAL, replica::maintainKeys));
     replica.jobs().forEach(this::repeat);
+  }
+
+  /** Throws in a task of its own, because the job's future would swallow the exception. */
+  private void checkJobFailure(Throwable failure) {
+    execute(
+        () -> {
+          var unused = Incidents.expected(failure);
+        });
   }
 
   /** What {@code Node.database()} returns. Once this process has exited, its calls fail. */

@@ -3,12 +3,14 @@ package io.pawl.app.simulation;
 
 import static com.google.common.base.Preconditions.checkState;
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 
 import com.google.common.reflect.Reflection;
 import io.pawl.app.replica.Ledger;
+import io.pawl.app.replica.jobs.Job;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.StoredResult;
@@ -180,6 +182,24 @@ final class PlantedBugsProperties {
     @Override
     public void writeTo(ByteWriter out) {
       out.u8(0xff);
+    }
+  }
+
+  @Example
+  void a_job_that_throws() {
+    Job cannotPlan =
+        (state, now) -> {
+          throw new IllegalStateException("A bug.");
+        };
+    Job failsLater =
+        (state, now) -> Stream.of(propose -> failedFuture(new IllegalStateException("A bug.")));
+    for (Job job : List.of(cannotPlan, failsLater)) {
+      Simulation withJob =
+          simulation.onStart(
+              node -> node.repeat(node.replica().onLeader(Duration.ofSeconds(1), job)));
+
+      assertThatThrownBy(() -> withJob.run(ONE_STEP, (cluster, any) -> {}))
+          .hasMessageContainingAll("A bug.", "Timeline");
     }
   }
 

@@ -18,6 +18,7 @@ import java.util.Iterator;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +40,7 @@ public final class LeaderLoop {
   private final Function<Command, CompletableFuture<Result>> propose;
   private final Scheduler scheduler;
   private final TrustedClock clock;
+  private final Consumer<Throwable> onFailure;
   private final SingleFlight<Void> running = new SingleFlight<>();
 
   public LeaderLoop(
@@ -47,13 +49,15 @@ public final class LeaderLoop {
       BooleanSupplier isLeader,
       Function<Command, CompletableFuture<Result>> propose,
       Scheduler scheduler,
-      TrustedClock clock) {
+      TrustedClock clock,
+      Consumer<Throwable> onFailure) {
     this.job = job;
     this.state = state;
     this.isLeader = isLeader;
     this.propose = propose;
     this.scheduler = scheduler;
     this.clock = clock;
+    this.onFailure = onFailure;
   }
 
   /** Plans the job and runs it to completion, unless it is running. Call this periodically. */
@@ -95,6 +99,7 @@ public final class LeaderLoop {
     if (!isRoutine) {
       LOG.warn("{} failed, and will be retried.", job.getClass().getSimpleName(), failure);
     }
+    onFailure.accept(failure);
     return scheduler.after(RETRY_DELAY);
   }
 }
