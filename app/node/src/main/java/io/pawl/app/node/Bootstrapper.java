@@ -59,10 +59,7 @@ record Bootstrapper(NodeResources node, Supervisor supervisor, Initializer setup
     while (true) {
       supervisor.requireRunning();
       List<String> problems =
-          Stream.concat(
-                  step.get().or(this::unrecordedJoin).stream(),
-                  supervisor.observe().problems().stream())
-              .toList();
+          Stream.concat(step.get().stream(), supervisor.observe().problems().stream()).toList();
       if (problems.isEmpty()) {
         return;
       }
@@ -72,14 +69,6 @@ record Bootstrapper(NodeResources node, Supervisor supervisor, Initializer setup
       }
       Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
     }
-  }
-
-  /** Until a node has recorded that it is a member, it would join again after its removal. */
-  private Optional<String> unrecordedJoin() {
-    return supervisor.lifecycle().state() instanceof NodeState.Running running
-            && running.self().accepted()
-        ? Optional.empty()
-        : Optional.of("The cluster has not confirmed this member yet.");
   }
 
   void restore(Path backup) {

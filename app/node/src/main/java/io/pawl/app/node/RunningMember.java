@@ -9,6 +9,7 @@ import io.pawl.app.node.capacity.CapacityCheck;
 import io.pawl.app.node.frontend.Frontend;
 import io.pawl.app.node.lifecycle.Lifecycle;
 import io.pawl.app.node.lifecycle.MemberIdentity;
+import io.pawl.app.node.lifecycle.NodeState;
 import io.pawl.app.node.monitor.ClusterObservation;
 import io.pawl.app.node.monitor.NodeObserver;
 import io.pawl.app.node.monitor.PeriodicSurvey;
@@ -103,7 +104,9 @@ final class RunningMember implements AutoCloseable {
     log = replica.log();
     node.directory().filesOf(identity).deleteOtherStores();
 
-    readiness = new Readiness(replica, node::certificateProblem, frontend::problem);
+    readiness =
+        new Readiness(
+            replica, node::certificateProblem, () -> frontend.problem().or(this::unconfirmedJoin));
     survey = startSurveys();
     frontend.attach(replica, readiness, closeables);
     repeat(replica::maintainKeys, Replica.KEY_CHECK_INTERVAL);
@@ -214,6 +217,13 @@ final class RunningMember implements AutoCloseable {
             .or(monitored::problem)
             .or(() -> removal)
             .or(() -> joining));
+  }
+
+  /** Until a node has learned that it was added, it would join again after its removal. */
+  private Optional<String> unconfirmedJoin() {
+    return lifecycle.get().state() instanceof NodeState.Active active && active.self().isJoining()
+        ? Optional.of("The cluster has not confirmed this member yet.")
+        : Optional.empty();
   }
 
   private RowCount rows() {

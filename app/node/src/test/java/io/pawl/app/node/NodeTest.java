@@ -6,6 +6,8 @@ import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.reflect.Reflection;
+import io.pawl.adapters.ratis.RatisEngine;
 import io.pawl.app.replica.Ledger;
 import io.pawl.app.replica.database.Database;
 import io.pawl.app.replica.database.Keys;
@@ -16,7 +18,9 @@ import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.kek.KekReplacement;
+import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.ports.testkit.InMemoryKek;
 import java.io.IOException;
@@ -24,7 +28,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
@@ -204,6 +210,46 @@ final class NodeTest {
       assertThat(halted)
           .isCompletedWithValueMatching(it -> it.sentinel() == LogError.MEMBER_REMOVED);
     }
+  }
+
+  @Test
+  void a_node_that_was_added_is_not_ready_until_it_has_learned_that() {
+    try (Nodes nodes = new Nodes(home, 2)) {
+      nodes.start(0, nodes.builder(0).peers(nodes.http(0))).initialize(TIMEOUT);
+      AtomicBoolean confirms = new AtomicBoolean();
+      LogEngine engine = confirmingJoinsIf(confirms);
+      nodes.start(0, nodes.builder(0).log(engine)).awaitReady(TIMEOUT);
+      Node joiner = nodes.start(1, nodes.builder(1).log(engine));
+      List<String> unconfirmed = List.of("The cluster has not confirmed this member yet.");
+
+      Deadline.await(() -> unconfirmed.containsAll(joiner.problems()));
+
+      assertThat(joiner.problems()).containsAll(unconfirmed);
+      confirms.set(true);
+      joiner.awaitReady(TIMEOUT);
+    }
+  }
+
+  /** Ratis, except that the response to a successful join can be withheld. */
+  private static LogEngine confirmingJoinsIf(AtomicBoolean confirms) {
+    Fault pending = LogError.MEMBERS_CHANGING.fault("Not yet.");
+    UnaryOperator<Object> withhold =
+        joined -> confirms.get() ? joined : CompletableFuture.failedFuture(pending);
+    return mapResult(
+        LogEngine.class,
+        new RatisEngine(),
+        "start",
+        log -> mapResult(RunningLog.class, log, "join", withhold));
+  }
+
+  private static <T> T mapResult(
+      Class<T> type, Object target, String name, UnaryOperator<Object> map) {
+    return Reflection.newProxy(
+        type,
+        (proxy, method, arguments) -> {
+          Object result = method.invoke(target, arguments);
+          return method.getName().equals(name) ? map.apply(result) : result;
+        });
   }
 
   private static String idOf(String name, Database database) {

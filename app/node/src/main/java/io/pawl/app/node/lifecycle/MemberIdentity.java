@@ -77,7 +77,7 @@ public record MemberIdentity(
   }
 
   /** Whether this member is waiting to be added to an existing cluster. */
-  boolean isJoining() {
+  public boolean isJoining() {
     return !accepted && !bootstrapper;
   }
 

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 public record Readiness(
     Replica replica,
     Supplier<Optional<String>> certificateProblem,
-    Supplier<Optional<String>> frontendProblem) {
+    Supplier<Optional<String>> otherProblem) {
   /** How many committed entries a member may have left to apply, and still be ready. */
   private static final long MAX_LAG = 1000;
 
@@ -49,7 +49,7 @@ public record Readiness(
     certificateProblem.get().ifPresent(problems::add);
     status.notReadyReason().ifPresent(problems::add);
     Restorer.of(state).outage(state).ifPresent(outage -> problems.add(outage.detail()));
-    frontendProblem.get().ifPresent(problems::add);
+    otherProblem.get().ifPresent(problems::add);
     if (status.leader().isEmpty()) {
       problems.add("No leader is known: see `pawl members list`.");
     }
