@@ -56,7 +56,7 @@ final class AccessViewTest extends ConsoleTest {
   @Test
   void a_principal_is_listed_denied_and_readmitted() throws IOException {
     String token = operator.access().createToken("departed", true, Optional.empty()).token();
-    member(0)
+    api()
         .send(
             "POST",
             "/v1/tokens",
