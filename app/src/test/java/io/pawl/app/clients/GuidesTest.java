@@ -62,7 +62,6 @@ final class GuidesTest {
         "docs/how-to/install.md",
         "docs/how-to/members.md",
         "docs/how-to/move-data.md",
-        "docs/how-to/offboarding.md",
         "docs/how-to/upgrade.md",
       })
   @ResourceLock(FIXED_PORTS)
@@ -85,6 +84,17 @@ final class GuidesTest {
     startPawl();
 
     Guide.of(page).run(shell());
+  }
+
+  /** The browser tests run the section about a leaver, who signs in through Keycloak. */
+  @Test
+  @ResourceLock(FIXED_PORTS)
+  void offboard_operator_keys() throws IOException {
+    Guide.of(
+            "docs/how-to/offboarding.md",
+            "A lost operator key",
+            "A denied operator during disaster recovery")
+        .run(shell());
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
+import com.google.common.collect.Lists;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.cli.Shell;
 import java.io.IOException;
@@ -57,9 +58,13 @@ public record Guide(List<Step> steps) {
     return of(Page.read(Path.of(page)));
   }
 
-  /** Reads the part of a page below one second-level heading. */
-  public static Guide of(String page, String heading) {
-    return of(Page.read(Path.of(page)).section(heading));
+  /** Reads the parts of a page below some of its second-level headings. */
+  public static Guide of(String page, String heading, String... more) {
+    Page whole = Page.read(Path.of(page));
+    return new Guide(
+        Lists.asList(heading, more).stream()
+            .flatMap(each -> of(whole.section(each)).steps().stream())
+            .toList());
   }
 
   /** Returns the second-level headings that have commands below them. */
