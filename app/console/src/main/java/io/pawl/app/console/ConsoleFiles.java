@@ -46,6 +46,7 @@ public final class ConsoleFiles {
           "lib/route.js",
           "lib/settings.js",
           "lib/transfer.js",
+          "lib/warnings.js",
           "lib/widgets.js",
           "access/access.js",
           "access/explain.js",

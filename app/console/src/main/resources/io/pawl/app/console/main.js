@@ -9,6 +9,7 @@ import { keysView } from "./keys/keys.js";
 import { closeDialogs, hasDraft } from "./lib/dialog.js";
 import { fill, h } from "./lib/dom.js";
 import { currentRoute, href } from "./lib/route.js";
+import { clearWarnings, placeWarnings } from "./lib/warnings.js";
 import { button, clearToast, icon, spinner } from "./lib/widgets.js";
 import { secretsView } from "./secrets/secrets.js";
 import { finishFlow, isCallback } from "./session/oidc.js";
@@ -38,6 +39,7 @@ function show(title, render) {
   document.title = `${title} · Pawl`;
   const app = fill(document.getElementById("app"), render(currentScreen.signal));
   (app.querySelector("[autofocus]") ?? app.querySelector("h1"))?.focus();
+  placeWarnings();
 }
 
 function showSpinner() {
@@ -48,6 +50,7 @@ function showSpinner() {
 function showSignIn(error) {
   closeDialogs({ keepDrafts: false });
   clearToast();
+  clearWarnings();
   show("Sign in", () => signInPage(enter, error));
 }
 
@@ -124,6 +127,7 @@ function restart() {
   location.reload();
 }
 
+addEventListener("submit", clearWarnings, { capture: true });
 addEventListener("beforeunload", (event) => hasDraft() && event.preventDefault());
 // Another tab has signed in or out.
 addEventListener("storage", restart);

@@ -162,6 +162,29 @@ final class AccessViewTest extends ConsoleTest {
   }
 
   @Test
+  void warnings_stay_in_view_until_they_are_dismissed() throws IOException {
+    signIn("access?tab=tokens");
+    browser.click("New token");
+    browser.type("Display name", "misspelled");
+    browser.type("TTL", "9999d");
+    browser.type("Policies", "biling", Keys.ENTER);
+    browser.awaitText("Token created");
+    assertThat(browser.texts("dialog").get(0)).contains("\"biling\" does not exist", "is capped");
+    browser.review("access-warnings");
+    browser.click("Close");
+    browser.awaitText("is capped");
+
+    browser.click("Groups");
+    browser.click("New group");
+    browser.type("Name", "misspelled");
+    browser.type("Policies", "bilng", Keys.ENTER);
+    browser.awaitText("Created the group", "\"bilng\" does not exist");
+    assertThat(browser.text()).doesNotContain("is capped");
+    browser.click("Dismiss");
+    browser.awaitNoText("does not exist");
+  }
+
+  @Test
   void a_new_token_is_shown_once_and_found_by_its_display_name() throws IOException {
     signIn("access?tab=tokens");
     browser.click("New token");

@@ -23,13 +23,13 @@ const DENY = {
   action: "Deny",
   outcome: "denied",
   text: "Its logins, tokens and certificates stop working at once, until it is readmitted.",
-  send: (api, id) => api.send("DELETE", url`/v1/access/${id}`),
+  send: (api, id) => api.call("DELETE", url`/v1/access/${id}`),
 };
 const READMIT = {
   action: "Readmit",
   outcome: "readmitted",
   text: "Its grants work again, and so do its certificates and every token that is still valid.",
-  send: (api, id) => api.send("POST", url`/v1/access/${id}?restore=true`),
+  send: (api, id) => api.call("POST", url`/v1/access/${id}?restore=true`),
 };
 
 export function principalsTab(session, { search = "" }) {
@@ -86,7 +86,7 @@ function changeButton(api, principal) {
   const { action, outcome, text, send } = principal.denied ? READMIT : DENY;
   const who = `${principal.kind} ${nameOf(principal)}`;
   async function submit() {
-    const change = await (await send(api, principal.id)).json();
+    const change = await send(api, principal.id);
     if (!change.kind) {
       throw new Error("A member that runs Pawl 2.0 has responded. Retry on an upgraded member.");
     }
@@ -103,7 +103,7 @@ function changeButton(api, principal) {
   return button(action, confirm, { "aria-label": `${action} ${nameOf(principal)}` });
 }
 
-function report(title, { principal, tokens, uncovered = [], warnings = [] }) {
+function report(title, { principal, tokens, uncovered = [] }) {
   const items = uncovered.map((credential) => h("li", {}, credential));
   const advice = "Revoke those that it may hold, or deny their principals.";
   dialog({
@@ -111,7 +111,6 @@ function report(title, { principal, tokens, uncovered = [], warnings = [] }) {
     content: [
       h("p", {}, `This affects ${plural(tokens, "token")} of ${principal}.`),
       items.length > 0 && notice("bad", "These credentials still work", advice, h("ul", {}, items)),
-      warnings.map((warning) => notice("warn", "Warning", warning)),
     ],
   });
 }

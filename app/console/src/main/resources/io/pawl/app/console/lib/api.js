@@ -1,5 +1,7 @@
 // The only module that uses the network.
 
+import { showWarning } from "./warnings.js";
+
 const PROBLEM_TYPE = "application/problem+json";
 
 /** Longer than the ten seconds for which a member retries a request itself. */
@@ -77,15 +79,20 @@ export class Api extends EventTarget {
     throw isProblem ? new ApiError(await response.json()) : unexpected(response.status);
   }
 
-  async get(target, options) {
-    const response = await this.send("GET", target, options);
-    return response.json();
+  /** Resolves to the response's document, or to null if it has none, and shows its warnings. */
+  async call(method, target, options) {
+    const response = await this.send(method, target, options);
+    const body = response.status === 204 ? null : await response.json();
+    body?.warnings?.forEach(showWarning);
+    return body;
   }
 
-  /** Resolves to the response's document, or to null if it has none. */
-  async post(target, fields = {}, options = {}) {
-    const response = await this.send("POST", target, { body: JSON.stringify(fields), ...options });
-    return response.status === 204 ? null : response.json();
+  get(target, options) {
+    return this.call("GET", target, options);
+  }
+
+  post(target, fields = {}, options = {}) {
+    return this.call("POST", target, { body: JSON.stringify(fields), ...options });
   }
 
   /** Lists a directory of the Vault-style API, which reports an empty one as missing. */

@@ -134,7 +134,8 @@ export class Collection {
         throw new Error(`The ${noun} ${name} already exists. Choose another name, or edit it.`);
       }
       availableName = name;
-      report(`Created the ${noun} ${name}.`, await this.create(name, values));
+      await this.create(name, values);
+      toast(`Created the ${noun} ${name}.`);
       navigate(link?.(name));
     };
     settingsDialog({
@@ -151,7 +152,8 @@ export class Collection {
   async #openEditor(name) {
     const { noun, settings } = this.#description;
     const save = async (values) => {
-      report(`Saved the ${noun} ${name}.`, await this.update(name, values));
+      await this.update(name, values);
+      toast(`Saved the ${noun} ${name}.`);
       navigate();
     };
     settingsDialog({
@@ -177,8 +179,4 @@ export class Collection {
       submit,
     });
   }
-}
-
-function report(success, response) {
-  toast([success, ...(response?.warnings ?? [])].join(" "));
 }

@@ -1,6 +1,7 @@
 // Modal dialogs. One that holds a draft never loses it without the user's consent.
 
 import { fill, h } from "./dom.js";
+import { placeWarnings } from "./warnings.js";
 import { button, field, form, input, submitButton } from "./widgets.js";
 
 /** Maps each open dialog to a function that tells whether it has unsaved changes. */
@@ -43,6 +44,7 @@ export function dialog({ title, content, confirm, submit, isDraft = false }) {
   openDialogs.set(element, () => isEdited() && !body.ariaBusy);
   document.body.append(fill(element, h("h2", {}, title), body));
   element.showModal();
+  placeWarnings();
 }
 
 function entries({ elements }) {
@@ -53,6 +55,7 @@ function close(element) {
   openDialogs.delete(element);
   element.close();
   element.remove();
+  placeWarnings();
 }
 
 export function closeDialogs({ keepDrafts }) {
