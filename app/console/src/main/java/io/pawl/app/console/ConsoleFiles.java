@@ -35,6 +35,8 @@ public final class ConsoleFiles {
           "logo.svg",
           "styles/base.css",
           "styles/components.css",
+          "styles/secrets.css",
+          "styles/tables.css",
           "styles/views.css",
           "main.js",
           "lib/api.js",
