@@ -6,7 +6,7 @@
 import { ACCESS_TABS, accessView } from "./access/access.js";
 import { clusterView } from "./cluster/cluster.js";
 import { keysView } from "./keys/keys.js";
-import { closeDialogs, hasDraft } from "./lib/dialog.js";
+import { closeDialogs, confirmDiscard, hasDraft } from "./lib/dialog.js";
 import { fill, h } from "./lib/dom.js";
 import { currentRoute, href } from "./lib/route.js";
 import { clearWarnings, placeWarnings } from "./lib/warnings.js";
@@ -84,7 +84,8 @@ function showView(session) {
   show(page.title, (signal) => {
     const { api } = session;
     api.addEventListener("rejected", () => expire(session), { signal });
-    addEventListener("hashchange", () => showView(session), { signal });
+    const shown = location.href;
+    addEventListener("hashchange", () => changeView(session, shown), { signal });
     const content = page.view({ api, session, parameters, signal });
     return h(
       "div",
@@ -93,6 +94,22 @@ function showView(session) {
       h("main", { class: "stack" }, content),
     );
   });
+}
+
+/** The location has already changed, so it is reverted until the user agrees to lose a draft. */
+function changeView(session, shown) {
+  const target = location.href;
+  if (isViewEdited()) {
+    history.replaceState(null, "", shown);
+  }
+  confirmDiscard(isViewEdited(), () => {
+    history.replaceState(null, "", target);
+    showView(session);
+  });
+}
+
+function isViewEdited() {
+  return document.querySelector("main .unsaved") !== null;
 }
 
 function sidebar(current, session) {
@@ -112,7 +129,7 @@ function sidebar(current, session) {
       "div",
       { class: "session" },
       h("div", {}, h("strong", {}, session.principal), h("small", {}, session.note)),
-      button("Sign out", () => leave(session)),
+      button("Sign out", () => confirmDiscard(isViewEdited(), () => leave(session))),
     ),
   );
 }
@@ -128,7 +145,11 @@ function restart() {
 }
 
 addEventListener("submit", clearWarnings, { capture: true });
-addEventListener("beforeunload", (event) => hasDraft() && event.preventDefault());
+addEventListener("beforeunload", (event) => {
+  if (hasDraft() || isViewEdited()) {
+    event.preventDefault();
+  }
+});
 // Another tab has signed in or out.
 addEventListener("storage", restart);
 // Otherwise, the Back button could restore a revealed secret after the session has ended.

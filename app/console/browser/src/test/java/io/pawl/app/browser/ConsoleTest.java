@@ -84,6 +84,10 @@ abstract class ConsoleTest {
     return String.valueOf(((Map<?, ?>) requireNonNull(response.get("auth"))).get("client_token"));
   }
 
+  static String stored(String name) {
+    return api().get("/v1/values/" + name).body();
+  }
+
   static void signIn(String location) {
     signIn(api(), location, operatorToken);
   }

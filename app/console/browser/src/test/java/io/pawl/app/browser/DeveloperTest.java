@@ -64,9 +64,9 @@ final class DeveloperTest extends ConsoleTest {
     browser.type("Path", "secret/team/db");
     browser.type("Field name", "password");
 
-    browser.type("Field value", "s3cret", Keys.chord(Keys.SHIFT, Keys.ENTER));
+    browser.type("Value of password", "s3cret", Keys.chord(Keys.SHIFT, Keys.ENTER));
     browser.awaitText("ends with a line break");
-    browser.type("Field value", "s3cret", Keys.ENTER);
+    browser.type("Value of password", "s3cret", Keys.ENTER);
 
     browser.awaitText("Created secret/team/db");
     assertThat(api().get("/v1/secret/data/team/db").body()).contains("{\"password\":\"s3cret\"}");

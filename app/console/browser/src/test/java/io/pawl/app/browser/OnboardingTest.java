@@ -118,10 +118,10 @@ final class OnboardingTest extends ConsoleTest {
 
     browser.click("New secret");
     browser.type("Field name", "password");
-    browser.type("Field value", "hunter2");
+    browser.type("Value of password", "hunter2");
     browser.type("Path", "billing/db", Keys.ENTER);
     browser.click("Show fields");
-    browser.awaitText("Add fields");
+    browser.awaitText("Add field");
     browser.review("developer-secret");
     assertThat(browser.text()).doesNotContain("Delete", "Destroy", "Edit metadata", "denied");
   }

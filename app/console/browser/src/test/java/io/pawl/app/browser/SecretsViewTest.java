@@ -2,25 +2,14 @@
 package io.pawl.app.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.google.common.collect.ImmutableMap;
 import io.pawl.app.api.ValueApi;
-import io.pawl.app.client.PawlClient;
-import io.pawl.app.protocol.json.Json;
-import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.openqa.selenium.Keys;
 
 final class SecretsViewTest extends ConsoleTest {
@@ -56,67 +45,23 @@ final class SecretsViewTest extends ConsoleTest {
     assertThat(audited()).noneMatch(record -> record.startsWith("value.get teams/"));
 
     browser.click("Show fields");
-    browser.awaitText("password •");
+    assertThat(browser.valueOf("Value of password")).isEmpty();
     assertThat(browser.texts("html").get(0)).doesNotContain("hunter2");
     browser.click("Reveal password");
-    browser.awaitText("password hunter2", "username •");
+    assertThat(browser.valueOf("Value of password")).isEqualTo("hunter2");
+    assertThat(browser.valueOf("Value of username")).isEmpty();
     assertThat(audited()).containsOnlyOnce(read);
     browser.review("secret-revealed");
     browser.click("Copy password");
     browser.awaitText("Copied");
     assertThat(browser.clipboard()).isEqualTo("hunter2");
 
-    browser.click("Hide password");
-    browser.awaitNoText("hunter2");
-    browser.click("Copy");
+    browser.click("Reveal password");
+    assertThat(browser.valueOf("Value of password")).isEmpty();
+    browser.click("Copy the secret");
     browser.await("the secret is copied", () -> browser.clipboard().contains("username"));
     assertThat(audited()).filteredOn(read::equals).hasSize(2);
     assertThat(browser.texts("html").get(0)).doesNotContain("hunter2");
-  }
-
-  @Test
-  void a_new_secret_never_replaces_an_existing_one() throws IOException {
-    operator.put("secret/new/taken", "first").orThrow();
-
-    signIn("secrets?path=secret/new/");
-    browser.click("New secret");
-    browser.type("Path", "secret/new/taken");
-    browser.type("Field name", "username");
-    browser.type("Field value", "app");
-    browser.click("Add field");
-    browser.type("Field name", "password");
-    browser.type("Field value", "two", Keys.chord(Keys.SHIFT, Keys.ENTER), "lines");
-    browser.click("Create");
-    browser.awaitText("secret/new/taken already exists");
-    browser.review("secret-create");
-    assertThat(stored("new/taken")).isEqualTo("first");
-
-    browser.type("Path", "secret/new/free", Keys.ENTER);
-    browser.awaitText("Created secret/new/free", "Versions");
-    assertThat(Json.read(stored("new/free")))
-        .isEqualTo(Map.of("username", "app", "password", "two\nlines"));
-  }
-
-  @Test
-  void an_edit_overwrites_a_concurrent_change_only_after_showing_it() throws IOException {
-    operator.put("secret/conflict", "host=a\nport=1").orThrow();
-    signIn("secrets?path=secret/conflict");
-    browser.click("Edit");
-    browser.type("Value", "host=mine\nport=1");
-    operator.put("secret/conflict", "host=theirs\nport=1").orThrow();
-
-    browser.click("Save");
-    browser.awaitText("This secret changed while you were editing");
-    assertThat(stored("conflict")).startsWith("host=theirs");
-    assertThat(browser.valueOf("Value")).isEqualTo("host=mine\nport=1");
-
-    browser.click("Review the changes");
-    browser.awaitText("The current version is 2");
-    assertThat(browser.texts("del, ins")).containsExactly("host=theirs", "host=mine");
-    browser.review("secret-conflict");
-    browser.click("Save anyway");
-    browser.awaitText("Saved version 3");
-    assertThat(stored("conflict")).isEqualTo("host=mine\nport=1");
   }
 
   @Test
@@ -204,106 +149,6 @@ final class SecretsViewTest extends ConsoleTest {
   }
 
   @Test
-  void invalid_json_is_not_saved_and_a_draft_is_not_discarded_without_asking() throws IOException {
-    post("secret/data/nested", Map.of("data", Map.of("pool", Map.of("min", 1))));
-    signIn("secrets?path=secret/nested");
-    browser.click("Edit");
-    assertThat(browser.valueOf("Value in JSON")).hasLineCount(5);
-    String draft = "{\"a\": 1\n\"b\": 2}";
-    browser.type("Value in JSON", draft);
-
-    browser.click("Save");
-    browser.awaitText("not valid JSON at line 2");
-    browser.press(Keys.ESCAPE, Keys.ESCAPE, Keys.ESCAPE);
-    browser.awaitText("Discard your changes?");
-    browser.review("secret-discard");
-    browser.click("Cancel");
-    browser.go("/secrets");
-    assertThat(browser.valueOf("Value in JSON")).isEqualTo(draft);
-
-    browser.press(Keys.ESCAPE);
-    browser.click("Discard");
-    browser.awaitNoText("Value in JSON");
-    assertThat(Json.read(stored("nested"))).isEqualTo(Map.of("pool", Map.of("min", 1L)));
-  }
-
-  @Test
-  void editing_a_field_keeps_the_others_even_if_they_change_meanwhile() {
-    String json = "{\"pool\":%s,\"id\":12345678901234567890,\"ratio\":%s,\"__proto__\":\"a\\r\"}";
-    api().send("PUT", "/v1/values/field", json.formatted("[1]", "1.0"));
-    signIn("secrets?path=secret/field");
-    browser.click("Show fields");
-    browser.click("Edit pool");
-    browser.type("Field value", "[1 2]");
-    browser.click("Save");
-    browser.awaitText("The field pool is not valid JSON");
-
-    browser.type("Field value", "[1, 2]");
-    api().send("PUT", "/v1/values/field", json.formatted("[1]", "2.0"));
-    browser.click("Save");
-    browser.click("Review the changes");
-    browser.click("Save anyway");
-
-    browser.awaitText("Saved version 3");
-    assertThat(stored("field")).isEqualTo(json.formatted("[1,2]", "2.0"));
-  }
-
-  @Test
-  void fields_are_imported_from_dotenv_and_json(@TempDir Path directory) throws IOException {
-    String dotenv =
-        """
-        # A comment
-        export PLAIN = a=b#c # and another\r
-        EMPTY=
-        DOUBLE="a\\n\\"b\\" # $c"
-        SINGLE='a\\n
-        b'
-        """;
-    post("secret/data/imported", Map.of("data", Map.of("kept", true)));
-    signIn("secrets?path=secret/imported");
-    browser.click("Show fields");
-    browser.click("Add fields");
-
-    browser.click("Import .env or JSON");
-    browser.type("Paste .env or JSON", "A=1\nB=\"open");
-    browser.click("Import");
-    browser.awaitText("Line 2 is not");
-    browser.type("Paste .env or JSON", "{\"ports\": [80]}");
-    browser.click("Import");
-    browser.click("Import .env or JSON");
-    browser.upload("Or choose a file", Files.writeString(directory.resolve(".env"), dotenv));
-    browser.review("secret-import");
-    browser.click("Import");
-    browser.click("Add file");
-    browser.upload("File", Files.writeString(directory.resolve("ca.pem"), "a\r\n"));
-    browser.click("Add");
-    browser.click("Save");
-
-    browser.awaitText("Saved version 2");
-    String expected =
-        """
-        {"kept": true, "ports": [80], "PLAIN": "a=b#c", "EMPTY": "", "DOUBLE": "a\\n\\"b\\" # $c",
-         "SINGLE": "a\\\\n\\nb", "ca.pem": "a\\r\\n"}
-        """;
-    assertThat(Json.read(stored("imported"))).isEqualTo(Json.read(expected));
-  }
-
-  @Test
-  void a_file_is_uploaded_and_downloaded_byte_for_byte(@TempDir Path directory) throws IOException {
-    Path file = Files.write(directory.resolve("upload"), Bytes.ofHex("00ff800d0a").toArray());
-    api().send("PUT", "/v1/values/tls/store.p12", "old");
-    signIn("secrets?path=secret/tls/store.p12");
-
-    browser.click("Upload");
-    browser.upload("File", file);
-    browser.click("Save");
-    browser.awaitText("2 current");
-    browser.download("Download", directory.resolve("store.p12"));
-
-    assertThat(directory.resolve("store.p12")).hasSameBinaryContentAs(file);
-  }
-
-  @Test
   void editing_metadata_keeps_the_settings_that_were_not_touched() {
     post("secret/metadata/described", Map.of("delete_version_after", "90m", "cas_required", true));
     signIn("secrets?path=secret/described");
@@ -350,31 +195,6 @@ final class SecretsViewTest extends ConsoleTest {
     assertThat(api().get("/v1/sys/mounts").body()).doesNotContain("teams/old");
   }
 
-  static Stream<Arguments> fragileValues() {
-    return Stream.of(
-        arguments("application/octet-stream", Bytes.ofHex("00ff80c3280d0a")),
-        arguments("text/plain", Bytes.utf8("dos\r\nmac\runix\n")),
-        arguments("text/csv; charset=utf-8", Bytes.utf8("\uFEFF\n ü \n")),
-        arguments("application/json", Bytes.utf8("{ \"id\": 12345678901234567890, \"a\": 1.0 }")),
-        arguments("application/json", Bytes.utf8("{\"pem\":\"a\\r\\nb\"}")),
-        arguments("application/json", Bytes.utf8("{\"__proto__\":\"a\"}")));
-  }
-
-  @ParameterizedTest
-  @MethodSource("fragileValues")
-  void an_edit_keeps_the_bytes_and_the_media_type(String type, Bytes content) {
-    operator.apply(List.of(ValueApi.Change.put("secret/fragile", content, type))).orThrow();
-    signIn("secrets?path=secret/fragile");
-
-    browser.click("Edit");
-    browser.click("Save");
-    browser.awaitText("Saved version");
-
-    assertThat(operator.get("secret/fragile").orElseThrow())
-        .returns(content, PawlClient.Value::bytes)
-        .returns(type, PawlClient.Value::mediaType);
-  }
-
   @Test
   void a_version_1_mount_can_be_browsed_and_edited() {
     post("legacy/app/db", Map.of("password", "old"));
@@ -383,8 +203,7 @@ final class SecretsViewTest extends ConsoleTest {
     browser.click("app/");
     browser.click("db");
     browser.click("Show fields");
-    browser.click("Edit password");
-    browser.type("Field value", "new");
+    browser.type("Value of password", "new");
     browser.click("Save");
     browser.awaitText("Saved");
 
@@ -406,9 +225,9 @@ final class SecretsViewTest extends ConsoleTest {
     browser.click(name);
     browser.click("Show fields");
     browser.click("Reveal value");
-    browser.awaitText("Hide");
 
-    assertThat(browser.texts("h1, pre")).containsExactly(name, MARKUP);
+    assertThat(browser.texts("h1")).containsExactly(name);
+    assertThat(browser.valueOf("Value of value")).isEqualTo(MARKUP);
     assertThat(browser.texts("main img, main b")).isEmpty();
     browser.review("secret-markup");
   }
@@ -452,9 +271,5 @@ final class SecretsViewTest extends ConsoleTest {
   private static Map<String, ?> data(
       String name, String value, String otherName, String otherValue) {
     return Map.of("data", ImmutableMap.of(name, value, otherName, otherValue));
-  }
-
-  private static String stored(String name) {
-    return api().get("/v1/values/" + name).body();
   }
 }

@@ -85,16 +85,16 @@ final class SessionTest extends ConsoleTest {
     signIn(api(), "secrets?path=secret/expiry", token);
     browser.click("Show fields");
     browser.click("Reveal value");
-    browser.awaitText("hunter2");
+    assertThat(browser.valueOf("Value of value")).isEqualTo("hunter2");
 
     post("auth/token/renew", Map.of("token", token, "increment", "1s"));
     browser.await(
         "the token expires",
         () -> api().send("GET", "/v1/status", "", "X-Vault-Token", token).statusCode() == 401);
-    browser.click("Edit");
+    browser.click("Copy the secret");
 
     browser.awaitText("Your session has ended");
-    assertThat(browser.texts("html").get(0)).doesNotContain("hunter2");
+    assertThat(browser.texts("textarea")).isEmpty();
     browser.review("sign-in-expired");
     browser.type("Token", operatorToken, Keys.ENTER);
     browser.awaitText("expiry", "Show fields");
@@ -122,9 +122,10 @@ final class SessionTest extends ConsoleTest {
     browser.click("db");
     browser.click("Show fields");
     browser.click("Reveal password");
-    browser.awaitText("hunter2");
+    assertThat(browser.valueOf("Value of password")).isEqualTo("hunter2");
+    browser.click("Options for password");
     browser.review("restricted-secret");
-    assertThat(browser.text()).doesNotContain("Edit", "Add", "Upload", "Delete", "denied");
+    assertThat(browser.text()).doesNotContain("Edit", "Add", "Load", "Remove", "Delete", "denied");
   }
 
   @Test
@@ -139,7 +140,7 @@ final class SessionTest extends ConsoleTest {
 
   @Test
   void a_secret_can_be_found_and_edited_with_the_keyboard_alone() {
-    operator.put("secret/keyboard", "old").orThrow();
+    api().send("PUT", "/v1/values/keyboard", "{\"a\":\"old\",\"b\":1}");
     browser.open(api().url());
     browser.await("the token has the focus", () -> browser.focused().startsWith("Token"));
     browser.press(operatorToken, Keys.ENTER);
@@ -150,20 +151,25 @@ final class SessionTest extends ConsoleTest {
     activate("secret/");
     browser.awaitText("keyboard");
     activate("keyboard");
-    browser.awaitText("Versions", "Upload Edit");
+    browser.awaitText("Versions", "Show fields");
     assertThat(browser.focused()).isEqualTo("keyboard");
 
-    activate("Edit");
-    browser.awaitFocusOn("Value");
-    browser.press(Keys.ESCAPE);
-    browser.awaitFocusOn("Edit");
-    browser.press(Keys.ENTER);
-    browser.awaitFocusOn("Value");
+    activate("Show fields");
+    browser.awaitText("Add field");
+    activate("Reveal a");
+    browser.pressShiftTab();
+    browser.awaitFocusOn("Value of a");
     browser.press(Keys.END, "er");
+    activate("Options for b");
+    activate("Remove");
+    browser.awaitFocusOn("Undo b");
+    activate("Add field");
+    browser.press("c", Keys.TAB, "new");
     activate("Save");
     browser.awaitText("Saved version 2");
     browser.awaitFocusOn("keyboard");
-    assertThat(api().get("/v1/values/keyboard").body()).isEqualTo("older");
+    assertThat(api().get("/v1/values/keyboard").body())
+        .isEqualTo("{\"a\":\"older\",\"c\":\"new\"}");
   }
 
   private static void activate(String name) {
@@ -208,8 +214,10 @@ final class SessionTest extends ConsoleTest {
       browser.click("Continue without a token");
       browser.click("New secret");
       browser.type("Path", "secret/binary");
-      browser.choose("Format", "Base64");
-      browser.type("Value in Base64", "aGk=");
+      browser.choose("Content", "Single value");
+      browser.click("Options for value");
+      browser.choose("Format of value", "Base64");
+      browser.type("Value of value", "aGk=");
       browser.click("Create");
       browser.awaitText("Created secret/binary");
       assertThat(node.http().get("/v1/values/binary").body()).isEqualTo("hi");

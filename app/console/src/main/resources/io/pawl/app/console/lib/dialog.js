@@ -33,12 +33,7 @@ export function dialog({ title, content, confirm, submit, isDraft = false }) {
 
   function dismiss(event) {
     event.preventDefault();
-    if (isEdited()) {
-      const text = "They have not been saved.";
-      confirmDanger({ title: "Discard your changes?", text, action: "Discard", submit: onclose });
-    } else {
-      close(element);
-    }
+    confirmDiscard(isEdited(), onclose);
   }
 
   openDialogs.set(element, () => isEdited() && !body.ariaBusy);
@@ -68,6 +63,14 @@ export function closeDialogs({ keepDrafts }) {
 
 export function hasDraft() {
   return [...openDialogs.values()].some((hasUnsavedChanges) => hasUnsavedChanges());
+}
+
+/** Runs an action at once or, if it would lose a draft, when the user agrees. */
+export function confirmDiscard(isEdited, submit) {
+  const text = "They have not been saved.";
+  return isEdited
+    ? confirmDanger({ title: "Discard your changes?", text, action: "Discard", submit })
+    : submit();
 }
 
 /** @param name if present, the user must type it, because what is lost cannot be recreated */

@@ -16,6 +16,11 @@ const ICONS = {
   secret: "M4.5 2.5h7l4 4v11h-11zM11.5 2.5v4h4M7.5 11h5M7.5 14h3",
   search: "M9 3.5a5.5 5.5 0 1 0 0 11 5.5 5.5 0 0 0 0-11zM13 13l4 4",
   alert: "M10 3l8 14H2zM10 8.5v3.5M10 14.5v.01",
+  eye: "M2 10c4-7.3 12-7.3 16 0-4 7.3-12 7.3-16 0zM10 8a2 2 0 1 0 0 4 2 2 0 0 0 0-4z",
+  copy: "M7 7h10v10H7zM13 7V3H3v10h4",
+  download: "M10 3v10M6 9l4 4 4-4M3.5 17h13",
+  undo: "M7 4 3.5 7.5 7 11M3.5 7.5H12a4 4 0 0 1 0 8H8",
+  more: "M5.5 8l4.5 4.5L14.5 8",
   info: `${CIRCLE}M10 9.5v4M10 6.5v.01`,
   check: `${CIRCLE}M7 10l2 2 4-4`,
 };
@@ -150,6 +155,10 @@ function exclusive(action, onError) {
 export function button(label, action, attributes = {}) {
   const onclick = exclusive(action, (error) => toast(errorText(error)));
   return h("button", { type: "button", onclick, ...attributes }, label);
+}
+
+export function iconButton(name, label, action) {
+  return button(icon(name), action, { class: "compact", title: label, "aria-label": label });
 }
 
 /** A form that passes its named fields to `submit`, and shows a failure above them. */

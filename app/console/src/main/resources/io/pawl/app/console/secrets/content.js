@@ -2,7 +2,7 @@
 
 import { formatJson, parseJson } from "../lib/json.js";
 
-export const JSON_TYPE = "application/json";
+const TYPES = { JSON: "application/json", Text: "text/plain", Base64: "application/octet-stream" };
 
 /** Control characters other than tabs and line breaks. */
 const UNPRINTABLE = /[^\P{Cc}\t\n\r]/u;
@@ -16,37 +16,53 @@ export function decode({ bytes, type }) {
   if (text === null || UNPRINTABLE.test(text)) {
     return { format: "Base64", text: toBase64(bytes) };
   }
-  const fields = toFields(text);
-  return { format: fields || type === JSON_TYPE ? "JSON" : "Text", text, fields };
+  const fields = toPairs(text);
+  return { format: fields || type === TYPES.JSON ? "JSON" : "Text", text, fields };
 }
 
-/** Like {@link decode}, but indents an object, and protects carriage returns from a text area. */
-export function decodeForEditing(value) {
+/**
+ * Splits a value into the fields that the editor shows, each as `{name, format, text}`. Anything but
+ * a JSON object is a single field, with the name under which Vault's clients see it.
+ */
+export function split(value) {
   const { format, text, fields } = decode(value);
-  if (fields) {
-    return { format, text: formatJson(Object.fromEntries(fields)) };
-  }
-  return text.includes("\r") ? { format: "Base64", text: toBase64(value.bytes) } : { format, text };
+  const name = format === "Base64" ? "base64" : "value";
+  return { isSingle: !fields, fields: fields?.map(toField) ?? [{ name, format, text }] };
 }
 
-/** The inverse of {@link decode}. Throws if the user's input is not valid in its format. */
-export function encode(format, text) {
-  if (format === "Base64") {
-    return fromBase64(text);
-  }
-  return new TextEncoder().encode(format === "JSON" ? JSON.stringify(parseJson(text)) : text);
+export function toField([name, value]) {
+  return { name, format: typeof value === "string" ? "Text" : "JSON", text: fieldText(value) };
 }
 
-export function encodeFields(fields) {
-  const names = fields.map(([name]) => name);
-  const duplicate = names.find((name, i) => names.indexOf(name) < i);
-  if (duplicate !== undefined) {
-    throw new Error(`There is already a field named ${duplicate}. Rename or remove one of them.`);
-  }
-  return new TextEncoder().encode(JSON.stringify(Object.fromEntries(fields)));
+export function isSameField(a, b) {
+  return a?.name === b?.name && a?.format === b?.format && a?.text === b?.text;
 }
 
-export function fieldText(value) {
+/** The inverse of {@link split}. Throws if the user's input is not valid in its format. */
+export function join({ isSingle, fields }) {
+  const whole = isSingle ? fields[0] : { format: "JSON", text: objectText(fields) };
+  if (whole.format === "JSON") {
+    parseJson(whole.text);
+  }
+  return { bytes: toBytes(whole), type: TYPES[whole.format] };
+}
+
+export function toBytes({ format, text }) {
+  return format === "Base64" ? fromBase64(text) : new TextEncoder().encode(text);
+}
+
+function objectText(fields) {
+  const values = new Map();
+  for (const { name, format, text } of fields) {
+    if (values.has(name)) {
+      throw new Error(`There is already a field named ${name}. Rename or remove one of them.`);
+    }
+    values.set(name, format === "JSON" ? parseJson(text, `The field ${name}`) : text);
+  }
+  return JSON.stringify(Object.fromEntries(values));
+}
+
+function fieldText(value) {
   return typeof value === "string" ? value : formatJson(value);
 }
 
@@ -57,7 +73,8 @@ export function lines(value) {
   return (fields?.map(line).join("\n") ?? text).split("\n");
 }
 
-function toText(bytes) {
+/** Returns null unless the bytes are valid UTF-8. */
+export function toText(bytes) {
   try {
     return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
   } catch {
@@ -66,7 +83,7 @@ function toText(bytes) {
 }
 
 /** The same rule as for Vault's clients: the content decides, and not the media type. */
-function toFields(text) {
+function toPairs(text) {
   try {
     return text.startsWith("{") ? Object.entries(parseJson(text)) : null;
   } catch {

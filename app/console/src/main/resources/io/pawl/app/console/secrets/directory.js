@@ -21,8 +21,8 @@ import {
   submitButton,
   time,
 } from "../lib/widgets.js";
-import { createSecret } from "./editor.js";
 import { PAGE_SIZE } from "./store.js";
+import { createSecret } from "./value.js";
 
 export function entryLink(directory, name, mark) {
   const target = href("secrets", { path: directory + name });

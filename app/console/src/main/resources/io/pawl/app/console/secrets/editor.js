@@ -1,119 +1,133 @@
-// Creates and edits secrets. Every write is conditional, so none overwrites a change unseen.
+// The one editor for a secret's value. It holds a draft, and leaves saving to the form around it.
+// While the draft has changes, its element has the class `unsaved`.
 
-import { onStatus } from "../lib/api.js";
 import { dialog } from "../lib/dialog.js";
 import { fill, h } from "../lib/dom.js";
-import { href, navigate } from "../lib/route.js";
-import { button, field, input, notice, submitButton, toast } from "../lib/widgets.js";
-import { decode, decodeForEditing, encodeFields } from "./content.js";
-import { diff } from "./diff.js";
-import { fieldsEditor, fileEditor, textEditor } from "./formats.js";
+import { parseJson } from "../lib/json.js";
+import { readFile } from "../lib/transfer.js";
+import { button, field, input, submitButton } from "../lib/widgets.js";
+import { isSameField, toField, toText } from "./content.js";
+import { parseDotenv } from "./dotenv.js";
+import { Row } from "./row.js";
 
-const BLANK_FIELD = ["", ""];
+export class Editor {
+  #options;
+  #stored;
+  #rows;
+  #list = h("div", {});
 
-/** @param entry the directory or the missing secret whose path the form starts with */
-export function createSecret(entry) {
-  const editors = {
-    Fields: fieldsEditor([BLANK_FIELD]),
-    JSON: textEditor("JSON"),
-    Text: textEditor("Text"),
-    Base64: textEditor("Base64"),
-    File: fileEditor(),
-  };
-  const slot = h("div", {}, editors.Fields.element);
-  const onchange = ({ target }) => fill(slot, editors[target.value].element);
-  const formats = Object.keys(editors).map((format) => h("option", {}, format));
-
-  async function submit({ path, format }) {
-    const value = await editors[format].value();
-    const secret = await entry.locate(path);
-    if (!(await secret.write(value, null).catch(onStatus(412, null)))) {
-      throw new Error(
-        `${path} already exists. Choose another path, or open the secret to edit it.`,
-      );
+  /** @param onChange called after every change to the draft */
+  constructor({ isSingle, fields }, { readonly = false, onChange } = {}) {
+    const report = () => {
+      this.element.classList.toggle("unsaved", this.summary() !== "");
+      onChange?.();
+    };
+    this.#options = { isSingle, readonly, onChange: report };
+    const actions = h(
+      "div",
+      { class: "actions" },
+      button("Add field", () => this.#add().focus()),
+      button("Import .env or JSON", () => importFields((imported) => this.#import(imported))),
+    );
+    this.element = h("div", { class: "editor" }, this.#list, !readonly && !isSingle && actions);
+    this.#load(fields);
+    if (fields.length === 0 && !readonly) {
+      this.#add();
     }
-    toast(`Created ${path}.`);
-    navigate(href("secrets", { path }));
   }
 
-  const path = input({ name: "path", value: entry.path, required: true, class: "mono" });
-  const format = h("select", { name: "format", onchange }, formats);
+  get draft() {
+    const fields = this.#rows.flatMap((row) => row.field ?? []);
+    return { isSingle: this.#options.isSingle, fields };
+  }
+
+  /** What saving would do, such as "2 changed, 1 added". Empty if nothing. */
+  summary() {
+    const changes = this.#rows.flatMap((row) => row.change ?? []);
+    return Object.entries(Object.groupBy(changes, String))
+      .map(([change, { length }]) => `${length} ${change}`)
+      .join(", ");
+  }
+
+  /**
+   * Applies the draft's changes to the fields of a newer version. Returns the names of those that
+   * the version has changed, and of those among them that the draft would overwrite.
+   */
+  rebase(fields) {
+    const mine = differences(this.#stored, this.draft.fields);
+    const theirs = differences(this.#stored, fields);
+    this.#load(fields);
+    mine.forEach((replacement, name) => this.#row(name).set(replacement));
+    const changed = [...theirs.keys()];
+    const isOverwritten = (name) =>
+      mine.has(name) && !isSameField(mine.get(name), theirs.get(name));
+    return { changed, overwritten: changed.filter(isOverwritten) };
+  }
+
+  #load(fields) {
+    this.#stored = fields;
+    this.#rows = [];
+    fill(this.#list);
+    fields.forEach((stored) => this.#add(stored));
+  }
+
+  #add(stored) {
+    const row = new Row(stored, this.#options);
+    this.#rows.push(row);
+    this.#list.append(row.element);
+    return row;
+  }
+
+  #import(fields) {
+    fields.forEach((imported) => this.#row(imported.name).set(imported));
+  }
+
+  /** The row with this name, or else a blank one. */
+  #row(name) {
+    return (
+      this.#rows.findLast((row) => row.name === name || this.#options.isSingle) ??
+      this.#rows.find((row) => !row.stored && !row.field) ??
+      this.#add()
+    );
+  }
+}
+
+/** Maps the name of each field that differs to its later state, which is undefined if it is gone. */
+function differences(...versions) {
+  const [before, after] = versions.map((fields) => new Map(fields.map((it) => [it.name, it])));
+  const differs = (name) => !isSameField(before.get(name), after.get(name));
+  const names = [...before.keys(), ...after.keys()].filter(differs);
+  return new Map(names.map((name) => [name, after.get(name)]));
+}
+
+function importFields(onFields) {
+  async function submit({ pasted, file }) {
+    const text = file.name ? await readText(file) : pasted;
+    const isJson = text.trimStart().startsWith("{");
+    const pairs = isJson ? Object.entries(parseJson(text, "The text")) : parseDotenv(text);
+    onFields(pairs.map(toField));
+  }
+  const pasted = input(
+    { name: "pasted", class: "mono tall", placeholder: "NAME=value" },
+    "textarea",
+  );
+  const hint = "Fields are merged by name, and the others are kept. Nothing is saved yet.";
   dialog({
-    title: "New secret",
-    content: [h("div", { class: "field-row" }, field("Path", path), field("Format", format)), slot],
-    confirm: submitButton("Create"),
+    title: "Import fields",
+    content: [
+      field("Paste .env or JSON", pasted, hint),
+      field("Or choose a file", h("input", { type: "file", name: "file" })),
+    ],
+    confirm: submitButton("Import"),
     submit,
     isDraft: true,
   });
 }
 
-export async function editSecret(secret) {
-  const original = await secret.read();
-  const { format, text } = decodeForEditing(original);
-  const editor = textEditor(format, text);
-  const draft = () => (editor.isEdited() ? { ...editor.value(), type: original.type } : original);
-  revise(secret, original, { title: `Edit ${secret.path}`, editor, draft });
-}
-
-/** Edits one field without showing the others. Without a name, adds fields. */
-export function editField(secret, original, name) {
-  const isEdited = ([candidate]) => candidate === name;
-  const editor = fieldsEditor([decode(original).fields.find(isEdited) ?? BLANK_FIELD]);
-
-  // After a conflict, this keeps what someone else has done to the other fields.
-  function draft(base) {
-    const stored = decode(base ?? original).fields ?? [];
-    const index = stored.findIndex(isEdited);
-    const fields = stored.toSpliced(index < 0 ? stored.length : index, 1, ...editor.fields());
-    return { bytes: encodeFields(fields), type: original.type };
+async function readText(file) {
+  const text = toText(await readFile(file));
+  if (text === null) {
+    throw new Error(`${file.name} is not valid UTF-8. Convert it, and import it again.`);
   }
-  const title =
-    name === undefined ? `Add fields to ${secret.path}` : `Edit a field of ${secret.path}`;
-  revise(secret, original, { title, editor, draft });
-}
-
-export function uploadVersion(secret, current) {
-  const editor = fileEditor();
-  revise(secret, current, { title: `Replace ${secret.path}`, editor, draft: editor.value });
-}
-
-/** @param draft resolves to the value to store, given the version that it would replace */
-function revise(secret, original, { title, editor, draft }) {
-  let base = original;
-  const conflict = h("div", { class: "stack", role: "alert" });
-  const confirm = submitButton("Save");
-
-  async function submit() {
-    const version = await secret.write(await draft(base), base).catch(onStatus(412, null));
-    if (version) {
-      toast(`Saved version ${version}.`);
-      navigate();
-      return true;
-    }
-    const text = "Nothing was saved, and your draft is still here.";
-    const review = button("Review the changes", reviewConflict);
-    fill(conflict, notice("warn", "This secret changed while you were editing", text, review));
-    review.focus();
-    return false;
-  }
-
-  /** Only a user who has seen the other change may overwrite it. */
-  async function reviewConflict() {
-    const theirs = await secret.read().catch(onStatus(404, null));
-    const mine = await draft(theirs);
-    base = theirs;
-    if (base) {
-      const text = "Saving would make these changes to it. Update your draft to keep theirs.";
-      fill(
-        conflict,
-        notice("warn", `The current version is ${base.version}`, text),
-        diff(base, mine),
-      );
-    } else {
-      fill(conflict, notice("warn", "The secret was deleted", "Saving would create it again."));
-    }
-    fill(confirm, "Save anyway").focus();
-  }
-
-  dialog({ title, content: [conflict, editor.element], confirm, submit, isDraft: true });
+  return text.replace(/^\uFEFF/, "");
 }

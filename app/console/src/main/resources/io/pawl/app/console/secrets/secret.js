@@ -18,9 +18,8 @@ import {
   toast,
 } from "../lib/widgets.js";
 import { diff } from "./diff.js";
-import { createSecret } from "./editor.js";
 import { metadataCard } from "./metadata.js";
-import { valueCard } from "./value.js";
+import { createSecret, valueCard } from "./value.js";
 
 export async function secretDetails(secret) {
   // A policy may grant the value without its metadata.
@@ -28,12 +27,12 @@ export async function secretDetails(secret) {
     (await secret.may("inspect")) &&
     (await secret.history().catch(onStatus(404, [])).catch(onStatus(403, null)));
   if (!history) {
-    return valueCard(secret, null, deleteButton(secret, null));
+    return Promise.all([valueCard(secret, null), deletionCard(secret, null)]);
   }
   const metadata = secret.isVersioned && (await secret.metadata().catch(onStatus(404, null)));
   if (!metadata) {
     return history.length > 0
-      ? valueCard(secret, history[0], deleteButton(secret, history[0]))
+      ? Promise.all([valueCard(secret, history[0]), deletionCard(secret, history[0])])
       : missing(secret);
   }
   const versions = history.map((it) => ({
@@ -41,13 +40,13 @@ export async function secretDetails(secret) {
     destroyed: metadata.versions[it.version]?.destroyed,
   }));
   const [current] = versions;
-  return [
-    current && !current.deleted
-      ? await valueCard(secret, current, deleteButton(secret, current))
-      : deletedCard(secret, current),
+  const hasValue = current !== undefined && !current.deleted;
+  return Promise.all([
+    hasValue ? valueCard(secret, current) : deletedCard(secret, current),
     versionsCard(secret, versions),
     metadataCard(secret, metadata),
-  ];
+    deletionCard(secret, current, { hasValue, hasMetadata: true }),
+  ]);
 }
 
 function missing(secret) {
@@ -65,9 +64,15 @@ function missing(secret) {
 }
 
 /** A deletion is conditional. Without the metadata, only a read tells which version is current. */
-function deleteButton(secret, current) {
-  const open = async () => confirmDeletion(secret, current ?? (await secret.read()));
-  return secret.offer("delete", button("Delete", open));
+async function deletionCard(secret, current, { hasValue = true, hasMetadata = false } = {}) {
+  const offer = async (action, label, run) =>
+    (await secret.may(action)) && button(label, run, { class: "destructive" });
+  const remove = async () => confirmDeletion(secret, current ?? (await secret.read()));
+  const actions = await Promise.all([
+    hasValue && offer("delete", "Delete", remove),
+    hasMetadata && offer("purge", "Delete permanently", () => confirmPurge(secret, current)),
+  ]);
+  return actions.some(Boolean) && card("Delete this secret", actions);
 }
 
 async function consequenceOfDeletion(secret) {
@@ -129,8 +134,11 @@ function versionsCard(secret, versions) {
       ? badge(it.destroyed ? "destroyed" : "deleted", "bad")
       : it === current && badge("current", "good");
   function actions(it) {
-    const offer = (action, label, run) =>
-      secret.offer(action, button(label, run, { "aria-label": `${label}: version ${it.version}` }));
+    function offer(action, label, run) {
+      const name = `${label}: version ${it.version}`;
+      const attributes = { "aria-label": name, class: action === "destroy" && "destructive" };
+      return secret.offer(action, button(label, run, attributes));
+    }
     const isEarlier = it !== current && !it.deleted;
     return [
       isEarlier && offer("read", "Compare", () => compare(secret, readable, it)),
@@ -145,8 +153,7 @@ function versionsCard(secret, versions) {
     Type: ({ type }) => type,
     Actions: actions,
   };
-  const purge = button("Delete permanently", () => confirmPurge(secret, current));
-  return card("Versions", secret.offer("purge", purge), table(columns, versions));
+  return card("Versions", null, table(columns, versions));
 }
 
 function compare(secret, versions, older) {
