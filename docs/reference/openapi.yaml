@@ -1228,7 +1228,7 @@ components:
         policies: {type: array, items: {type: string}}
         group_policies: {type: array, items: {type: string}, description: 'Those that its groups grant.'}
         created: {type: string, format: date-time}
-        expires: {type: string, format: date-time}
+        expires: {type: string, format: date-time, description: The earliest expiry of the token and its ancestors.}
     CreateTokenRequest:
       type: object
       required: [name, operator]

@@ -91,6 +91,7 @@ public final class AccessApi {
    * @param displayName a label for people, such as who logged in
    * @param person the display name of the principal, if that is a person
    * @param groupPolicies those that its groups grant, if any
+   * @param expires the earliest expiry of the token and its ancestors
    */
   public record TokenInfo(
       String id,

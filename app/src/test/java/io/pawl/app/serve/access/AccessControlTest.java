@@ -22,6 +22,7 @@ import java.io.InputStreamReader;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -171,6 +172,28 @@ final class AccessControlTest {
     Deadline.await(() -> "the leader sweeps", () -> revision() > before + 1);
     assertThatThrownBy(() -> operator.access().revokeToken(shortLived.id()))
         .hasMessageContaining("TOKEN_NOT_FOUND");
+  }
+
+  @Test
+  void a_token_is_listed_with_the_earliest_expiry_among_its_ancestors() {
+    String token = operator.access().createToken("heir", true, Optional.empty()).token();
+    for (String ttl : List.of("1h", "3h", "2h")) {
+      String request = Json.write(Map.of("ttl", ttl));
+      String body =
+          cluster
+              .member(0)
+              .send("POST", "/v1/auth/token/create", request, "X-Vault-Token", token)
+              .body();
+      token = body.replaceFirst("(?s).*\"client_token\":\"([^\"]+)\".*", "$1");
+    }
+
+    List<Instant> expiries =
+        operator.access().tokens().stream()
+            .filter(listed -> listed.name().equals("heir"))
+            .flatMap(listed -> listed.expires().stream())
+            .toList();
+
+    assertThat(expiries).hasSize(3).allMatch(Instant.now().plus(Duration.ofMinutes(61))::isAfter);
   }
 
   private static long revision() {

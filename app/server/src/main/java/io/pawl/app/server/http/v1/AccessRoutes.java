@@ -126,17 +126,17 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
             Lists.transform(page.tokens(), AccessRoutes::token), page.next().map(Bytes::toHex)));
   }
 
-  private static AccessApi.TokenInfo token(TokenService.Lease lease) {
-    Token token = lease.token();
+  private static AccessApi.TokenInfo token(TokenListing.Entry entry) {
+    Token token = entry.lease().token();
     return new AccessApi.TokenInfo(
         token.accessor(),
         token.identity().name(),
         token.spec().displayName(),
         token.identity().person().map(Person::displayName),
         names(token.identity().policies()),
-        unlessEmpty(names(lease.groupPolicies())),
+        unlessEmpty(names(entry.lease().groupPolicies())),
         Instant.ofEpochMilli(token.createdAt()),
-        token.expiry().map(Instant::ofEpochMilli));
+        entry.expiry().map(Instant::ofEpochMilli));
   }
 
   private static Response principalList(Page<PrincipalListing.Entry> page) {

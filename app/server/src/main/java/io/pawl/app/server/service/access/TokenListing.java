@@ -22,9 +22,12 @@ import java.util.function.Function;
  *
  * @param next the digest after which the listing continues
  */
-public record TokenListing(List<Lease> tokens, Optional<Bytes> next) {
+public record TokenListing(List<Entry> tokens, Optional<Bytes> next) {
   /** Vault's listing is not paginated, so it is refused beyond this many stored tokens. */
   public static final int MAX_LISTED_ACCESSORS = 5000;
+
+  /** A token, and its {@linkplain TokenTable#effectiveExpiry effective expiry}. */
+  public record Entry(Lease lease, Optional<Long> expiry) {}
 
   /** Lists the valid tokens whose digests follow {@code after}. */
   public static Operation<TokenListing> page(Bytes after) {
@@ -67,7 +70,11 @@ public record TokenListing(List<Lease> tokens, Optional<Bytes> next) {
     return new TokenListing(
         page.items().stream()
             .filter(token -> TokenTable.isUsable(context.state(), token, now))
-            .map(token -> Lease.of(token, now, context))
+            .map(
+                token ->
+                    new Entry(
+                        Lease.of(token, now, context),
+                        TokenTable.effectiveExpiry(context.state(), token)))
             .toList(),
         page.next(Token::digest));
   }

@@ -65,6 +65,15 @@ public final class TokenTable {
         && token.parent().map(parent -> valid(state, parent, at).isPresent()).orElse(true);
   }
 
+  /**
+   * When a token stops working unless it is renewed: the earliest expiry in its chain of parents.
+   */
+  public static Optional<Long> effectiveExpiry(State state, Token token) {
+    Optional<Long> inherited =
+        token.parent().flatMap(it -> stored(state, it)).flatMap(it -> effectiveExpiry(state, it));
+    return inherited.filter(at -> at < token.expiresAt()).or(token::expiry);
+  }
+
   /** Whether a token can serve another request. */
   public static boolean isUsable(State state, Token token, long at) {
     return !token.isUsedUp() && isValid(state, token, at);
