@@ -76,8 +76,10 @@ public final class RoleService {
               if (role.tokens().policies().stream().anyMatch(PolicyName::isOwnedByPrincipal)) {
                 context.require(Permission.OPERATOR);
               }
-              return completedFuture(
-                  new LoginChange.PutRole(mount.id(), role, isByDelegate(context)));
+              return check
+                  .apply(role, context)
+                  .thenApply(
+                      checked -> new LoginChange.PutRole(mount.id(), role, isByDelegate(context)));
             })
         .mapInContext(
             (decided, context) -> {
