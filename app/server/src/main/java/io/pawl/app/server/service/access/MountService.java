@@ -228,21 +228,22 @@ public final class MountService {
   }
 
   /** Returns a new or changed mount, unless it would give existing grants another meaning. */
-  private static CompletableFuture<Mount> requireNoStaleGrants(Mount mount, Context context) {
+  private static CompletableFuture<Mount> requireNoStaleGrants(Mount mount, Context.Read context) {
     State state = context.unguardedState();
     if (MountTable.get(context.state(), mount.path())
         .map(Mount::type)
         .equals(Optional.of(mount.type()))) {
       return completedFuture(mount);
     }
+    boolean mayKnow = context.permits(Permission.OPERATOR);
     return context.blocking(
         () -> {
           if (mount.type().isLoginMethod()) {
             PolicyTable.owned(state, mount.path())
-                .forEach(policy -> requireNoFormerPerson(policy, mount));
+                .forEach(policy -> requireNoFormerPerson(policy, mount, mayKnow));
           } else if (Grant.isVersioned(mount)) {
             PolicyTable.owned(state, "")
-                .forEach(policy -> requireNoUnversionedGrant(policy, mount));
+                .forEach(policy -> requireNoUnversionedGrant(policy, mount, mayKnow));
           }
           return mount;
         });
@@ -251,24 +252,25 @@ public final class MountService {
   /**
    * Another provider's subjects must not inherit what the people of an earlier method were given.
    */
-  private static void requireNoFormerPerson(Policy policy, Mount method) {
+  private static void requireNoFormerPerson(Policy policy, Mount method, boolean mayKnow) {
     String owner = policy.name().owner();
     checkArgument(
         AccessService.withoutDenial(policy.rules()).isEmpty()
             || !Person.methodOf(owner).equals(Optional.of(method.path())),
         "%s still has grants from an earlier login method. Choose another path, or ask an operator to remove them with `pawl disallow`.",
-        owner);
+        mayKnow ? owner : "A person");
   }
 
   /**
    * In version 2, a grant on {@code kv/data/} would cover the whole mount, and most others nothing.
    */
-  private static void requireNoUnversionedGrant(Policy policy, Mount mount) {
+  private static void requireNoUnversionedGrant(Policy policy, Mount mount, boolean mayKnow) {
     List<Grant> stale = Grant.unversionedAmong(policy.rules(), mount.path());
     if (!stale.isEmpty()) {
       throw AccessError.GRANT_CONFLICT.fault(
           "%s has a grant on %s for KV version 1, which would cover other values in version 2. While version 1 is mounted there, remove all such grants with `pawl disallow`. Add them again afterward.",
-          policy.name().owner(), stale.get(0).path());
+          mayKnow ? policy.name().owner() : "A principal",
+          mayKnow ? stale.get(0).path() : mount.path());
     }
   }
 
