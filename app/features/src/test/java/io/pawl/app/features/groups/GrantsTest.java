@@ -152,4 +152,29 @@ final class GrantsTest {
 
     Company.assertReads(web, 403);
   }
+
+  @Test
+  void the_grants_of_a_denied_principal_do_not_work_through_a_role() {
+    company.allow("app:billing", "read", "db").expect(200);
+    company.operator.post(Company.ROLE, "token_policies", "principal:billing").expect(204);
+    Client borrower = company.api.withToken(company.login("sso", "people", "1", "dana"));
+    Company.assertReads(borrower, 200);
+
+    company.deny("billing").expect(200);
+
+    Company.assertReads(borrower, 403);
+  }
+
+  @Test
+  void editing_its_policy_does_not_readmit_a_principal() {
+    company.deny("app:nightly").expect(200);
+    String path = "sys/policy/principal:nightly";
+    String advice = "`pawl readmit app:nightly`";
+
+    company
+        .operator
+        .post(path, "policy", Rule.of("a", Capability.READ).toString())
+        .expect(400, advice);
+    company.operator.send("DELETE", path, "").expect(400, advice);
+  }
 }

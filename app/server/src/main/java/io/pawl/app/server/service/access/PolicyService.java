@@ -77,7 +77,19 @@ public final class PolicyService {
 
   public Operation<Done> put(Endpoint endpoint, Policy policy) {
     Permission permission = permissionToChange(endpoint, policy.name(), Capability.UPDATE);
-    return Operation.proposing("policy.put", permission, new PolicyChange.Put(policy))
+    Command put = new PolicyChange.Put(policy);
+    if (!policy.name().isOwnedByPrincipal() || policy.suspendsOwner()) {
+      return Operation.proposing("policy.put", permission, put)
+          .withResources(policy.name().value());
+    }
+    return Operation.readModifyWrite(
+            "policy.put",
+            permission,
+            context -> {
+              requireNoDenial(policy.name(), context.state());
+              return completedFuture(put);
+            })
+        .map(decided -> decided.orThrow())
         .withResources(policy.name().value());
   }
 
@@ -87,11 +99,25 @@ public final class PolicyService {
     return Operation.removal(
             "policy.delete",
             permissionToChange(endpoint, name, Capability.DELETE),
-            context ->
-                completedFuture(
-                    PolicyTable.get(context.unguardedState(), name).map(policy -> deletion)))
+            context -> {
+              requireNoDenial(name, context.state());
+              return completedFuture(
+                  PolicyTable.get(context.unguardedState(), name).map(policy -> deletion));
+            })
         .withResources(name.value())
         .evenIfAuditFails();
+  }
+
+  /** A setup script that runs again must not readmit anyone. */
+  private static void requireNoDenial(PolicyName name, State state) {
+    if (name.isOwnedByPrincipal()) {
+      NamedPrincipal owner = NamedPrincipal.of(name.owner(), Optional.empty());
+      checkArgument(
+          !PolicyTable.isSuspended(state, owner.name()),
+          "The %s is denied, and this would lift the denial. If you mean to, run `pawl readmit %s` first.",
+          owner,
+          owner.qualifiedName());
+    }
   }
 
   /** Only operators may change a principal's own policy, because it can suspend an operator. */

@@ -99,7 +99,11 @@ public record Identity(
     Set<PolicyName> all = allPolicies(state);
     return all.contains(PolicyName.ROOT)
         ? Acl.ROOT
-        : new Acl(all.stream().flatMap(policy -> PolicyTable.get(state, policy).stream()).toList());
+        : new Acl(
+            all.stream()
+                .flatMap(policy -> PolicyTable.get(state, policy).stream())
+                .map(Policy::inEffect)
+                .toList());
   }
 
   /** For reporting what it may do. Only the pipeline authorizes a request. */

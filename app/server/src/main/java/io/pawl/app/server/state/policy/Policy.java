@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.joining;
 import com.google.common.base.Utf8;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * An ACL policy, as in Vault. The serving member parses it, so apply never depends on a parser.
@@ -79,5 +80,18 @@ public record Policy(PolicyName name, String source, List<Rule> rules) {
   /** Whether this is a principal's own policy, and overrides all its others, even {@code root}. */
   public boolean suspendsOwner() {
     return name.isOwnedByPrincipal() && rules.contains(DENY_ALL);
+  }
+
+  /**
+   * The rules that apply now. A role or a group may have the policy of a denied principal, which
+   * then denies every path that it names. Omitting its rules could expose wider ones.
+   */
+  Policy inEffect() {
+    if (!suspendsOwner()) {
+      return this;
+    }
+    Set<Capability> deny = Set.of(Capability.DENY);
+    return new Policy(
+        name, source, rules.stream().map(it -> new Rule(it.pattern(), deny)).toList());
   }
 }
