@@ -45,7 +45,7 @@ public final class ProviderClient {
   static final int MAX_RESPONSE_BYTES = 256 << 10;
 
   /** Per endpoint, so that a slow provider does not delay logins through the others. */
-  static final int MAX_CONCURRENT_REQUESTS = 16;
+  static final int MAX_CONCURRENT_REQUESTS = 64;
 
   private final Executor executor;
   private final Duration timeout;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.login.service;
 
-
 import com.google.common.collect.MapMaker;
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.error.LoginError;
@@ -42,8 +41,11 @@ public final class LoginService {
 
   private static final int MAX_USER_LENGTH = 256;
 
-  /** How many credentials of one address a method verifies at a time. */
-  static final int MAX_VERIFICATIONS = 16;
+  /**
+   * How many credentials of one address a method verifies at a time. Divided by the provider's
+   * latency, it is the rate of logins that the clients behind one proxy share.
+   */
+  static final int MAX_VERIFICATIONS = 64;
 
   private final TokenService tokens;
 
