@@ -2,6 +2,7 @@
 package io.pawl.app.cli;
 
 import com.google.common.collect.Iterables;
+import io.pawl.app.api.AccessApi;
 import io.pawl.app.api.ClusterApi;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
@@ -239,16 +240,22 @@ final class MemberCommands {
   /**
    * Creates a cluster's initial operator token, which can create further tokens even without TLS.
    */
-  static String createOperatorToken(PawlClient pawl) {
-    return pawl.access().createToken("app:operator", true, Optional.empty()).token();
+  static AccessApi.CreateTokenResponse createOperatorToken(PawlClient pawl) {
+    return pawl.access().createToken("app:operator", true, Optional.empty());
+  }
+
+  /** Also prints the warnings, because a restored cluster may deny the token's principal. */
+  static String createOperatorTokenAfterRestore(PawlClient pawl, Console console) {
+    AccessApi.CreateTokenResponse created = createOperatorToken(pawl);
+    created.warnings().orElse(List.of()).forEach(console::warn);
+    return created.token();
   }
 
   /** A newly initialized cluster, printed with instructions for adding members. */
   private record Initialized(String cluster, String member, String address, String token) {
-    static Initialized of(ClusterApi.InitResponse response, PawlClient pawl) {
+    static Initialized of(ClusterApi.InitResponse response, String token, PawlClient pawl) {
       MemberApi.Member first = pawl.cluster().status();
-      return new Initialized(
-          response.cluster(), first.name(), first.address(), createOperatorToken(pawl));
+      return new Initialized(response.cluster(), first.name(), first.address(), token);
     }
 
     @Override
@@ -297,19 +304,25 @@ final class MemberCommands {
     }
 
     @Override
-    protected Stream<Initialized> run(PawlClient pawl, Console console) throws IOException {
+    protected Stream<? extends Record> run(PawlClient pawl, Console console) throws IOException {
       if (backup == null) {
         if (keepTokens || !denied.isEmpty()) {
           throw usageError((keepTokens ? "--keep-tokens" : "--deny") + " requires --from.");
         }
-        return Stream.of(Initialized.of(pawl.cluster().init(), pawl));
+        ClusterApi.InitResponse created = pawl.cluster().init();
+        return Stream.of(Initialized.of(created, createOperatorToken(pawl).token(), pawl));
       }
       ClusterApi.InitResponse restored = pawl.cluster().init(backup, keepTokens, denied);
       console.warn(
           "Permissions are as of the backup. Repeat any later `pawl deny` and rule changes. "
               + RestoreCommand.tokenWarning(keepTokens));
       console.warn(RestoreCommand.TRANSIT_WARNING);
-      return Stream.of(Initialized.of(restored, pawl));
+      print(
+          console, Initialized.of(restored, createOperatorTokenAfterRestore(pawl, console), pawl));
+      // Repeating a denial changes nothing, and reports whom it names and what it misses.
+      return denied.stream().map(pawl.access()::deny).toList().stream()
+          .flatMap(
+              denial -> PrincipalCommands.PrincipalCommand.report(denial, "is denied", console));
     }
   }
 }

@@ -104,7 +104,7 @@ final class NodeCommands {
           () -> {
             node.start();
             try (PawlClient pawl = PawlClient.connect(node.addresses())) {
-              String token = MemberCommands.createOperatorToken(pawl);
+              String token = MemberCommands.createOperatorToken(pawl).token();
               print(console, new Ready(node.addresses(), token));
             }
           });

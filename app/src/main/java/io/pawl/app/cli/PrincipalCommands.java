@@ -184,7 +184,7 @@ final class PrincipalCommands {
         "Lift a `pawl deny`.",
         "The principal's grants work again, and so do its certificates and every token that is still valid."
       },
-      footer = "pawl readmit oidc-dana")
+      footer = "pawl readmit app:billing")
   static final class Readmit extends PrincipalCommand {
     @Override
     protected Stream<? extends Record> run(PawlClient pawl, Console console) {

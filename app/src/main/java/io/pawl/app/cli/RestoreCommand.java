@@ -118,7 +118,7 @@ final class RestoreCommand extends ClusterCommand {
             + tokenWarning(keepTokens));
     console.warn(TRANSIT_WARNING);
     try {
-      String token = MemberCommands.createOperatorToken(pawl);
+      String token = MemberCommands.createOperatorTokenAfterRestore(pawl, console);
       return Stream.of(new Restored(current.cluster().toString(), save.toString(), token));
     } catch (Fault e) {
       console.warn(

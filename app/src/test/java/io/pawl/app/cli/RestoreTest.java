@@ -113,9 +113,19 @@ final class RestoreTest {
 
     Output refused = Output.of("init", "--from=" + backup, "--deny=oidc-dana", address);
     Output restored =
-        Output.of("init", "--from=" + backup, "--keep-tokens", "--deny=fired", address);
+        Output.of(
+            "init",
+            "--from=" + backup,
+            "--keep-tokens",
+            "--deny=fired",
+            "--deny=app:fierd",
+            "--deny=app:operator",
+            address);
 
     assertThat(refused.err()).contains("PRINCIPAL_UNKNOWN");
+    assertThat(restored.out()).contains("application app:fired is denied");
+    assertThat(restored.err())
+        .contains("Did you mean the application app:fired?", "the token permits nothing");
     assertThat(readWith(revoked)).as(restored.err()).isEqualTo(403);
   }
 

@@ -178,7 +178,12 @@ final class SingleSignOnTest {
     try (Browser own = new Browser()) {
       Shell lee = logInWith(PAWL_LOGIN, own, "lee");
       lee.run(READ + " && pawl logout");
-      Guide.of("docs/how-to/offboarding.md", "A leaver").runThen(operator, "true");
+      List<Guide.Step> steps = new ArrayList<>();
+      steps.add(
+          new Guide.Step(
+              "SUBJECT=$(pawl access list lee | sed -n 's/.*sub:\\([^)]*\\).*/\\1/p')\n", ""));
+      steps.addAll(Guide.of("docs/how-to/offboarding.md", "A leaver").steps());
+      new Guide(steps).run(operator);
 
       browser.open(member(0).url() + "/ui/#/access?tab=principals");
       browser.type(

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.server.http.InMemoryApi.Client;
 import io.pawl.app.server.http.InMemoryApi.Reply;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Rule;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -44,7 +46,7 @@ final class NamesTest {
     operator.post("auth/approle/role/web").expect(204);
 
     company.deny("app:sso-frank").expect(409, "auth/sso/sub:1");
-    company.deny("auth/sso/sub:frank").expect(409, "auth/sso/sub:1");
+    company.allow("auth/sso/sub:frank", "read", "").expect(409, "auth/sso/sub:1");
     company.deny("app:approle/web").expect(409, "role auth/approle/web");
     company.deny("auth/soo/sub:1").expect(404, "auth/sso/sub:1");
     company.deny("auth/approle/sub:1").expect(404, "signs people in");
@@ -71,7 +73,7 @@ final class NamesTest {
 
     company.deny("sso/people").expect(200, "\"kind\":\"role\"", "\"tokens\":1");
     Company.assertReads(dana, 403);
-    company.readmit("dana").expect(404, "`pawl readmit auth/sso/people`");
+    company.readmit("auth/sso/sub:1").expect(404, "`pawl readmit auth/sso/people`");
   }
 
   @Test
@@ -109,5 +111,60 @@ final class NamesTest {
 
     company.deny("alice").expect(200, "evil?[2J");
     company.deny("evil").expect(404, "evil?[2J");
+  }
+
+  @Test
+  void a_display_name_readmits_nobody() {
+    company.signIn("impostor", "erin");
+    company.deny("auth/sso/sub:impostor").expect(200);
+
+    company.readmit("sso-erin").expect(409, "display name", "auth/sso/sub:impostor");
+
+    company.login("impostor", "erin").expect(403);
+  }
+
+  @Test
+  void a_display_name_cannot_block_the_denial_of_a_subject() {
+    company.signIn("1", "frank");
+
+    company.deny("auth/sso/sub:frank").expect(200, "logins of the person sso-frank");
+
+    company.login("frank", "other").expect(403);
+  }
+
+  @Test
+  void a_denial_reports_the_same_subject_at_another_method_even_when_signed_out() {
+    company.enable("ops");
+    company.signIn("1", "dana");
+    Client elsewhere = company.api.withToken(company.login("ops", "people", "1", "dana"));
+    elsewhere.post("auth/token/revoke-self").expect(204);
+
+    company.deny("sso-dana").expect(200, "logins of the person ops-dana (auth/ops/sub:1)");
+
+    assertThat(company.deny("ops-dana").expect(200).body()).doesNotContain("logins of");
+  }
+
+  @Test
+  void a_denial_by_name_reports_the_tokens_of_that_name_s_former_owner() {
+    company.signIn("1", "lee");
+    company.signIn("1", "renamed");
+    company.signIn("2", "lee");
+
+    company.deny("sso-lee").expect(200, "of sso-lee (auth/sso/sub:1)");
+  }
+
+  @Test
+  void an_application_that_is_named_like_a_person_does_not_absorb_their_denial() {
+    company.api.putPolicy("principal:sso-dana", Rule.of("a", Capability.READ));
+
+    company.deny("sso-dana").expect(409, "app:sso-dana", "auth/METHOD/sub:SUBJECT");
+  }
+
+  @Test
+  void repeating_a_mistyped_denial_repeats_the_notice() {
+    createToken("billing").expect(200);
+
+    company.deny("app:biling").expect(200, "Did you mean the application app:billing?");
+    company.deny("app:biling").expect(200, "Did you mean the application app:billing?");
   }
 }

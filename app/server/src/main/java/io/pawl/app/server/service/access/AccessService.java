@@ -90,7 +90,7 @@ public final class AccessService {
             "access.deny",
             Permission.OPERATOR,
             context ->
-                edit(name, resolver -> resolver.resolve(name), denial, context)
+                edit(name, resolver -> resolver.resolveToDeny(name), denial, context)
                     .thenCompose(denied -> withGaps(name, denied, context)))
         .withResources(name)
         .evenIfAuditFails();
@@ -103,10 +103,19 @@ public final class AccessService {
   public static Command denialIn(State backup, String name, Context.Read context) {
     NameResolver resolver =
         new NameResolver(new Principals(backup, context.operatorCertificates()));
-    return denial(resolver.resolveConfirmed(name), backup, context).command();
+    try {
+      return denial(resolver.resolveConfirmed(name), backup, context).command();
+    } catch (Fault unresolved) {
+      throw unresolved
+          .sentinel()
+          .fault(
+              unresolved,
+              "In the backup: %s Omit a role that is newer than the backup.",
+              unresolved.detail());
+    }
   }
 
-  private static Edit denial(NamedPrincipal principal, State state, Context.Read context) {
+  private static PolicyEdit denial(NamedPrincipal principal, State state, Context.Read context) {
     requireDeniable(principal);
     checkArgument(
         context.identity().stream()
@@ -116,8 +125,8 @@ public final class AccessService {
     List<Rule> rules = new ArrayList<>(withoutDenial(rulesOf(principal, state)));
     rules.add(Policy.DENY_ALL);
     return Policy.fits(principal.person(), rules)
-        ? new Edit(principal, rules, 0, List.of(), Optional.empty())
-        : new Edit(
+        ? new PolicyEdit(principal, rules, 0, List.of(), Optional.empty())
+        : new PolicyEdit(
             principal,
             List.of(Policy.DENY_ALL),
             0,
@@ -149,17 +158,24 @@ public final class AccessService {
     List<String> warnings = new ArrayList<>(denial.warnings());
     warnings.addAll(gaps.warnings(principals.isOperatorCertificate(denied)));
     return new Changed(
-        denial.write(), denied, principals.tokens(denied, now).count(), gaps.uncovered(), warnings);
+        denial.write(),
+        denied,
+        principals.tokens(denied, now).count(),
+        gaps.uncovered(new NameResolver(principals).possibleAccountsOf(denied)),
+        warnings);
   }
 
   /** Lifts a denial, so that the principal's grants and credentials work again. */
   public Operation<Changed> readmit(String name) {
     return editing(
-            "access.restore", name, resolver -> resolver.resolve(name), AccessService::readmission)
+            "access.restore",
+            name,
+            resolver -> resolver.resolveConfirmed(name),
+            AccessService::readmission)
         .withResources(name);
   }
 
-  private static Edit readmission(NamedPrincipal principal, Context.Read context) {
+  private static PolicyEdit readmission(NamedPrincipal principal, Context.Read context) {
     requireDeniable(principal);
     Principals principals = Principals.of(context);
     List<Rule> rules = rulesOf(principal, context.state());
@@ -184,7 +200,14 @@ public final class AccessService {
             : Optional.of(
                 AccessError.RULE_UNKNOWN.fault(
                     "The %s is not denied. %s", principal, warning.orElse("Nothing has changed.")));
-    return new Edit(principal, withoutDenial(rules), tokens, warning.stream().toList(), refusal);
+    List<Rule> kept = withoutDenial(rules);
+    List<String> warnings = new ArrayList<>(warning.stream().toList());
+    if (!kept.isEmpty()) {
+      warnings.add(
+          "The grants that it had when it was denied work again, even after a restore. Review them with `pawl access list %s`."
+              .formatted(principal.qualifiedName()));
+    }
+    return new PolicyEdit(principal, kept, tokens, warnings, refusal);
   }
 
   static List<Rule> withoutDenial(List<Rule> rules) {
@@ -200,7 +223,7 @@ public final class AccessService {
 
   /** Plans an edit. It may block. */
   private interface Planner {
-    Edit plan(NamedPrincipal principal, Context.Read context);
+    PolicyEdit plan(NamedPrincipal principal, Context.Read context);
   }
 
   private static Operation<Changed> editing(
@@ -230,7 +253,7 @@ public final class AccessService {
         .thenCompose(edit -> propose(edit, context));
   }
 
-  private static CompletableFuture<Changed> propose(Edit edit, Context.Write context) {
+  private static CompletableFuture<Changed> propose(PolicyEdit edit, Context.Write context) {
     return Operation.modify(context, current -> completedFuture(edit.command()))
         .thenApply(
             decided ->

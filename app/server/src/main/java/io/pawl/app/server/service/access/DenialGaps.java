@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.service.access;
 
+import com.google.common.collect.Streams;
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.server.state.mount.TokenMount;
 import io.pawl.app.server.state.policy.Person;
 import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.app.server.state.policy.PolicyTable;
 import io.pawl.app.server.state.policy.Principal;
 import io.pawl.app.server.state.token.CredentialOwner;
 import io.pawl.app.server.state.token.Token;
@@ -27,8 +29,14 @@ record DenialGaps(String given, NamedPrincipal denied, State state, long now) {
   /**
    * Describes the working credentials that the principal created, or that have its name or its
    * grants.
+   *
+   * @param accounts the people who may be the same human
    */
-  List<String> uncovered() {
+  List<String> uncovered(Stream<NamedPrincipal> accounts) {
+    Stream<String> logins =
+        accounts
+            .filter(person -> !PolicyTable.isSuspended(state, person.name()))
+            .map(person -> "logins of the " + person);
     Stream<String> others =
         state.slices().implementing(CredentialOwner.class).stream()
             .flatMap(slice -> slice.createdBy(state, this::isAmong, now));
@@ -37,7 +45,7 @@ record DenialGaps(String given, NamedPrincipal denied, State state, long now) {
                 token ->
                     isAmong(token.spec().creators()) || hasItsName(token) || hasItsGrants(token))
             .map(DenialGaps::describe);
-    List<String> found = Stream.concat(tokens, others).limit(MAX_LISTED + 1).toList();
+    List<String> found = Streams.concat(logins, tokens, others).limit(MAX_LISTED + 1).toList();
     return found.size() <= MAX_LISTED
         ? found
         : Stream.concat(found.stream().limit(MAX_LISTED), Stream.of("and more")).toList();
@@ -93,24 +101,21 @@ record DenialGaps(String given, NamedPrincipal denied, State state, long now) {
   }
 
   /**
-   * A person is somebody else, unless the subject is the same: two login methods may have one
-   * provider. Any other token with that label may be theirs.
+   * Another person's token counts if they have the same subject, or had the given name when they
+   * signed in. Any other token with one of the principal's labels may be its own.
    */
   private boolean hasItsName(Token token) {
     String principal = token.identity().name();
-    if (token.identity().person().isPresent()) {
-      return denied.kind() == AccessApi.Kind.PERSON
-          && subjectOf(principal).equals(denied.localName());
+    Optional<Person> person = token.identity().person();
+    if (person.isPresent()) {
+      NamedPrincipal other = NamedPrincipal.of(principal, person.map(Person::displayName));
+      return other.localName().equals(denied.localName()) || other.answersTo(given);
     }
     Stream<String> names =
         denied.kind() == AccessApi.Kind.PERSON
             ? denied.shortNames()
             : Stream.of(given, denied.name());
     return names.anyMatch(name -> standsFor(name, token.spec().displayName(), principal));
-  }
-
-  private static String subjectOf(String person) {
-    return person.substring(person.lastIndexOf('/') + 1);
   }
 
   private static boolean standsFor(String name, String label, String principal) {

@@ -75,7 +75,7 @@ final class GrantPlanner {
         named);
   }
 
-  Edit add(Grant grant) {
+  PolicyEdit add(Grant grant) {
     checkArgument(
         grantee.kind() != Kind.PERSON
             || MountTable.get(principals.state(), grantee.method()).isPresent(),
@@ -103,7 +103,7 @@ final class GrantPlanner {
                     effects(grant, added)
                         .flatMap(effect -> conflict(effect, added).stream())
                         .findFirst());
-    return new Edit(grantee, added, tokens, warnings, refusal);
+    return new PolicyEdit(grantee, added, tokens, warnings, refusal);
   }
 
   private Optional<Fault> denial() {
@@ -151,7 +151,7 @@ final class GrantPlanner {
   }
 
   /** Removes the grants on exactly this prefix, even those from before the mount was upgraded. */
-  Edit remove(Mount mount, String prefix) {
+  PolicyEdit remove(Mount mount, String prefix) {
     Grant scope = Grant.of(Level.WRITE, mount, prefix);
     List<Grant> removed =
         Stream.concat(
@@ -180,7 +180,7 @@ final class GrantPlanner {
                 .flatMap(effect -> effect.gained().stream())
                 .findFirst()
                 .map(hidden -> widening(scope, hidden));
-    return new Edit(grantee, kept, tokens, warnings, refusal);
+    return new PolicyEdit(grantee, kept, tokens, warnings, refusal);
   }
 
   private Fault widening(Grant grant, Acl.Match hidden) {

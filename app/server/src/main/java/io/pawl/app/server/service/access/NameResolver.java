@@ -57,6 +57,33 @@ record NameResolver(Principals principals) {
     return found;
   }
 
+  /**
+   * Like {@link #resolve}, but accepts a new subject that is somebody's display name. Otherwise,
+   * choosing that name would prevent the denial.
+   */
+  NamedPrincipal resolveToDeny(String given) {
+    return parse(given)
+        .filter(named -> named.kind() == Kind.PERSON && hasMethodForPeople(named))
+        .map(principals::labeled)
+        .orElseGet(() -> resolve(given));
+  }
+
+  /**
+   * The people who may be the same human: those with that subject at any login method and, if the
+   * subject has never signed in, those for whose name it may have been mistaken.
+   */
+  Stream<NamedPrincipal> possibleAccountsOf(NamedPrincipal person) {
+    if (person.kind() != Kind.PERSON) {
+      return Stream.empty();
+    }
+    boolean isUnseen = principals.lastLogin(person).isEmpty();
+    return principals
+        .all()
+        .filter(it -> it.kind() == Kind.PERSON)
+        .filter(it -> it.localName().equals(person.localName()) || (isUnseen && isTwin(person, it)))
+        .distinct();
+  }
+
   /** Resolves the name of an application, which is new unless it exists or resembles something. */
   NamedPrincipal resolveApplication(String given) {
     Optional<NamedPrincipal> qualified = parse(given);
@@ -79,9 +106,12 @@ record NameResolver(Principals principals) {
     return application;
   }
 
-  /** Tells the operator that a principal is new, and what they may have meant instead. */
+  /**
+   * Tells the operator that a principal is new, and what they may have meant instead. A denial
+   * alone does not silence this, so repeating a mistake repeats the notice.
+   */
   Optional<String> noticeIfNew(NamedPrincipal principal) {
-    if (principals.exists(principal)) {
+    if (principals.existsApartFromDenial(principal) || principal.kind() == Kind.ROLE) {
       return Optional.empty();
     }
     String notice =
@@ -104,7 +134,7 @@ record NameResolver(Principals principals) {
     }
     boolean mayBeNew =
         switch (named.kind()) {
-          case PERSON -> methodsForPeople().anyMatch(named.method()::equals);
+          case PERSON -> hasMethodForPeople(named);
           case APPLICATION -> !named.isDelegatedToken();
           case ROLE, GROUP -> false;
         };
@@ -125,10 +155,18 @@ record NameResolver(Principals principals) {
     if (matches.size() > 1) {
       throw AccessError.PRINCIPAL_AMBIGUOUS.fault("%s may mean %s.", given, join(matches));
     }
-    return matches.stream()
-        .filter(it -> it.shortNames().anyMatch(given::equals))
-        .findFirst()
-        .orElseThrow(() -> unknown(given));
+    NamedPrincipal found =
+        matches.stream()
+            .filter(it -> it.shortNames().anyMatch(given::equals))
+            .findFirst()
+            .orElseThrow(() -> unknown(given));
+    // Pawl 2.0 created such an application when a command named a person who was signed out.
+    if (found.kind() != Kind.PERSON && looksLikeDisplayName(given)) {
+      throw AccessError.PRINCIPAL_AMBIGUOUS.fault(
+          "%s may mean the %s, or a person with no login on record, whom you can name as auth/METHOD/sub:SUBJECT.",
+          given, found);
+    }
+    return found;
   }
 
   private Fault unknown(String given) {
@@ -173,7 +211,9 @@ record NameResolver(Principals principals) {
 
   private List<NamedPrincipal> lookalikes(NamedPrincipal missing) {
     return search(
-        it -> spellings(it).anyMatch(name -> Spelling.isClose(name, chosenPart(missing))));
+        it ->
+            !it.qualifiedName().equals(missing.qualifiedName())
+                && spellings(it).anyMatch(name -> Spelling.isClose(name, chosenPart(missing))));
   }
 
   private static Stream<String> spellings(NamedPrincipal principal) {
@@ -191,6 +231,10 @@ record NameResolver(Principals principals) {
 
   private boolean looksLikeDisplayName(String name) {
     return methodsForPeople().map(Person::displayPrefix).anyMatch(name::startsWith);
+  }
+
+  private boolean hasMethodForPeople(NamedPrincipal person) {
+    return methodsForPeople().anyMatch(person.method()::equals);
   }
 
   private Stream<String> methodsForPeople() {

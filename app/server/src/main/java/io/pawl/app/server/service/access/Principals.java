@@ -21,6 +21,7 @@ import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.app.server.state.token.TokenTable;
 import io.pawl.domain.machine.State;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -76,16 +77,23 @@ final class Principals {
   }
 
   boolean exists(NamedPrincipal principal) {
+    return ownPolicy(principal).isPresent() || existsApartFromDenial(principal);
+  }
+
+  boolean existsApartFromDenial(NamedPrincipal principal) {
     return switch (principal.kind()) {
-      case PERSON -> hasTokenOrPolicy(principal) || lastLogin(principal).isPresent();
-      case APPLICATION -> hasTokenOrPolicy(principal) || isOperatorCertificate(principal);
-      case ROLE -> hasTokenOrPolicy(principal) || identityOfRole(principal).isPresent();
+      case PERSON -> hasTokenOrGrants(principal) || lastLogin(principal).isPresent();
+      case APPLICATION -> hasTokenOrGrants(principal) || isOperatorCertificate(principal);
+      case ROLE -> hasTokenOrGrants(principal) || identityOfRole(principal).isPresent();
       case GROUP -> identityOfGroup(principal).isPresent();
     };
   }
 
-  private boolean hasTokenOrPolicy(NamedPrincipal principal) {
-    return TokenTable.hasAny(state, principal.name()) || ownPolicy(principal).isPresent();
+  private boolean hasTokenOrGrants(NamedPrincipal principal) {
+    return TokenTable.hasAny(state, principal.name())
+        || ownPolicy(principal)
+            .filter(it -> !it.rules().equals(List.of(Policy.DENY_ALL)))
+            .isPresent();
   }
 
   boolean isOperatorCertificate(NamedPrincipal principal) {

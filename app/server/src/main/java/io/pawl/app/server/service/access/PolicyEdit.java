@@ -19,14 +19,14 @@ import java.util.stream.Stream;
  * @param tokens the number of valid tokens that it affects
  * @param refusal a value, because the success of an earlier attempt takes precedence over it
  */
-record Edit(
+record PolicyEdit(
     NamedPrincipal principal,
     List<Rule> rules,
     long tokens,
     List<String> warnings,
     Optional<Fault> refusal) {
-  Edit withNotice(Optional<String> notice) {
-    return new Edit(
+  PolicyEdit withNotice(Optional<String> notice) {
+    return new PolicyEdit(
         principal,
         rules,
         tokens,
