@@ -15,13 +15,11 @@ import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.domain.writer.Registration;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Starts three members, replicates a note, and provokes every outcome of the writer registry. */
+/** Starts three members, replicates a note, provokes every outcome of the registry, and crashes. */
 public final class Main {
   private static final String WRITER = "alpha";
 
@@ -30,8 +28,8 @@ public final class Main {
 
   private Main() {}
 
-  public static void main(String[] args) throws IOException {
-    Path directory = Files.createTempDirectory(Path.of("target"), "cluster-");
+  public static void main(String[] args) {
+    Path directory = Path.of(args[0]);
     new KekSource.InFile(directory.resolve("kek")).generate();
     try (Node n1 = start(1, new RocksEngine(), directory);
         Node n2 = start(2, new MvEngine(), directory);
@@ -50,10 +48,13 @@ public final class Main {
       register(n1, "cloned machine", WRITER, 1, 3);
       register(n2, "restored disk", WRITER, 0, 4);
       register(n3, "hash collision", COLLIDING_WRITER, 0, 5);
+
+      // Like kill -9, this closes no node and runs no shutdown hook.
+      Runtime.getRuntime().halt(0);
     }
   }
 
-  private static Node start(int number, Engine engine, Path directory) {
+  static Node start(int number, Engine engine, Path directory) {
     Node node =
         Node.builder(Notebook.CATALOG)
             .name("n" + number)

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package example.notebook;
+
+import io.pawl.adapters.mvstore.MvEngine;
+import io.pawl.adapters.rocksdb.RocksEngine;
+import io.pawl.app.node.Node;
+import io.pawl.app.replica.database.Keys;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.registry.WriterTable;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.writer.WriterKey;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** Restarts the cluster after {@link Main} has crashed, and retires its storage key. */
+public final class Restart {
+  private Restart() {}
+
+  public static void main(String[] args) {
+    Path directory = Path.of(args[0]);
+    try (Node n1 = Main.start(1, new RocksEngine(), directory);
+        Node n2 = Main.start(2, new MvEngine(), directory);
+        Node n3 = Main.start(3, new MvEngine(), directory)) {
+      List.of(n1, n2, n3).forEach(node -> node.initialize(Duration.ofMinutes(2)));
+      System.out.println("n3 read the note: " + spareKey(n3));
+
+      Keys keys = n1.database().keys();
+      DekId old = keys.active(Purpose.STORAGE).join();
+      int before = epochOf("n2", old, n1);
+      new Notebook(n2.database()).write("bicycle lock", "1729").join();
+      System.out.println("n2 wrote under a new epoch: " + (epochOf("n2", old, n1) > before));
+
+      System.out.println("notes under the first key: " + notesUnder(old, keys));
+      DekId active = keys.rotate(Purpose.STORAGE).join().id();
+      keys.retire(old).join();
+      System.out.println("retired it; notes under the second key: " + notesUnder(active, keys));
+      System.out.println("n1 read the note: " + spareKey(n1));
+    }
+  }
+
+  private static String spareKey(Node member) {
+    return new Notebook(member.database()).read("spare key").join().orElseThrow();
+  }
+
+  private static int epochOf(String writer, DekId key, Node member) {
+    WriterKey row = new WriterKey(key, NodeId.of(new NodeName(writer)).slot());
+    return member
+        .database()
+        .read(view -> WriterTable.get(view.state(), row).orElseThrow().lastEpoch().value())
+        .join();
+  }
+
+  private static long notesUnder(DekId key, Keys keys) {
+    return keys.list().join().keys().stream()
+        .filter(usage -> usage.key().id().equals(key))
+        .findFirst()
+        .orElseThrow()
+        .ciphertexts();
+  }
+}
