@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- RocksDB's jar without the native libraries for Windows and rare CPUs (ADR 0089). -->
+<!-- RocksDB's jar without the native libraries for Windows and rare CPUs. -->
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0">
   <id>rocksdb</id>
   <formats>

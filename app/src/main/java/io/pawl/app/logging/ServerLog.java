@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
 /**
- * The appender behind the server log (ADR 0074). Only its own thread writes, so a full pipe or a
- * hung disk costs lines, which are counted, and stalls nothing else.
+ * The appender behind the server log. Only its own thread writes, so a full pipe or a hung disk
+ * costs lines, which are counted, and stalls nothing else.
  */
 public final class ServerLog extends UnsynchronizedAppenderBase<ILoggingEvent> {
   static final int MAX_QUEUED_LINES = 1024;

@@ -249,7 +249,7 @@ public final class Node implements AutoCloseable {
     return supervisor.serving().orElseThrow(supervisor::refusal);
   }
 
-  /** Steers clients and leadership away, while this node keeps serving (ADR 0066). */
+  /** Steers clients and leadership away, while this node keeps serving. */
   private void withdraw(Frontend frontend) {
     LOG.info("Shutting down.");
     shutdownNotice = Optional.of("This member is shutting down.");
