@@ -6,25 +6,45 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.demo.Demo;
-import io.pawl.app.demo.Step;
+import io.pawl.app.demo.Line;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Help.Ansi.Style;
 
 /** Runs the demo, which in turn runs commands as a user would. */
 @Command(
     description =
-        "Demonstrate nonce safety, failover, switching storage engines and the repair of a"
-            + " tampered store on a temporary cluster.",
+        "Show an attack on a repeated nonce, how the registry prevents it, and what a temporary cluster survives.",
     footer = "pawl demo")
 final class DemoCommand extends PawlCommand {
   @Override
-  protected Stream<Step> run(Console console) throws IOException {
-    Demo.play(DemoCommand::capture, step -> print(console, step));
+  protected Stream<Line> run(Console console) throws IOException {
+    Demo.play(DemoCommand::capture, line -> show(console, line));
     return Stream.empty();
+  }
+
+  private void show(Console console, Line line) {
+    if (isJson()) {
+      print(console, line);
+    } else {
+      console.print(Ansi.AUTO.enabled() ? colored(line) : line.text());
+    }
+  }
+
+  private static String colored(Line line) {
+    Style style =
+        switch (line.tone()) {
+          case HEADING -> Style.bold;
+          case PLAIN -> Style.reset;
+          case UNSAFE -> Style.fg_red;
+          case SAFE -> Style.fg_green;
+        };
+    return style.on() + line.text() + Style.reset.on();
   }
 
   private static String capture(String input, List<String> arguments) {

@@ -1,27 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.demo;
 
-import java.util.ArrayList;
-import java.util.List;
+import io.pawl.app.demo.Line.Tone;
 import java.util.function.Consumer;
 
-/** Collects the output of the current step, and reports the step once it has been verified. */
-final class Transcript {
-  private final Consumer<Step> listener;
-  private final List<String> lines = new ArrayList<>();
-  private int steps;
-
-  Transcript(Consumer<Step> listener) {
-    this.listener = listener;
+/** Lays out the demo's output, in at most 100 columns. */
+record Transcript(Consumer<Line> listener) {
+  void skipLine() {
+    listener.accept(new Line(Tone.PLAIN, ""));
   }
 
-  void add(String line) {
-    lines.add(line);
+  void heading(String text) {
+    skipLine();
+    listener.accept(new Line(Tone.HEADING, text));
   }
 
-  void endStep(String title) {
-    steps++;
-    listener.accept(new Step(steps, title, lines));
-    lines.clear();
+  void say(String text) {
+    say(Tone.PLAIN, text);
+  }
+
+  void say(Tone tone, String text) {
+    listener.accept(new Line(tone, "   " + text));
+  }
+
+  /** Shows an action beside its result. */
+  void show(String action, String result) {
+    show(Tone.PLAIN, action, result);
+  }
+
+  void show(Tone tone, String action, String result) {
+    say(tone, "%-35s %s".formatted(action, result));
   }
 }
