@@ -4,6 +4,7 @@ package io.pawl.app.docs;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
@@ -121,13 +122,15 @@ final class DocumentationTest {
   }
 
   @Test
-  void the_property_in_the_readme_is_quoted_from_its_test() {
+  void the_code_in_the_readme_is_quoted_from_tested_sources() {
+    CharMatcher space = CharMatcher.whitespace();
+    String quoted = sourcesMatching(".*/(WriterRegistryTest|Notebook|NotebookTest)\\.java");
+
     assertThat(Page.read(Path.of("README.md")).blocks())
         .filteredOn(block -> block.language().equals("java"))
-        .singleElement()
-        .extracting(block -> block.code().indent(2).replaceAll("(?m)^ +$", ""))
-        .asString()
-        .isSubstringOf(sourcesMatching(".*/WriterRegistryTest\\.java"));
+        .hasSize(3)
+        .allSatisfy(
+            block -> assertThat(space.removeFrom(quoted)).contains(space.removeFrom(block.code())));
   }
 
   @Test
