@@ -41,7 +41,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,25 +69,24 @@ final class PreviousReleaseTest {
   /** What both releases have issued, and must therefore both accept. */
   private final List<Issued> issued = new ArrayList<>();
 
+  @TempDir private Path directory;
   private TestCluster cluster;
   private PawlClient operator;
   private PlantedNames names;
 
   private record Issued(String token, String ciphertext) {}
 
-  @BeforeEach
-  void startPreviousRelease(@TempDir Path directory) throws IOException {
+  private void startCluster(Release release) throws IOException {
     cluster =
         new TestCluster(
             directory,
             Kind.TLS,
             JVM_OPTIONS,
-            node -> node.release = previous,
+            node -> node.release = release,
             "rocksdb",
             "mvstore",
             "rocksdb");
     operator = cluster.client(0);
-    names = PlantedNames.plant(cluster.member(0));
   }
 
   @AfterEach
@@ -100,9 +98,11 @@ final class PreviousReleaseTest {
   @Test
   void no_write_is_lost_and_a_rollback_works_until_the_cluster_version_is_raised()
       throws IOException {
+    startCluster(previous);
     List<String> ids = memberIds();
     try (load) {
       startLoad();
+      useFeatures();
       rollFollowers(current);
       assertThatThrownBy(() -> operator.cluster().upgrade())
           .hasMessageContaining("UPGRADE_BLOCKED");
@@ -121,12 +121,7 @@ final class PreviousReleaseTest {
       assertRollbackIsRefused(0);
       assertRollbackIsRefused(1);
     }
-    for (int i = 0; i < cluster.size(); i++) {
-      try (PawlClient client = cluster.client(i)) {
-        load.assertStored(client);
-        load.assertReadable(client);
-      }
-    }
+    assertNoWriteIsLost();
     for (int i = 0; i < cluster.size(); i++) {
       cluster.node(i).awaitSettled();
       cluster.stop(i);
@@ -140,16 +135,59 @@ final class PreviousReleaseTest {
     assertThat(memberIds()).as("No member had to discard its data and rejoin").isEqualTo(ids);
   }
 
-  private void startLoad() {
+  @Test
+  void a_cluster_that_began_two_releases_ago_loses_no_write() throws IOException {
+    startCluster(Release.oldest());
+    List<String> ids = memberIds();
+    try (load) {
+      startLoad();
+      for (int i = 0; i < cluster.size(); i++) {
+        restartOnPreviousRelease(i);
+      }
+      assertThat(operator.cluster().upgrade().raised()).isTrue();
+      restartOnPreviousRelease(cluster.leader());
+
+      useFeatures();
+      rollTheRest(current);
+      assertThat(operator.cluster().upgrade().raised()).isTrue();
+      exercise(0);
+    }
+
+    assertNoWriteIsLost();
+    assertThat(memberIds()).isEqualTo(ids);
+  }
+
+  private void restartOnPreviousRelease(int member) {
+    load.awaitWrites(WRITES_PER_STEP);
+    cluster.stop(member);
+    cluster.node(member).release = previous;
+    cluster.start(member);
+    cluster.node(member).awaitReady();
+  }
+
+  private void assertNoWriteIsLost() {
+    for (int i = 0; i < cluster.size(); i++) {
+      try (PawlClient client = cluster.client(i)) {
+        load.assertStored(client);
+        load.assertReadable(client);
+      }
+    }
+  }
+
+  private void useFeatures() {
+    names = PlantedNames.plant(cluster.member(0));
     operator.vaultApi().write("sys/mounts/transit", Map.of("type", "transit"));
     operator.vaultApi().write("transit/keys/key", Map.of());
     operator.vaultApi().write("sys/auth/approle", Map.of("type", "approle"));
     operator.vaultApi().write("sys/policies/acl/admin", Map.of("policy", ADMIN_POLICY));
+    exercise(0);
+  }
+
+  private void startLoad() {
     String token = cluster.member(0).createToken("load").token();
     for (int i = 0; i < cluster.size(); i++) {
       load.add(cluster.client(i, token));
     }
-    exercise(0);
   }
 
   /** Leaves the leader on the other release, whose snapshot the followers need to catch up. */
