@@ -119,7 +119,7 @@ export class Row {
   /** A masked value is not in the page, so not even its length shows, and typing replaces it. */
   #show(draft) {
     const { name, text, format } = this.#controls;
-    const shown = this.#isRevealed && !draft.isRemoved ? draft.text : "";
+    const shown = this.#isRevealed ? draft.text : "";
     this.#draft = draft;
     this.#lineBreak = shown.includes("\r") ? "\r\n" : "\n";
     [name.value, text.value, format.value] = [draft.name, shown, draft.format];
@@ -132,7 +132,7 @@ export class Row {
     const draft = { isRemoved: false, ...this.#draft };
     const label = draft.name || "the new field";
     name.required = Boolean(change) && stored?.name !== "";
-    name.disabled = text.disabled = draft.isRemoved;
+    name.disabled = text.disabled = more.disabled = draft.isRemoved;
     text.ariaLabel = `Value of ${label}`;
     text.placeholder = draft.text ? MASK : stored ? "Empty" : "Value";
     text.classList.toggle("masked", !this.#isRevealed);
@@ -145,7 +145,6 @@ export class Row {
     more.ariaLabel = drawer.ariaLabel = `Options for ${label}`;
     more.ariaExpanded = this.#isExpanded;
     drawer.hidden = !this.#isExpanded;
-    more.parentElement.hidden = draft.isRemoved;
     this.element.hidden = draft.isRemoved && !stored;
     const formatBadge = draft.format !== "Text" && badge(draft.format);
     fill(this.#status, change ? badge(change, TONES[change]) : formatBadge);

@@ -114,7 +114,7 @@ export function createSecret(entry, base = null) {
     fields: new Editor({ isSingle: false, fields: [] }),
     single: new Editor({ isSingle: true, fields: [] }),
   };
-  const slot = h("div", { class: "card" }, editors.fields.element);
+  const slot = h("div", {}, editors.fields.element);
   const onchange = ({ target }) => fill(slot, editors[target.value].element);
 
   async function submit({ path, shape }) {
