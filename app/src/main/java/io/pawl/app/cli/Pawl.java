@@ -27,6 +27,7 @@ import io.pawl.app.cli.login.StatusCommand;
 import io.pawl.app.cli.offline.CheckNoncesCommand;
 import io.pawl.app.cli.offline.InspectCommand;
 import io.pawl.app.cli.values.ExecCommand;
+import io.pawl.app.cli.values.PatchCommand;
 import io.pawl.app.cli.values.ValueCommands;
 import io.pawl.app.protocol.error.RequestError;
 import io.pawl.domain.fault.CoreError;
@@ -82,6 +83,7 @@ public final class Pawl extends PawlCommand {
           .put(LOGIN, "logout", LogoutCommand.class)
           .put(LOGIN, "status", StatusCommand.class)
           .put(SECRETS, "put", ValueCommands.Put.class)
+          .put(SECRETS, "patch", PatchCommand.class)
           .put(SECRETS, "get", ValueCommands.Get.class)
           .put(SECRETS, "delete", ValueCommands.Delete.class)
           .put(SECRETS, "undo", ValueCommands.Undo.class)

@@ -90,7 +90,7 @@ public final class PawlClient implements AutoCloseable {
      */
     public Map<String, String> fields() {
       Map<String, String> fields = new LinkedHashMap<>();
-      for (Map.Entry<?, ?> field : jsonObject().entrySet()) {
+      for (Map.Entry<?, ?> field : jsonObject().orElse(Map.of()).entrySet()) {
         String text =
             field.getValue() instanceof String string ? string : Json.write(field.getValue());
         fields.put(String.valueOf(field.getKey()), text);
@@ -98,13 +98,14 @@ public final class PawlClient implements AutoCloseable {
       return Collections.unmodifiableMap(fields);
     }
 
-    private Map<?, ?> jsonObject() {
+    /** Returns the fields with their JSON types, or empty if the content is not a JSON object. */
+    public Optional<Map<?, ?>> jsonObject() {
       try {
         return Json.read(bytes.decodeUtf8().orElse("")) instanceof Map<?, ?> object
-            ? object
-            : Map.of();
+            ? Optional.of(object)
+            : Optional.empty();
       } catch (Fault notJson) {
-        return Map.of();
+        return Optional.empty();
       }
     }
   }

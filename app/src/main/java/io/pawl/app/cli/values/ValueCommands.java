@@ -32,6 +32,9 @@ import picocli.CommandLine.Parameters;
 
 /** Commands that store and read values. */
 public final class ValueCommands {
+  static final String FIELD_HELP =
+      "A field. FIELD=@FILE reads it from a file, and FIELD=- from standard input, including any final newline. Both keep a secret off the command line.";
+
   private ValueCommands() {}
 
   /** A command that operates on a single value. */
@@ -108,11 +111,7 @@ public final class ValueCommands {
       },
       footer = "pawl put secret/app/db user=billing password=@password")
   public static final class Put extends WriteCommand {
-    @Parameters(
-        index = "1..*",
-        paramLabel = "FIELD=VALUE",
-        description =
-            "A field. FIELD=@FILE reads it from a file, and FIELD=- from standard input, without trailing whitespace. Both keep a secret off the command line.")
+    @Parameters(index = "1..*", paramLabel = "FIELD=VALUE", description = FIELD_HELP)
     private List<String> fields = new ArrayList<>();
 
     @Mixin private final ValueInput input = new ValueInput();
