@@ -110,7 +110,8 @@ final class ClusterCommandsTest {
     put("secret/kv", "piped\n", "a=1=2", "b=", "c=@" + file, "d=-", "e=\\@x");
 
     assertThat(pawl("get", "secret/kv").out())
-        .isEqualTo("{\"a\":\"1=2\",\"b\":\"\",\"c\":\"from a file\",\"d\":\"piped\",\"e\":\"@x\"}");
+        .isEqualTo(
+            "{\"a\":\"1=2\",\"b\":\"\",\"c\":\"from a file\\n\",\"d\":\"piped\\n\",\"e\":\"@x\"}");
     assertThat(pawl("history", "secret/kv", "--json").out()).contains("application/json");
     for (String wrong :
         List.of("s3cret", "b=@s3cret", "a=s3cret", "b=-", "--in=" + file, "--dotenv")) {

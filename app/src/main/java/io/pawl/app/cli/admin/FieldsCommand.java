@@ -20,6 +20,6 @@ abstract class FieldsCommand extends ClusterCommand {
   private List<String> arguments = new ArrayList<>();
 
   final Map<String, Object> fields(Console console) {
-    return new LinkedHashMap<>(parseArgument(() -> ValueInput.fields(arguments, console)));
+    return new LinkedHashMap<>(parseArgument(() -> ValueInput.settings(arguments, console)));
   }
 }

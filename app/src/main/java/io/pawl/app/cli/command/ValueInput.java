@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -37,6 +38,16 @@ public final class ValueInput {
    * @throws IllegalArgumentException if one is malformed. The message never quotes a value
    */
   public static Map<String, String> fields(List<String> arguments, Console console) {
+    return parse(arguments, source -> readText(source, console));
+  }
+
+  /** Like {@link #fields}, but drops a file's trailing whitespace, which no setting needs. */
+  public static Map<String, String> settings(List<String> arguments, Console console) {
+    return parse(arguments, source -> readText(source, console).stripTrailing());
+  }
+
+  private static Map<String, String> parse(
+      List<String> arguments, Function<@Nullable Path, String> reader) {
     checkArgument(
         arguments.stream().filter(argument -> argument.matches("[^=]+=-")).count() <= 1,
         "Only one field can be read from standard input.");
@@ -46,14 +57,15 @@ public final class ValueInput {
       checkArgument(separator > 0, "Specify each field as FIELD=VALUE.");
       String name = argument.substring(0, separator);
       checkArgument(!fields.containsKey(name), "%s is repeated. Specify each field once.", name);
-      fields.put(name, fieldValue(name, argument.substring(separator + 1), console));
+      fields.put(name, fieldValue(name, argument.substring(separator + 1), reader));
     }
     return fields;
   }
 
-  private static String fieldValue(String name, String value, Console console) {
+  private static String fieldValue(
+      String name, String value, Function<@Nullable Path, String> reader) {
     if (value.equals("-")) {
-      return readText(null, console).stripTrailing();
+      return reader.apply(null);
     }
     if (!value.startsWith("@")) {
       return value.startsWith("\\@") ? value.substring(1) : value;
@@ -64,7 +76,7 @@ public final class ValueInput {
         Files.isReadable(source),
         "Cannot read the file for %s. If its value starts with @, write \\@ instead.",
         name);
-    return readText(source, console).stripTrailing();
+    return reader.apply(source);
   }
 
   /** Reads the entire input. */

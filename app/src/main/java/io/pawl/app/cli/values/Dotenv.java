@@ -92,9 +92,17 @@ final class Dotenv {
               + " Rename them, or read each field with `pawl get PATH//FIELD`.",
           String.join("', '", refused));
     }
+    variables.forEach(Dotenv::checkValue);
     return variables.entrySet().stream()
         .map(variable -> variable.getKey() + "=" + quote(variable.getValue()) + "\n")
         .collect(joining());
+  }
+
+  /** No variable can hold a NUL character, and a shell would silently alter the value. */
+  static void checkValue(String variable, String value) {
+    if (value.indexOf('\0') >= 0) {
+      throw INPUT_MALFORMED.fault("The variable %s would contain a NUL character.", variable);
+    }
   }
 
   /** Prefers single quotes, because tools disagree about the escapes in double quotes. */
