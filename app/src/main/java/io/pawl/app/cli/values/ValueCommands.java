@@ -153,7 +153,8 @@ public final class ValueCommands {
   }
 
   @Command(
-      description = "Delete a value. `pawl undo` can restore it.",
+      description =
+          "Delete a value. On KV version 2, `pawl undo` can restore it. On version 1, it is gone for good.",
       footer = "pawl delete secret/app/db/password --if-version 3")
   public static final class Delete extends WriteCommand {
     @Option(names = "--history", description = "Permanently delete all of its versions.")
