@@ -3,6 +3,7 @@ package io.pawl.app.cli;
 
 import com.google.common.collect.Iterables;
 import io.pawl.app.api.ClusterApi;
+import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.ExitCode;
@@ -10,7 +11,9 @@ import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.protocol.MemberApi;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.LogPosition;
+import io.pawl.ports.log.LogError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,6 +61,8 @@ final class MemberCommands {
       },
       footer = "pawl members list")
   static final class ListMembers extends ClusterCommand {
+    /** The threshold of the alerting rules and the console. */
+    private static final int CERTIFICATE_WARNING_DAYS = 7;
 
     private record Member(
         String name,
@@ -173,6 +178,14 @@ final class MemberCommands {
         }
         StringJoiner lines = new StringJoiner("\n").add(table);
         namesByDetail.forEach((detail, names) -> lines.add(names + ": " + detail));
+        for (Member member : members) {
+          Long days = member.certificateDays();
+          if (days != null && days < CERTIFICATE_WARNING_DAYS) {
+            lines.add(
+                member.name()
+                    + ": Its certificate or its CA's expires within a week, or has expired. Renew it.");
+          }
+        }
         members.stream()
             .map(Member::writesRefused)
             .filter(Objects::nonNull)
@@ -187,7 +200,14 @@ final class MemberCommands {
 
     @Override
     protected Stream<ClusterStatus> run(PawlClient pawl, Console console) {
-      return Stream.of(ClusterStatus.of(pawl.cluster().membersAfterElection()));
+      try {
+        return Stream.of(ClusterStatus.of(pawl.cluster().membersAfterElection()));
+      } catch (Fault e) {
+        // The remedy for NO_LEADER is to run this command.
+        throw e.sentinel() == LogError.NO_LEADER
+            ? new Fault(CliError.CLUSTER_UNREACHABLE, e.detail(), e)
+            : e;
+      }
     }
   }
 

@@ -164,6 +164,16 @@ final class PawlTest {
   }
 
   @Test
+  void members_list_does_not_advise_running_itself() {
+    Output output = Output.of("members", "list", "--addr=http://127.0.0.1:1", "--timeout=0.1");
+
+    assertThat(output.code()).isEqualTo(10);
+    assertThat(output.err())
+        .contains("127.0.0.1:1", "start the members")
+        .doesNotContain("members list");
+  }
+
+  @Test
   void an_error_prints_one_line_of_text_or_json_and_sets_the_exit_code() {
     String[] command = {
       "get", "a", "--addr", "http://127.0.0.1:1", "--timeout", "0.1", "--out", "a"

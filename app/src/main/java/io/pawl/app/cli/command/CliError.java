@@ -24,6 +24,10 @@ public enum CliError implements Sentinel {
       Kind.NOT_FOUND,
       "The backup has no such mount, value or version.",
       "List the backup's contents with `pawl backup list`, or try another backup."),
+  CLUSTER_UNREACHABLE(
+      Kind.ENVIRONMENT,
+      "No member could report the cluster's state.",
+      "Check the address and the network. Then start the members that are down, and read their logs."),
   FIELD_UNKNOWN(
       Kind.NOT_FOUND,
       "The value has no such field.",

@@ -19,6 +19,7 @@ public enum ExitCode {
   NO_QUORUM(
       10,
       LogError.NO_LEADER,
+      CliError.CLUSTER_UNREACHABLE,
       ClusterError.NOT_INITIALIZED,
       LogError.MEMBERS_CHANGING,
       LogError.MEMBERS_MISSING,
