@@ -251,7 +251,7 @@ This describes a certificate with its name.
   }
 
   private static Output exec(String option, String script) {
-    return Output.of("exec", "--addr", cluster.addresses(), option, "--", "sh", "-c", script);
+    return Output.ofExec("--addr", cluster.addresses(), option, "--", "/bin/sh", "-c", script);
   }
 
   @Test
@@ -266,8 +266,8 @@ This describes a certificate with its name.
     assertThat(exec("--env=user=secret/env/json//user", "test $user = sa").code()).isZero();
     assertThat(exec("--env=A=secret/env/json//none", "true").err())
         .contains("secret/env/json is not a JSON object with the field none");
-    assertThat(pawl("exec", "--json", all, "true")).isEqualTo(new Output(0, "", ""));
-    assertThat(pawl("exec", all, "no-such-program").code()).isEqualTo(127);
+    assertThat(Output.ofExec(onCluster("--json", all, "true"))).isEqualTo(new Output(0, "", ""));
+    assertThat(Output.ofExec(onCluster(all, "no-such-program")).code()).isEqualTo(127);
 
     put("secret/env/db-password", "y");
     assertThat(exec(all, "true").err()).contains("one value maps to the variable X_DB_PASSWORD.");
@@ -286,7 +286,9 @@ This describes a certificate with its name.
             exec("--env-prefix=X_=secret/evil/", "env | grep -qE '^(BASH_ENV=.\\(|LD_.*evil)'")
                 .code())
         .isEqualTo(1);
-    for (String prefix : List.of("", "_", "L", "LD", "LD_", "LD_LIBRARY_", "BASH_", "npm_")) {
+    put("secret/loader/preload", "/evil.so");
+    assertThat(exec("--env-prefix=LD_=secret/loader/", "true").err()).contains("[LD_PRELOAD]");
+    for (String prefix : List.of("", "_", "L", "LD", "BASH_", "npm_")) {
       assertThat(exec("--env-prefix=" + prefix + "=secret/evil/", "true").err())
           .as(prefix)
           .startsWith("INPUT_MALFORMED");
@@ -299,14 +301,18 @@ This describes a certificate with its name.
     put("secret/own", "", "DB_USER=sa", "db_password=s3cret");
     assertThat(exec(fields, "test $DB_USER$db_password = sas3cret").code()).isZero();
 
-    // The build sets this variable.
-    put("secret/own", "", "SOFTHSM2_CONF=/evil");
-    assertThat(exec(fields, "true").err()).contains("inherited variables [SOFTHSM2_CONF]");
+    // The build sets SOFTHSM2_CONF.
+    put("secret/own", "", "SOFTHSM2_CONF=x", "PAWL_TOKEN=x", "GNUMAKEFLAGS=x", "a-b=x", "OPTIND=x");
+    assertThat(exec(fields, "true").err())
+        .contains(
+            "inherited variables [SOFTHSM2_CONF]",
+            "[GNUMAKEFLAGS, PAWL_TOKEN] can load code",
+            "[OPTIND, a-b] are invalid");
 
-    put("secret/own", "", "NODE_OPTIONS=--require=/evil");
-    assertThat(exec(fields, "true").err()).contains("NODE_OPTIONS can control programs");
-    assertThat(pawl("exec", fields, "--env=NODE_OPTIONS=secret/own//NODE_OPTIONS", "true").code())
-        .isZero();
+    put("secret/own", "", "NODE_OPTIONS=trusted");
+    String exception = "--env=NODE_OPTIONS=secret/own//NODE_OPTIONS";
+    assertThat(Output.ofExec(onCluster(fields, exception, "printenv", "NODE_OPTIONS")).out())
+        .isEqualTo("trusted\n");
   }
 
   @Test

@@ -82,9 +82,20 @@ final class FieldProperties {
     }
 
     Output dotenv = run("", "get", path, "--dotenv");
+    Output exec =
+        Output.ofExec(
+            "--addr",
+            node.http().url(),
+            Output.UNTIL_DEADLINE,
+            "--env-fields",
+            path,
+            "printenv",
+            "A");
     if (text.contains("\0")) {
       assertThat(dotenv.err()).contains("NUL");
+      assertThat(exec.err()).contains("NUL");
     } else {
+      assertThat(succeeded(exec)).isEqualTo(text + "\n");
       succeeded(run(succeeded(dotenv), "put", mount + "copy", "--dotenv"));
       assertThat(pawl("get", mount + "copy")).isEqualTo(pawl("get", path));
     }

@@ -3,13 +3,17 @@ package io.pawl.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ObjectArrays;
 import io.pawl.app.cli.command.Console;
 import io.pawl.ports.testkit.Deadline;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -33,9 +37,39 @@ public record Output(int code, String out, String err) {
     ByteArrayInputStream in = new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
     ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-    int code = Pawl.run(new Console(in, out, err, /* errIsTerminal= */ false, home), command);
+    int code =
+        Pawl.run(
+            new Console(in, out, err, /* errIsTerminal= */ false, home, Optional.empty()), command);
     return new Output(
         code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+  }
+
+  /** Runs {@code pawl exec} and then its script, which is much quicker than the real launcher. */
+  static Output ofExec(String... arguments) {
+    try {
+      Path script = Files.createTempFile("pawl-exec", "");
+      script.toFile().deleteOnExit();
+      ByteArrayOutputStream err = new ByteArrayOutputStream();
+      Console console =
+          new Console(
+              InputStream.nullInputStream(),
+              err,
+              err,
+              /* errIsTerminal= */ false,
+              Optional.empty(),
+              Optional.of(script));
+      int code = Pawl.run(console, ObjectArrays.concat("exec", arguments));
+      if (code != 0) {
+        return new Output(code, "", err.toString(StandardCharsets.UTF_8));
+      }
+      Process bash = new ProcessBuilder("bash", script.toString()).start();
+      String out = new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      bash.getErrorStream().transferTo(err);
+      return new Output(
+          bash.onExit().join().exitValue(), out, err.toString(StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Runs a command that must succeed, and returns what it shows on a terminal. */
@@ -47,6 +81,7 @@ public record Output(int code, String out, String err) {
             OutputStream.nullOutputStream(),
             err,
             /* errIsTerminal= */ true,
+            Optional.empty(),
             Optional.empty());
     assertThat(Pawl.run(terminal, command)).as("%s", err).isZero();
     return err.toString(StandardCharsets.UTF_8);

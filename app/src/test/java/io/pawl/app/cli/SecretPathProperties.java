@@ -248,8 +248,7 @@ final class SecretPathProperties {
   }
 
   private static Output exec(String... arguments) {
-    return Output.of(
-        ObjectArrays.concat(ObjectArrays.concat("exec", connection()), arguments, String.class));
+    return Output.ofExec(ObjectArrays.concat(connection(), arguments, String.class));
   }
 
   @CanIgnoreReturnValue

@@ -78,12 +78,16 @@ public record Shell(Path home, Map<String, String> environment) {
 
   /** The script sets HOME, so that no test sees the developer's saved tokens. */
   private void installPawl() throws IOException {
+    if (Files.notExists(home.resolve(".distribution"))) {
+      Jvm.installDistribution(home.resolve(".distribution"));
+    }
     Path pawl = home.resolve("pawl");
     Files.writeString(
         pawl,
         """
         #!/bin/sh
         export HOME='%s'
+        [ "$1" != exec ] || exec "$HOME/.distribution/bin/pawl" "$@"
         [ "$1" != certs ] || exec '%s' "$@"
         exec '%s' "$@"
         """

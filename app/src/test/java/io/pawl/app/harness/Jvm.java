@@ -1,14 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.harness;
 
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
+import static java.util.stream.Collectors.joining;
+
 import com.google.common.base.Splitter;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import io.pawl.app.cli.Pawl;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.Stream;
 
 /** Command lines for child JVMs that run the classes under test. */
@@ -80,5 +88,25 @@ public final class Jvm {
         Pawl.class,
         options,
         Stream.concat(overlay.stream().map(Path::toString), CLASS_PATH.stream()).toList());
+  }
+
+  /**
+   * Installs the real launcher. Tests run before packaging, so {@code lib} has one jar that refers
+   * to the test class path.
+   */
+  public static void installDistribution(Path home) throws IOException {
+    Path bin = Files.createDirectories(home.resolve("bin"));
+    Files.copy(Path.of("src/main/package/bin/pawl"), bin.resolve("pawl"), COPY_ATTRIBUTES);
+    Manifest manifest = new Manifest();
+    manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+    manifest
+        .getMainAttributes()
+        .put(
+            Attributes.Name.CLASS_PATH,
+            CLASS_PATH.stream()
+                .map(entry -> Path.of(entry).toUri().toString())
+                .collect(joining(" ")));
+    Path jar = Files.createDirectories(home.resolve("lib")).resolve("pawl.jar");
+    new JarOutputStream(Files.newOutputStream(jar), manifest).close();
   }
 }

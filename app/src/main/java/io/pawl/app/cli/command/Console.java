@@ -18,17 +18,19 @@ import java.util.Optional;
  * value names.
  *
  * @param home the directory for saved tokens; empty if none may be read or saved
+ * @param launcherPipe where the launcher reads the script of {@code pawl exec}
  */
 public record Console(
     InputStream in,
     OutputStream out,
     OutputStream err,
     boolean errIsTerminal,
-    Optional<Path> home) {
+    Optional<Path> home,
+    Optional<Path> launcherPipe) {
 
   /** Creates a console without access to the user's saved tokens. */
   public Console(InputStream in, OutputStream out, OutputStream err) {
-    this(in, out, err, /* errIsTerminal= */ false, Optional.empty());
+    this(in, out, err, /* errIsTerminal= */ false, Optional.empty(), Optional.empty());
   }
 
   public static Console system() {
@@ -38,7 +40,8 @@ public record Console(
         new FileOutputStream(FileDescriptor.err),
         // Java cannot tell whether stderr is a terminal, so the launcher sets this property.
         Boolean.getBoolean("pawl.stderr.terminal"),
-        Optional.ofNullable(System.getenv("HOME")).filter(home -> !home.isEmpty()).map(Path::of));
+        Optional.ofNullable(System.getenv("HOME")).filter(home -> !home.isEmpty()).map(Path::of),
+        Optional.ofNullable(System.getenv("PAWL_EXEC_PIPE")).map(Path::of));
   }
 
   /**

@@ -39,8 +39,7 @@ public abstract class PawlCommand {
   /**
    * Runs the command and returns its results. Each record is printed as it is consumed, using its
    * {@code toString()} or, with {@code --json}, as a JSON object. A record that implements {@link
-   * picocli.CommandLine.IExitCodeGenerator} also sets the exit code; an {@link Exit} sets it
-   * without printing anything. The caller closes the stream.
+   * picocli.CommandLine.IExitCodeGenerator} also sets the exit code. The caller closes the stream.
    *
    * <p>A noun, such as {@code backup}, does not override this method, and takes no parameters,
    * which could swallow a misspelled verb. Its verbs are its subcommands.
@@ -50,9 +49,6 @@ public abstract class PawlCommand {
   protected Stream<? extends Record> run(Console console) throws IOException {
     throw usageError("Missing subcommand.");
   }
-
-  /** A result that sets the exit code and prints nothing. */
-  public record Exit(int code) {}
 
   /** Returns a usage error, for missing or conflicting arguments that picocli cannot detect. */
   protected final ParameterException usageError(String message) {
@@ -104,9 +100,6 @@ public abstract class PawlCommand {
    */
   @CanIgnoreReturnValue
   protected final int print(Console console, Record result) {
-    if (result instanceof Exit exit) {
-      return exit.code();
-    }
     if (json) {
       console.print(spec.qualifiedName("-").replaceFirst("-", "."), result);
     } else {

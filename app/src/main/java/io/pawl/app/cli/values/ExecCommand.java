@@ -2,42 +2,53 @@
 package io.pawl.app.cli.values;
 
 import static io.pawl.domain.fault.CoreError.INPUT_MALFORMED;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Maps;
+import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
+import com.google.common.collect.TreeMultimap;
 import io.pawl.app.api.ValueApi;
 import io.pawl.app.api.error.KvError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.client.PawlClient;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/**
+ * A JVM cannot replace itself with another program. So this writes a script to a pipe and exits,
+ * and the launcher, {@code bin/pawl}, evaluates it (ADR 0099).
+ */
 @Command(
     description = {
       "Run a command with values as environment variables, and return its exit code.",
-      "Variables such as LD_PRELOAD would let anyone who can write a value run code, so only --env can set them."
+      "The command replaces this process, so it receives signals directly.",
+      "With --env-fields and --env-prefix, you must trust whoever can write the values: they choose the names, and Pawl refuses only well-known ones that load code, such as LD_PRELOAD."
     },
     footer = "pawl exec --env PGPASSWORD=secret/billing/db//password -- psql")
 public final class ExecCommand extends ClusterCommand {
-  /** The exit code that shells use for "command not found". */
-  private static final int COMMAND_NOT_FOUND = 127;
-
   private static final CharMatcher VARIABLE_NAME_CHARS =
       CharMatcher.inRange('A', 'Z').or(CharMatcher.inRange('0', '9'));
 
@@ -77,54 +88,69 @@ public final class ExecCommand extends ClusterCommand {
     }
   }
 
-  /** Prints no result of its own, because standard output belongs to the child process. */
+  /** Prints no result of its own, because standard output belongs to the command. */
   @Override
-  protected Stream<Exit> run(PawlClient pawl, Console console) {
-    ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-    builder.environment().remove("PAWL_TOKEN");
-    builder.environment().putAll(variables(pawl, builder.environment().keySet()));
-    Process process;
-    try {
-      process = builder.start();
-    } catch (IOException e) {
-      console.warn("Cannot run '%s': not found or not executable.".formatted(command.get(0)));
-      return Stream.of(new Exit(COMMAND_NOT_FOUND));
-    }
-    // If this process is terminated, terminate the child too and wait for it to exit.
-    Runtime.getRuntime()
-        .addShutdownHook(
-            new Thread(
-                () -> {
-                  process.destroy();
-                  process.onExit().join();
-                },
-                "pawl-exec-stop"));
-    return Stream.of(new Exit(process.onExit().join().exitValue()));
+  protected Stream<Record> run(PawlClient pawl, Console console) throws IOException {
+    Path pipe =
+        console
+            .launcherPipe()
+            .orElseThrow(
+                () -> usageError("Run this through bin/pawl, with exec as its first argument."));
+    StringBuilder script = new StringBuilder("unset PAWL_TOKEN\n");
+    variables(pawl)
+        .forEach(
+            (name, value) -> script.append("export %s=%s\n".formatted(name, quote(value, UTF_8))));
+    Charset argumentCharset = Charset.forName(System.getProperty("sun.jnu.encoding"));
+    script.append("exec --");
+    command.forEach(word -> script.append(' ').append(quote(word, argumentCharset)));
+    Files.writeString(pipe, script, StandardOpenOption.WRITE);
+    return Stream.empty();
   }
 
-  private Map<String, String> variables(PawlClient pawl, Set<String> inherited) {
+  /** Escapes every byte, so that neither the text nor the locale affects how bash parses it. */
+  private static String quote(String text, Charset charset) {
+    return "$'" + HexFormat.of().withPrefix("\\x").formatHex(text.getBytes(charset)) + "'";
+  }
+
+  private Map<String, String> variables(PawlClient pawl) {
     Map<String, String> valuesByVariable = assignments(variableArguments);
     Map<String, String> valuesByVariablePrefix = assignments(prefixArguments);
-    valuesByVariable.keySet().forEach(VariableNames::checkValid);
     valuesByVariablePrefix.keySet().forEach(VariableNames::checkPrefix);
     Map<String, String> result = new HashMap<>();
     valuesByVariablePrefix.forEach((start, prefix) -> addAll(result, start, prefix, pawl));
     for (String path : secrets) {
       ValueReference secret = new ValueReference(path, "");
       Map<String, String> fields = secret.fieldsOf(pawl.get(path).orElseThrow(secret::noSuchValue));
-      for (var field :
-          Maps.filterKeys(fields, name -> !valuesByVariable.containsKey(name)).entrySet()) {
-        VariableNames.checkField(field.getKey());
-        add(result, field.getKey(), field.getValue());
-      }
+      Maps.filterKeys(fields, name -> !valuesByVariable.containsKey(name))
+          .forEach((name, text) -> add(result, name, text));
     }
-    Set<String> overridden = Sets.intersection(result.keySet(), inherited);
-    if (!overridden.isEmpty()) {
-      throw INPUT_MALFORMED.fault(
-          "The values would override the inherited variables %s. Unset them first.", overridden);
-    }
+    result.keySet().removeAll(valuesByVariable.keySet());
+    checkNames(result.keySet(), valuesByVariable.keySet());
     valuesByVariable.forEach((variable, source) -> add(result, variable, read(source, pawl)));
     return result;
+  }
+
+  /** Reports all refused names at once. */
+  private static void checkNames(Set<String> chosenByWriter, Set<String> chosenByCaller) {
+    SetMultimap<String, String> namesByProblem = TreeMultimap.create();
+    for (String name : Sets.union(chosenByWriter, chosenByCaller)) {
+      if (!VariableNames.isAssignable(name)) {
+        namesByProblem.put("The names %s are invalid, or reserved by bash. Rename them.", name);
+      } else if (chosenByWriter.contains(name) && VariableNames.isDangerous(name)) {
+        namesByProblem.put(
+            "%s can load code or redirect Pawl. If you trust the secret's writers, set each with --env NAME=PATH//FIELD.",
+            name);
+      } else if (chosenByWriter.contains(name) && System.getenv(name) != null) {
+        namesByProblem.put(
+            "The values would override the inherited variables %s. Unset them, or set each with --env.",
+            name);
+      }
+    }
+    if (!namesByProblem.isEmpty()) {
+      StringJoiner problems = new StringJoiner(" ");
+      namesByProblem.asMap().forEach((problem, names) -> problems.add(problem.formatted(names)));
+      throw new Fault(INPUT_MALFORMED, problems.toString());
+    }
   }
 
   /** Splits arguments at their first equals sign. picocli would also interpret quotes in a path. */
@@ -167,25 +193,10 @@ public final class ExecCommand extends ClusterCommand {
   }
 
   private static void add(Map<String, String> variables, String variable, String text) {
-    // ProcessBuilder would reject this too, but with the secret in its message.
-    if (text.indexOf('\0') >= 0) {
-      throw INPUT_MALFORMED.fault("The variable %s would contain a NUL character.", variable);
-    }
-    // ProcessBuilder would silently replace the characters with question marks.
-    if (!environmentCharset().newEncoder().canEncode(text)) {
-      throw INPUT_MALFORMED.fault(
-          "This locale cannot represent the value of %s. Set LC_ALL=C.UTF-8.", variable);
-    }
+    Dotenv.checkValue(variable, text);
     if (variables.put(variable, text) != null) {
       throw INPUT_MALFORMED.fault("More than one value maps to the variable %s.", variable);
     }
-  }
-
-  /** The encoding in which the JDK passes variables to a child process. */
-  private static Charset environmentCharset() {
-    return Runtime.version().feature() < 18
-        ? Charset.defaultCharset()
-        : Charset.forName(System.getProperty("sun.jnu.encoding"));
   }
 
   private static String text(String name, Bytes content) {

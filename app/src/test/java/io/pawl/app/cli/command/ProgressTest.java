@@ -27,7 +27,13 @@ final class ProgressTest {
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     OutputStream out = OutputStream.nullOutputStream();
     Console console =
-        new Console(InputStream.nullInputStream(), out, err, isTerminal, Optional.empty());
+        new Console(
+            InputStream.nullInputStream(),
+            out,
+            err,
+            isTerminal,
+            Optional.empty(),
+            Optional.empty());
     try (Progress progress = new Progress(console)) {
       progress.show("Waiting");
       progress.show("Copying", 1 << 20, 4 << 20);

@@ -32,7 +32,9 @@ final class DotenvProperties {
         Arbitraries.oneOf(
             Arbitraries.just("export"),
             Arbitraries.strings().withChars("aZ0_").ofMaxLength(3).map("a"::concat));
-    return Arbitraries.maps(names, Arbitraries.oneOf(values(), Arbitraries.strings())).ofMaxSize(5);
+    return Arbitraries.maps(
+            names, Arbitraries.oneOf(values(), Arbitraries.strings().excludeChars('\0')))
+        .ofMaxSize(5);
   }
 
   @Property(tries = 1000)
@@ -58,6 +60,10 @@ final class DotenvProperties {
     for (String name : names.stream().filter(VariableNames::isExportable).toList()) {
       String script = Dotenv.format(Map.of(name, value)) + "printf %s \"$" + name + '"';
       assertThat(run("bash", "-c", script)).as(name).isEqualTo(value);
+    }
+    for (String name : names.stream().filter(VariableNames::isAssignable).toList()) {
+      String script = "export %s='%s'; exec /usr/bin/printenv %s".formatted(name, value, name);
+      assertThat(run("bash", "-c", script)).as(name).isEqualTo(value + "\n");
     }
   }
 

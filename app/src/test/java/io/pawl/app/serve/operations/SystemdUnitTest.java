@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve.operations;
 
-import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import com.google.common.base.Splitter;
+import io.pawl.app.harness.Jvm;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
 import io.pawl.app.protocol.tls.Credentials;
@@ -24,9 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.jar.Attributes;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -66,7 +62,7 @@ final class SystemdUnitTest {
     members = new TestCa(etc, "members-ca");
     operator = new TestCa(etc, "ca").issue("olivia").withAuthorities(members.file());
     issueCertificate();
-    installDistribution(root.resolve("opt/pawl"));
+    Jvm.installDistribution(root.resolve("opt/pawl"));
   }
 
   @AfterEach
@@ -203,23 +199,5 @@ final class SystemdUnitTest {
     return Files.readString(Path.of("deploy/systemd", file))
         .replace("%C", "/var/cache")
         .replaceAll("/(opt|etc|var)/", root + "$0");
-  }
-
-  /** Tests run before packaging, so {@code lib} has one jar that refers to the test class path. */
-  private static void installDistribution(Path home) throws IOException {
-    Path bin = Files.createDirectories(home.resolve("bin"));
-    Files.copy(Path.of("src/main/package/bin/pawl"), bin.resolve("pawl"), COPY_ATTRIBUTES);
-    Manifest manifest = new Manifest();
-    manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-    manifest
-        .getMainAttributes()
-        .put(
-            Attributes.Name.CLASS_PATH,
-            Splitter.on(':')
-                .splitToStream(System.getProperty("java.class.path"))
-                .map(entry -> Path.of(entry).toUri().toString())
-                .collect(joining(" ")));
-    Path jar = Files.createDirectories(home.resolve("lib")).resolve("pawl.jar");
-    new JarOutputStream(Files.newOutputStream(jar), manifest).close();
   }
 }
