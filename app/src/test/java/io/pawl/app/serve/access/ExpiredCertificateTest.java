@@ -3,8 +3,10 @@ package io.pawl.app.serve.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.app.cli.Output;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
+import io.pawl.app.protocol.tls.TlsFiles;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,6 +46,25 @@ final class ExpiredCertificateTest {
 
       cluster.memberCa().reissue(Duration.ofDays(1));
       member.awaitReady();
+      assertThat(listMembers(cluster)).contains("expires within a week");
+
+      cluster.memberCa().reissue(Duration.ofDays(30));
+      Deadline.await(() -> "the warning ends", () -> !listMembers(cluster).contains("expires"));
     }
+  }
+
+  private static String listMembers(TestCluster cluster) {
+    TlsFiles operator = cluster.clientCa().issue("ops");
+    Output output =
+        Output.of(
+            "members",
+            "list",
+            Output.UNTIL_DEADLINE,
+            "--addr=" + cluster.member(0).url(),
+            "--tls-ca=" + cluster.memberCa().file(),
+            "--tls-cert=" + operator.certificate(),
+            "--tls-key=" + operator.key());
+    assertThat(output.code()).as(output.err()).isZero();
+    return output.out();
   }
 }
