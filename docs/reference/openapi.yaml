@@ -1361,7 +1361,7 @@ components:
         cluster_version: {type: integer, format: int32, description: The cluster version that it has applied.}
         kek: {$ref: '#/components/schemas/KekInfo'}
         waiting: {type: string, description: 'Why the member is not ready, or empty if it is.'}
-        certificate_expiry: {type: string, format: date-time, description: Absent without TLS.}
+        certificate_expiry: {type: string, format: date-time, description: When the first of the member's certificates expires. Absent without TLS.}
         certificate_warning: {type: string, description: What is wrong with the member's TLS files. Absent if nothing is.}
         clock: {$ref: '#/components/schemas/Clock'}
         backups: {$ref: '#/components/schemas/Backups'}

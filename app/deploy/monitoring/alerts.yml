@@ -98,7 +98,7 @@ groups:
       - alert: PawlCertificateExpiringSoon
         expr: pawl_certificate_expiry - time() < 7 * 86400
         labels: {severity: warning}
-        annotations: {summary: "The certificate of {{ $labels.instance }}, or that of its CA, expires within a week. Renew it, or the member will not be ready."}
+        annotations: {summary: "The certificate of {{ $labels.instance }}, that of its CA, or its --public-cert expires within a week. Renew it, or connections will fail."}
       - alert: PawlCertificateInvalid
         expr: pawl_certificate_warning == 1
         for: 5m

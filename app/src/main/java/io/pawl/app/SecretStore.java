@@ -14,6 +14,7 @@ import io.pawl.ports.kek.Kek;
 import io.pawl.ports.kek.KekError;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,12 @@ public record SecretStore(KekSource kek, Security security, @Nullable AuditDesti
           @Override
           public List<Path> clientAuthorities() {
             return requireNonNull(tls).authorities();
+          }
+
+          @Override
+          public Optional<TlsFiles> publicCertificate() {
+            return Optional.ofNullable(security.publicPort())
+                .map(port -> new TlsFiles(port.certificate(), port.key(), List.of()));
           }
 
           @Override

@@ -124,6 +124,14 @@ final class SecretStoreFrontend implements Frontend {
     HttpServer server =
         resources.add(HttpServer.start(node.settings().http().socket(), tls, this::router));
     http = Optional.of(server);
+    Security.PublicPort publicPort = settings.security().publicPort();
+    if (credentials != null && publicPort != null) {
+      server.listen(
+          publicPort.address(),
+          new HttpServer.Tls(credentials.publicPort().orElseThrow(), credentials.members()),
+          () -> router().withoutDiscovery());
+      LOG.info("Listening on port {} with the public certificate.", publicPort.address().getPort());
+    }
     InetSocketAddress plain = settings.security().plainHttp();
     if (plain != null) {
       server.listen(plain, /* tls= */ null, () -> router().withoutDiscovery());

@@ -94,6 +94,26 @@ final class ServeCommand extends PawlCommand {
   private @Nullable HostAndPort plainHttp;
 
   @Option(
+      names = "--public-http",
+      paramLabel = "[HOST:]PORT",
+      description =
+          "Additional address for the client API, which presents --public-cert."
+              + " HOST defaults to 127.0.0.1.")
+  private @Nullable HostAndPort publicHttp;
+
+  @Option(
+      names = "--public-cert",
+      paramLabel = "FILE",
+      description = "Certificate chain from a CA that clients already trust (PEM).")
+  private @Nullable Path publicCert;
+
+  @Option(
+      names = "--public-cert-key",
+      paramLabel = "FILE",
+      description = "Private key for --public-cert (PEM).")
+  private @Nullable Path publicCertKey;
+
+  @Option(
       names = "--advertise-listen",
       paramLabel = "HOST:PORT",
       description = "Address at which other members reach --listen. Default: --listen.")
@@ -278,10 +298,21 @@ final class ServeCommand extends PawlCommand {
             membersCa,
             operators,
             insecure,
-            plainHttp == null ? null : Address.resolve(plainHttp)),
+            plainHttp == null ? null : Address.resolve(plainHttp),
+            publicPort()),
         auditLog == null
             ? null
             : new AuditDestination(auditLog, Optional.ofNullable(auditLogSize)));
+  }
+
+  private Security.@Nullable PublicPort publicPort() {
+    if (publicHttp != null && publicCert != null && publicCertKey != null) {
+      return new Security.PublicPort(Address.resolve(publicHttp), publicCert, publicCertKey);
+    }
+    checkArgument(
+        publicHttp == null && publicCert == null && publicCertKey == null,
+        "--public-http, --public-cert and --public-cert-key must be specified together.");
+    return null;
   }
 
   private @Nullable BackupSchedule backups() {

@@ -157,7 +157,8 @@ public final class Node implements AutoCloseable {
         new TlsFiles(files.certificate(), files.key(), frontend.clientAuthorities()),
         files.authorities().get(0),
         settings.name(),
-        List.of(settings.listen().advertised().getHost(), settings.http().advertised().getHost()));
+        List.of(settings.listen().advertised().getHost(), settings.http().advertised().getHost()),
+        frontend.publicCertificate());
   }
 
   /** The replicated state. It stays usable while this node repairs itself or rejoins. */

@@ -124,7 +124,7 @@ record NodeResources(
         kek.all().stream().map(Kek::id).toList(),
         shutdownNotice.get().or(() -> notReadyReason).or(() -> clockProblem),
         Optional.ofNullable(memberCredentials)
-            .map(it -> new MemberStatus.Certificate(it.members().expiry(), it.warning())),
+            .map(it -> new MemberStatus.Certificate(it.expiry(), it.warning())),
         Optional.of(
             new MemberStatus.Clock(
                 Instant.ofEpochMilli(scheduler.millis()), clockProblem.isEmpty())),

@@ -39,7 +39,7 @@ public final class TlsOptions {
       names = "--tls-ca",
       paramLabel = "FILE",
       description =
-          "CA certificates to trust (PEM): the members' CA for client commands, the clients' CA"
+          "CA certificates to trust (PEM): the server's CA for client commands, the clients' CA"
               + " for `pawl serve`. Default: $PAWL_TLS_CA, and for client commands then the system's trust store.")
   private @Nullable Path ca;
 

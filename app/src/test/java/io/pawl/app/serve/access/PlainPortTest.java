@@ -48,7 +48,8 @@ final class PlainPortTest {
             members.file(),
             Set.of("ops"),
             false,
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), plain.port()));
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), plain.port()),
+            null);
     node.launch();
     assertThat(plain.send("POST", "/v1/cluster?from=new", "").statusCode()).isEqualTo(401);
     node.initializeIfNeeded();
@@ -124,7 +125,8 @@ final class PlainPortTest {
 
   @Test
   void a_node_without_tls_refuses_the_option_because_it_would_require_no_token() {
-    assertThatThrownBy(() -> new Security(null, null, Set.of(), true, new InetSocketAddress(8100)))
+    assertThatThrownBy(
+            () -> new Security(null, null, Set.of(), true, new InetSocketAddress(8100), null))
         .hasMessageStartingWith("--plain-http requires TLS");
   }
 }

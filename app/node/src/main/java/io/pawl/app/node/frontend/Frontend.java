@@ -5,6 +5,7 @@ import io.pawl.app.node.monitor.Readiness;
 import io.pawl.app.node.repair.Scrubber;
 import io.pawl.app.node.settings.NodeSettings;
 import io.pawl.app.protocol.tls.MemberCredentials;
+import io.pawl.app.protocol.tls.TlsFiles;
 import io.pawl.app.replica.Replica;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.SystemScheduler;
@@ -30,6 +31,11 @@ public interface Frontend extends AutoCloseable {
     /** The CAs of the frontend's own clients. */
     default List<Path> clientAuthorities() {
       return List.of();
+    }
+
+    /** A certificate from another CA, for {@link MemberCredentials#publicPort}. */
+    default Optional<TlsFiles> publicCertificate() {
+      return Optional.empty();
     }
 
     /** Whether the node may listen on a non-loopback address without TLS. */

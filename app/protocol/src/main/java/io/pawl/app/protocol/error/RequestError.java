@@ -18,7 +18,7 @@ public enum RequestError implements Sentinel {
   TLS_FAILED(
       Kind.ENVIRONMENT,
       "The TLS handshake failed.",
-      "The client must trust the members' CA and use a host that their certificates name. A client"
+      "The client must trust the CA of the port's certificate, and use a host that it names. A client"
           + " certificate must be current, and from the clients' CA."),
   CERTIFICATE_UNUSABLE(
       Kind.ENVIRONMENT,

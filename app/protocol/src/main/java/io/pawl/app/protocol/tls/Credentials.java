@@ -27,13 +27,23 @@ public final class Credentials {
   private final Supplier<TlsIdentity> loaded;
 
   <T> Credentials(Reloader<T> files, Function<T, TlsIdentity> part) {
-    this.identity = () -> part.apply(files.current());
-    this.loaded = () -> part.apply(files.loaded());
+    this(() -> part.apply(files.current()), () -> part.apply(files.loaded()));
   }
 
   Credentials(TlsIdentity fixed) {
-    this.identity = () -> fixed;
-    this.loaded = identity;
+    this(() -> fixed, () -> fixed);
+  }
+
+  private Credentials(Supplier<TlsIdentity> identity, Supplier<TlsIdentity> loaded) {
+    this.identity = identity;
+    this.loaded = loaded;
+  }
+
+  /** Returns credentials that trust the same CAs, but present another certificate. */
+  Credentials presenting(Reloader<TlsIdentity> other) {
+    return new Credentials(
+        () -> other.current().trusting(identity.get().authorities()),
+        () -> other.loaded().trusting(loaded.get().authorities()));
   }
 
   /**

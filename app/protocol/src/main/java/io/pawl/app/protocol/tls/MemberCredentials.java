@@ -3,6 +3,7 @@ package io.pawl.app.protocol.tls;
 
 import static io.pawl.app.protocol.error.RequestError.CERTIFICATE_UNUSABLE;
 
+import com.google.common.collect.Comparators;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.writer.NodeName;
 import java.lang.System.Logger.Level;
@@ -17,7 +18,10 @@ import java.util.stream.Stream;
 
 /**
  * A node's certificate, and the CAs of members and of clients. They are validated and reloaded
- * together, so both ports always present the same certificate (ADR 0091). Thread-safe.
+ * together, so the member port and the client port always present the same certificate (ADR 0091).
+ *
+ * <p>The certificate of the public port (ADR 0084) is reloaded separately, so that a problem with
+ * it cannot block a member's renewal or the removal of a CA. Thread-safe.
  */
 public final class MemberCredentials {
   private static final System.Logger LOG = System.getLogger(MemberCredentials.class.getName());
@@ -29,6 +33,7 @@ public final class MemberCredentials {
   private final NodeName name;
   private final List<String> hosts;
   private final Reloader<Content> reloader;
+  private final Optional<Reloader<TlsIdentity>> publicCertificate;
 
   /**
    * One certificate with three sets of trusted CAs.
@@ -44,16 +49,24 @@ public final class MemberCredentials {
    *
    * @param files the node's certificate and key, and the CA of clients
    * @param hosts the hosts that the node advertises
+   * @param publicFiles the certificate and key of the public port, if there is one
    * @throws Fault {@code CERTIFICATE_UNUSABLE}
    */
-  public MemberCredentials(TlsFiles files, Path membersCa, NodeName name, List<String> hosts) {
+  public MemberCredentials(
+      TlsFiles files,
+      Path membersCa,
+      NodeName name,
+      List<String> hosts,
+      Optional<TlsFiles> publicFiles) {
     this.files = files;
     this.membersCa = membersCa;
     this.name = name;
     this.hosts = hosts.stream().distinct().toList();
     Path[] authorities = concat(files.authorities(), List.of(membersCa)).toArray(Path[]::new);
     this.reloader = new Reloader<>(files.withAuthorities(authorities), this::read);
-    reloader.current().defects().forEach(defect -> LOG.log(Level.WARNING, defect));
+    this.publicCertificate =
+        publicFiles.map(it -> new Reloader<>(it, inUse -> readPublic(it, inUse)));
+    currentDefects().forEach(defect -> LOG.log(Level.WARNING, defect));
   }
 
   /** Returns the credentials for traffic between members, which trust only their CA. */
@@ -71,15 +84,61 @@ public final class MemberCredentials {
     return new Credentials(reloader, Content::everyone);
   }
 
+  /** Returns the credentials for the public port, which trust only the CA of clients. */
+  public Optional<Credentials> publicPort() {
+    return publicCertificate.map(clients()::presenting);
+  }
+
+  /** Returns when the first of this node's certificates expires. */
+  public Instant expiry() {
+    Instant member = members().expiry();
+    return publicCertificate
+        .map(it -> Comparators.min(member, it.current().expiry()))
+        .orElse(member);
+  }
+
   /** Reloads the files if they have changed. Call it periodically, for the open connections. */
   public void refresh() {
     var unused = reloader.current();
+    publicCertificate.ifPresent(Reloader::current);
   }
 
   /** Returns what the operator should fix, if anything. It names no file, so anyone may see it. */
   public Optional<String> warning() {
-    List<String> defects = reloader.current().defects();
-    return reloader.isStale() ? Optional.of(STALE) : defects.stream().findFirst();
+    List<String> defects = currentDefects();
+    boolean isStale = reloader.isStale() || publicCertificate.filter(Reloader::isStale).isPresent();
+    return isStale ? Optional.of(STALE) : defects.stream().findFirst();
+  }
+
+  private List<String> currentDefects() {
+    Optional<String> invalid = publicCertificate.flatMap(it -> publicProblem(it.current()));
+    return concat(reloader.current().defects(), invalid.stream().toList());
+  }
+
+  /** Tolerates an expired certificate at startup, because the cluster does not depend on it. */
+  private TlsIdentity readPublic(TlsFiles publicFiles, Optional<TlsIdentity> inUse) {
+    TlsIdentity identity = TlsIdentity.parse(publicFiles);
+    Optional<String> invalid = publicProblem(identity);
+    if (inUse.isPresent() && invalid.isPresent()) {
+      throw CERTIFICATE_UNUSABLE.fault("%s: %s", publicFiles.certificate(), invalid.get());
+    }
+    checkUntrusted(identity, reloader.loaded().everyone());
+    return identity;
+  }
+
+  private static Optional<String> publicProblem(TlsIdentity identity) {
+    return TlsIdentity.firstViolation(identity.chain().stream(), Instant.now())
+        .map(reason -> "This member's public certificate " + reason);
+  }
+
+  /** Catches an easy mistake: on a client, {@code --tls-ca} does name the public CA. */
+  private static void checkUntrusted(TlsIdentity publicIdentity, TlsIdentity trust) {
+    X509Certificate[] chain = publicIdentity.chain().toArray(X509Certificate[]::new);
+    if (PeerTrust.isIssuedBy(trust, chain, /* isServer= */ true)) {
+      throw CERTIFICATE_UNUSABLE.fault(
+          "The CA of --public-cert is in --tls-ca or --members-ca, so it could issue an operator's"
+              + " or a member's certificate. Use separate CAs for those.");
+    }
   }
 
   private Content read(Optional<Content> inUse) {
@@ -108,6 +167,9 @@ public final class MemberCredentials {
       }
     }
     TlsIdentity everyone = clients.trusting(concat(clients.authorities(), members.authorities()));
+    if (inUse.isPresent()) {
+      publicCertificate.ifPresent(it -> checkUntrusted(it.loaded(), everyone));
+    }
     return new Content(members, clients, everyone, defects);
   }
 

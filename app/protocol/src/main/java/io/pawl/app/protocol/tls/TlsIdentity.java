@@ -45,7 +45,7 @@ import javax.security.auth.x500.X500Principal;
 
 /** An immutable snapshot of the TLS files: certificate chain, private key and trusted CAs. */
 public record TlsIdentity(
-    List<X509Certificate> chain, PrivateKey key, List<X509Certificate> authorities, NodeName name) {
+    List<X509Certificate> chain, PrivateKey key, List<X509Certificate> authorities) {
   private static final byte[] PROBE = "pawl".getBytes(StandardCharsets.US_ASCII);
 
   /** Does not match encrypted keys, which have PEM headers or a different label. */
@@ -58,29 +58,39 @@ public record TlsIdentity(
 
   /** Reads and validates the files. A failure names the offending file and the reason. */
   static TlsIdentity read(TlsFiles files) {
+    TlsIdentity identity = parse(files);
+    X509Certificate leaf = identity.chain().get(0);
+    if (notAfter(leaf).isBefore(Instant.now())) {
+      throw unusable(files.certificate(), "expired at " + notAfter(leaf));
+    }
+    if (commonName(leaf).isEmpty()) {
+      throw unusable(files.certificate(), "must have exactly one common name (CN)");
+    }
+    return identity;
+  }
+
+  /** Like {@link #read}, but the certificate may have expired, and needs no common name. */
+  static TlsIdentity parse(TlsFiles files) {
     List<X509Certificate> chain = certificates(files.certificate());
     X509Certificate leaf = chain.get(0);
     PrivateKey key = key(files.key(), leaf.getPublicKey());
     if (!isKeyPair(key, leaf.getPublicKey())) {
       throw unusable(files.key(), "does not match the certificate in " + files.certificate());
     }
-    if (leaf.getNotAfter().toInstant().isBefore(Instant.now())) {
-      throw unusable(files.certificate(), "expired at " + leaf.getNotAfter().toInstant());
-    }
-    NodeName name =
-        commonName(leaf)
-            .orElseThrow(
-                () -> unusable(files.certificate(), "must have exactly one common name (CN)"));
     return new TlsIdentity(
         chain,
         key,
-        files.authorities().stream().flatMap(file -> certificates(file).stream()).toList(),
-        name);
+        files.authorities().stream().flatMap(file -> certificates(file).stream()).toList());
+  }
+
+  /** The member or principal, for an identity from {@link #read}. */
+  NodeName name() {
+    return commonName(chain.get(0)).orElseThrow();
   }
 
   /** Returns a copy that trusts the given CAs instead. */
   TlsIdentity trusting(List<X509Certificate> cas) {
-    return new TlsIdentity(chain, key, cas, name);
+    return new TlsIdentity(chain, key, cas);
   }
 
   /** Returns a hash of the contents of all files, for detecting changes. */
@@ -242,8 +252,7 @@ public record TlsIdentity(
     return authorities.stream().filter(ca -> ca.getSubjectX500Principal().equals(issuer));
   }
 
-  private static Optional<String> firstViolation(
-      Stream<X509Certificate> certificates, Instant now) {
+  static Optional<String> firstViolation(Stream<X509Certificate> certificates, Instant now) {
     return certificates.flatMap(certificate -> violation(certificate, now).stream()).findFirst();
   }
 
@@ -263,6 +272,6 @@ public record TlsIdentity(
 
   @Override
   public String toString() {
-    return "TLS identity of " + name;
+    return "TLS identity of " + chain.get(0).getSubjectX500Principal();
   }
 }

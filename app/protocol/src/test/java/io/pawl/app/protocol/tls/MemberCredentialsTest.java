@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -136,7 +137,7 @@ final class MemberCredentialsTest {
         .toList();
   }
 
-  private static void await(BooleanSupplier condition) {
+  static void await(BooleanSupplier condition) {
     while (!condition.getAsBoolean()) {
       assertThat(Thread.interrupted()).as("timed out").isFalse();
       LockSupport.parkNanos(10_000_000);
@@ -159,7 +160,8 @@ final class MemberCredentialsTest {
     }
 
     MemberCredentials load(String... hosts) {
-      return new MemberCredentials(files, members.file(), new NodeName("n1"), List.of(hosts));
+      return new MemberCredentials(
+          files, members.file(), new NodeName("n1"), List.of(hosts), Optional.empty());
     }
 
     MemberCredentials load() {

@@ -99,7 +99,7 @@ public final class HttpServer implements AutoCloseable {
   /**
    * The server's TLS configuration.
    *
-   * @param server holds this node's certificate, and trusts both clients and members
+   * @param server holds the port's certificate, and trusts everyone who may present one to it
    * @param members trusts only members
    */
   public record Tls(Credentials server, Credentials members) {}

@@ -30,7 +30,7 @@ public record Router(
 
   private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
-  /** The same routes for the clients of a proxy, which must not fail over to the members' URLs. */
+  /** The same routes for clients that may be unable to reach or to verify the members' URLs. */
   public Router withoutDiscovery() {
     return new Router(pipeline, apis, origins, commonHeaders.andThen(Router::removeMemberUrls));
   }
