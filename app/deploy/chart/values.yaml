@@ -18,8 +18,46 @@ kekSecret: ""
 serviceAccountAnnotations: {}
 
 # Required. An existing Secret with the keys "members-ca.pem" and "ca.pem", and with "POD.pem" and
-# "POD.key" for each pod. It is mounted at /etc/pawl/tls.
+# "POD.key" for each pod, unless podTlsSecrets is set.
 tlsSecret: ""
+
+# Takes each pod's certificate from the Secret "POD-tls", with the keys "tls.crt" and "tls.key", as
+# cert-manager writes them.
+podTlsSecrets: false
+
+# An existing Secret with the keys "tls.crt" and "tls.key", from a CA that clients already trust.
+# Adds port 443 to the Service, which presents that certificate.
+publicTlsSecret: ""
+
+service:
+  # ClusterIP, NodePort or LoadBalancer. It applies to both 8200 and 443.
+  type: ClusterIP
+  annotations: {}
+
+# Forwards to the port of publicTlsSecret, or else to that of plainHttp.
+ingress:
+  enabled: false
+  host: ""
+  className: ""
+  # Most controllers need an annotation to connect to a backend with TLS.
+  annotations: {}
+  # Defaults to publicTlsSecret.
+  tlsSecret: ""
+
+# Admits only members to the Raft port. It does not restrict outgoing connections.
+networkPolicy:
+  enabled: false
+  # Who else may reach the client ports, as in the "from" of a NetworkPolicy. Include Prometheus and
+  # the ingress controller. The default is every pod, and an empty list is nobody.
+  clients:
+    - namespaceSelector: {}
+
+# Needs the Prometheus Operator.
+serviceMonitor:
+  enabled: false
+  # An existing Secret with the key "token", from `pawl token create prometheus`.
+  tokenSecret: ""
+  labels: {}
 
 # Three members tolerate one failure, and five tolerate two. Run `pawl members remove` before you
 # lower this.
@@ -63,6 +101,14 @@ resources:
   limits:
     memory: 2Gi
 
+# For the container that copies the member's TLS files.
+sidecarResources:
+  requests:
+    cpu: 10m
+    memory: 32Mi
+  limits:
+    memory: 32Mi
+
 # Extra JVM options, separated by spaces.
 javaOptions: ""
 
@@ -80,6 +126,13 @@ podSecurityContext:
 antiAffinity: true
 nodeSelector: {}
 tolerations: []
+priorityClassName: ""
+podAnnotations: {}
+podLabels: {}
+
+# Further volumes for the member's container, such as a PKCS#11 module.
+extraVolumes: []
+extraVolumeMounts: []
 
 # Part of each member's address and certificate.
 clusterDomain: cluster.local

@@ -5,3 +5,4 @@ metadata:
   labels: {{- include "pawl.labels" . | nindent 4 }}
 data:
   pawl.properties: | {{- include "pawl.config" . | trim | nindent 4 }}
+  copy-tls.sh: | {{- .Files.Get "files/copy-tls.sh" | trim | nindent 4 }}

@@ -17,11 +17,17 @@ spec:
     matchLabels: {{- include "pawl.selector" . | nindent 6 }}
   template:
     metadata:
-      labels: {{- include "pawl.labels" . | nindent 8 }}
+      labels: {{- merge (include "pawl.labels" . | fromYaml) .Values.podLabels | toYaml | nindent 8 }}
       annotations:
         # Restarts the pods when the configuration changes.
         checksum/config: {{ include "pawl.config" . | sha256sum | quote }}
+        {{- with .Values.podAnnotations }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
     spec:
+      {{- with .Values.priorityClassName }}
+      priorityClassName: {{ quote . }}
+      {{- end }}
       serviceAccountName: {{ .Release.Name }}
       automountServiceAccountToken: {{ .Values.kubernetesLogin }}
       # Services named pawl would otherwise define PAWL_* variables.
@@ -46,6 +52,30 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: {{- include "pawl.selector" . | nindent 14 }}
+      initContainers:
+        # A sidecar, and the only container that mounts every member's key. It opens no port.
+        - name: copy-tls
+          restartPolicy: Always
+          image: {{ $image }}:{{ .Values.image.tag | default .Chart.AppVersion }}
+          command: [bash, /etc/pawl/config/copy-tls.sh]
+          args: [$(POD_NAME), /etc/pawl/all-tls, /etc/pawl/tls]
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+          startupProbe:
+            exec:
+              command: [bash, -c, test -e /etc/pawl/tls/*.key]
+            periodSeconds: 1
+            timeoutSeconds: 5
+            failureThreshold: 300
+          resources: {{- toYaml .Values.sidecarResources | nindent 12 }}
+          securityContext: {{- include "pawl.securityContext" . | nindent 12 }}
+          volumeMounts:
+            - {name: config, mountPath: /etc/pawl/config, readOnly: true}
+            - {name: all-tls, mountPath: /etc/pawl/all-tls, readOnly: true}
+            - {name: own-tls, mountPath: /etc/pawl/tls}
       containers:
         - name: pawl
           image: {{ $image }}:{{ .Values.image.tag | default .Chart.AppVersion }}
@@ -57,6 +87,12 @@ spec:
             - --advertise-http=$(POD_NAME).{{ include "pawl.domain" . }}:8200
             - --tls-cert=/etc/pawl/tls/$(POD_NAME).pem
             - --tls-key=/etc/pawl/tls/$(POD_NAME).key
+            {{- /* Not in the ConfigMap, which also reaches pods that do not mount the Secret yet. */}}
+            {{- if .Values.publicTlsSecret }}
+            - --public-http=0.0.0.0:8443
+            - --public-cert=/etc/pawl/public-tls/tls.crt
+            - --public-cert-key=/etc/pawl/public-tls/tls.key
+            {{- end }}
           env:
             - name: POD_NAME
               valueFrom:
@@ -74,6 +110,10 @@ spec:
               containerPort: 8200
             - name: raft
               containerPort: 7200
+            {{- if .Values.publicTlsSecret }}
+            - name: https-public
+              containerPort: 8443
+            {{- end }}
             {{- if .Values.plainHttp }}
             - name: http
               containerPort: 8100
@@ -96,11 +136,7 @@ spec:
             timeoutSeconds: 3
             failureThreshold: 2
           resources: {{- toYaml .Values.resources | nindent 12 }}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
+          securityContext: {{- include "pawl.securityContext" . | nindent 12 }}
           # Shows why a member exited in `kubectl describe pod`.
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:
@@ -108,12 +144,18 @@ spec:
             {{- if .Values.kekSecret }}
             - {name: kek, mountPath: /etc/pawl/kek, readOnly: true}
             {{- end }}
-            - {name: tls, mountPath: /etc/pawl/tls, readOnly: true}
+            - {name: own-tls, mountPath: /etc/pawl/tls, readOnly: true}
+            {{- if .Values.publicTlsSecret }}
+            - {name: public-tls, mountPath: /etc/pawl/public-tls, readOnly: true}
+            {{- end }}
             - {name: data, mountPath: /var/lib/pawl}
             - {name: audit, mountPath: /var/log/pawl}
             - {name: tmp, mountPath: /tmp}
             {{- if .Values.backups.claim }}
             - {name: backups, mountPath: /var/lib/pawl/backups}
+            {{- end }}
+            {{- with .Values.extraVolumeMounts }}
+            {{- toYaml . | nindent 12 }}
             {{- end }}
       volumes:
         - name: config
@@ -126,16 +168,44 @@ spec:
             secretName: {{ . }}
             defaultMode: 288
         {{- end }}
-        - name: tls
-          secret:
-            secretName: {{ $tlsSecret }}
+        - name: all-tls
+          projected:
             defaultMode: 288
+            sources:
+              - secret:
+                  name: {{ $tlsSecret }}
+              {{- if .Values.podTlsSecrets }}
+                  items:
+                    - {key: members-ca.pem, path: members-ca.pem}
+                    - {key: ca.pem, path: ca.pem}
+              # Also lists pods that do not exist, so that scaling up to seven restarts none.
+              {{- range until (int (max 7 .Values.replicas)) }}
+              {{- $pod := printf "%s-%d" $.Release.Name . }}
+              - secret:
+                  name: {{ $pod }}-tls
+                  optional: true
+                  items:
+                    - {key: tls.crt, path: {{ $pod }}.pem}
+                    - {key: tls.key, path: {{ $pod }}.key}
+              {{- end }}
+              {{- end }}
+        - name: own-tls
+          emptyDir: {medium: Memory}
+        {{- with .Values.publicTlsSecret }}
+        - name: public-tls
+          secret:
+            secretName: {{ . }}
+            defaultMode: 288
+        {{- end }}
         - name: tmp
           emptyDir: {}
         {{- with .Values.backups.claim }}
         - name: backups
           persistentVolumeClaim:
             claimName: {{ . }}
+        {{- end }}
+        {{- with .Values.extraVolumes }}
+        {{- toYaml . | nindent 8 }}
         {{- end }}
   volumeClaimTemplates:
     {{- range $name := list "data" "audit" }}

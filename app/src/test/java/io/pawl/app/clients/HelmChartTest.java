@@ -11,6 +11,8 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.cli.Shell;
 import io.pawl.app.docs.Guide;
 import io.pawl.app.protocol.json.Json;
+import io.pawl.app.protocol.tls.TestCa;
+import io.pawl.app.protocol.tls.TlsFiles;
 import io.pawl.ports.support.ResourceStack;
 import java.io.File;
 import java.io.IOException;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -42,6 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class HelmChartTest {
   private static final String RENDER =
       "helm get values pawl -n pawl -o yaml | helm template pawl app/deploy/chart -n pawl -f - ";
+  private static final String ALL_OPTIONS = "-f app/src/test/resources/chart-options.yaml ";
 
   /** Well below the defaults of the JVM's DNS cache and of gRPC's connection timeout. */
   private static final Duration RECONNECT_LIMIT = Duration.ofSeconds(15);
@@ -90,20 +94,63 @@ final class HelmChartTest {
         " | kubectl -n pawl apply --server-side --force-conflicts --validate=strict --dry-run=server -f -";
     String strict = "set -o pipefail; " + RENDER;
     shell.run("kubectl label namespace pawl pod-security.kubernetes.io/warn=restricted");
+    shell.run(
+        "kubectl create -f app/src/test/resources/servicemonitor-crd.yaml && kubectl wait --for condition=established crd --all");
+    String[] optional = {"clusterrolebinding", "ingress", "networkpolicy", "servicemonitor"};
+    String mesh = "--set plainHttp=true,publicTlsSecret=,service.type=ClusterIP";
 
-    assertThat(
-            shell.run(
-                strict + "--set kubernetesLogin=true,replicas=5,backups.claim=shared" + apply))
-        .contains("statefulset", "poddisruptionbudget", "clusterrolebinding")
+    assertThat(shell.run(strict + apply))
+        .contains("statefulset", "poddisruptionbudget")
+        .doesNotContain(optional)
         .doesNotContain("Warning");
+    for (String values : List.of(ALL_OPTIONS, ALL_OPTIONS + mesh)) {
+      assertThat(shell.run(strict + values + apply)).contains(optional).doesNotContain("Warning");
+    }
+    assertThat(shell.run(strict + ALL_OPTIONS + apply + " -o yaml"))
+        .contains("owner: platform", "team: security", "priorityClassName: critical", "/etc/hsm")
+        .contains("type: LoadBalancer", "release: monitoring", "cidr: 10.0.0.0/8");
     assertThat(shell.run(strict + "--set podSecurityContext.runAsNonRoot=false" + apply))
         .contains("would violate PodSecurity");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"image.repository", "kekSecret", "tlsSecret", "operators"})
+  @ValueSource(
+      strings = {
+        "image.repository",
+        "kekSecret",
+        "tlsSecret",
+        "operators",
+        "ingress.host",
+        "publicTlsSecret",
+        "serviceMonitor.tokenSecret"
+      })
   void a_missing_value_is_named(String value) {
-    assertThat(shell.run("! " + RENDER + "--set " + value + "=")).contains("Set " + value + " to");
+    assertThat(shell.run("! " + RENDER + ALL_OPTIONS + "--set " + value + "=null"))
+        .contains("Set " + value + " to");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "backup.claim=a, backup",
+    "backups.claims=a, claims",
+    "resources.limit.cpu=1, limit",
+    "service.type=Nodeport, NodePort",
+    "plainHttp=no, boolean"
+  })
+  void a_typo_is_rejected(String value, String hint) {
+    assertThat(shell.run("! " + RENDER + "--set " + value)).contains("schema", hint);
+  }
+
+  @Test
+  void the_plain_port_stays_inside_the_cluster() {
+    assertThat(shell.run("! " + RENDER + "--set plainHttp=true,service.type=NodePort"))
+        .contains("without TLS");
+  }
+
+  @Test
+  void a_network_policy_without_clients_admits_only_members() {
+    assertThat(shell.run(RENDER + ALL_OPTIONS + "--set-json networkPolicy.clients=[]"))
+        .containsOnlyOnce("- from:");
   }
 
   @Test
@@ -139,6 +186,8 @@ final class HelmChartTest {
     assertThat(shell.run(checksum.formatted("--set config.store=mvstore"))).isNotEqualTo(installed);
   }
 
+  /** Runs late, because it upgrades the release. */
+  @Order(Integer.MAX_VALUE - 1)
   @Test
   void the_pods_form_a_cluster_that_survives_rescheduling_and_certificate_renewal()
       throws IOException {
@@ -153,6 +202,7 @@ final class HelmChartTest {
       assertThat(pod.passes("readinessProbe")).isFalse();
       assertThat(Files.readString(Path.of("/proc/" + pod.pid() + "/status")))
           .contains("Name:\tjava", "Uid:\t10001", "CapEff:\t0000000000000000");
+      assertHoldsOnlyItsOwnKey(pod);
     }
 
     // Port forwarding connects to the loopback address in the pod's network namespace.
@@ -177,6 +227,41 @@ final class HelmChartTest {
         .contains("PUT /v1/values/app/db/password");
 
     renewCertificate(host, pods.get(1));
+    switchToStandardSecretsAndAddPublicPort(host);
+  }
+
+  private void assertHoldsOnlyItsOwnKey(Pod pod) {
+    assertThat(
+            shell.run(
+                "cd /proc/%d/root/etc/pawl; grep -Rl --exclude=.new --exclude-dir=public-tls 'PRIVATE KEY'"
+                    .formatted(pod.pid())))
+        .isEqualTo("tls/pawl-%d.key\n", pods.indexOf(pod));
+  }
+
+  private void switchToStandardSecretsAndAddPublicPort(Pod.Host host) throws IOException {
+    TlsFiles files = new TestCa(home, "corporate").issueForHost("pawl.example.com");
+    Files.copy(files.certificate(), home.resolve("public.pem"));
+    Files.copy(files.key(), home.resolve("public.key"));
+    shell.run(
+        "for p in pawl-{0,1,2}; do kubectl -n pawl create secret tls $p-tls --cert certs/$p.pem --key certs/$p.key; done");
+    shell.run(commands("Use cert-manager") + commands("Give colleagues the console"));
+    pods.get(2).terminate();
+    await(
+        () ->
+            shell.run("kubectl -n pawl get controllerrevisions -o yaml").contains("https-public"));
+    shell.run("kubectl -n pawl delete pod pawl-2 --ignore-not-found");
+
+    reschedule(host, 2);
+
+    assertHoldsOnlyItsOwnKey(pods.get(2));
+    Manifest service = api.get("/api/v1/namespaces/pawl/services/pawl").orElseThrow();
+    String target =
+        pods.get(2).endpoint(service.named("spec.ports", "https-public").text("targetPort"));
+    assertThat(
+            shell.run(
+                "%s curl -fsS --noproxy '*' --connect-to ::%s --cacert corporate.pem https://pawl.example.com/ui/"
+                    .formatted(host.network().enter(), target)))
+        .contains("<html");
   }
 
   private static Manifest awaitPod(int ordinal) {
@@ -207,7 +292,7 @@ final class HelmChartTest {
     String renewed = Files.readString(home.resolve("certs/pawl-1.pem"));
     assertThat(request(host, pod, "/healthz", "-w %{certs}")).doesNotContain(renewed);
 
-    pod.updateVolume("tls");
+    pod.updateVolume("all-tls");
 
     await(pod::log, () -> request(host, pod, "/healthz", "-w %{certs}").contains(renewed));
     assertThat(pod.passes("readinessProbe")).isTrue();

@@ -3,7 +3,9 @@ package io.pawl.app.clients;
 
 import static io.pawl.ports.testkit.Deadline.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Ascii;
@@ -14,12 +16,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Stands in for the kubelet and the container runtime: runs a pod from the API server as a process
- * in its own mount and network namespaces. The command, environment, user, volumes and probes all
+ * Stands in for the kubelet and the container runtime: runs a pod from the API server as processes
+ * in their own mount and network namespaces. The command, environment, user, volumes and probes all
  * come from the pod's specification. Requires root.
  */
 final class Pod implements AutoCloseable {
@@ -28,6 +32,7 @@ final class Pod implements AutoCloseable {
   private final Manifest container;
   private final String address;
   private final Path directory;
+  private final Shell.Job sidecar;
   private final Shell.Job job;
 
   /**
@@ -45,21 +50,44 @@ final class Pod implements AutoCloseable {
     this.container = pod.named("spec.containers", "pawl");
     this.address = host.network().allocateAddress();
     this.directory = Files.createDirectory(host.shell().home().resolve(address));
-    StringBuilder script = new StringBuilder(host.network().connect(address)).append(mountImage());
-    for (Manifest mount : container.list("volumeMounts")) {
+    Manifest copier = pod.named("spec.initContainers", "copy-tls");
+    this.sidecar = start(copier, /* network= */ "");
+    try {
+      awaitSidecar(copier);
+      this.job = start(container, host.network().connect(address));
+    } catch (IOException | RuntimeException | AssertionError e) {
+      sidecar.close();
+      throw e;
+    }
+  }
+
+  private void awaitSidecar(Manifest spec) {
+    String probe =
+        "nsenter --mount --root --target %d %s && echo started || true"
+            .formatted(
+                sidecar.process().pid(),
+                spec.list("startupProbe.exec.command").stream()
+                    .map(word -> "'" + word.json() + "'")
+                    .collect(joining(" ")));
+    await(sidecar::output, () -> host.shell().run(probe).endsWith("started\n"));
+  }
+
+  private Shell.Job start(Manifest spec, String network) throws IOException {
+    StringBuilder script = new StringBuilder(network).append(mountImage());
+    for (Manifest mount : spec.list("volumeMounts")) {
       script.append(mountVolume(mount));
     }
-    if (container.isTrue("securityContext.readOnlyRootFilesystem")) {
+    if (spec.isTrue("securityContext.readOnlyRootFilesystem")) {
       script.append("mount -o remount,ro root\n");
     }
-    Files.writeString(directory.resolve("start"), script.append(execute()));
-    job = host.shell().start("cd %s; exec unshare --mount --net bash -e start".formatted(address));
+    Files.writeString(directory.resolve("start"), script.append(execute(spec)));
+    return host.shell().start("cd %s; exec unshare --mount --net bash -e start".formatted(address));
   }
 
   /** Like the real image, this one has bash and Java, and no account for the pod's user. */
   private String mountImage() {
     return """
-        mkdir root
+        mkdir -p root
         mount -t tmpfs -o mode=755 image root
         for path in /bin /dev /etc/java* /lib* /proc /sys /usr %s; do
           if [ -d $path ]; then mkdir -p root$path; mount --rbind $path root$path; fi
@@ -76,7 +104,7 @@ final class Pod implements AutoCloseable {
   private String mountVolume(Manifest mount) throws IOException {
     String name = mount.text("name");
     Manifest volume = pod.named("spec.volumes", name);
-    Files.createDirectory(directory.resolve(name));
+    Files.createDirectories(directory.resolve(name));
     String prepare;
     if (volume.has("persistentVolumeClaim")) {
       prepare =
@@ -105,19 +133,20 @@ final class Pod implements AutoCloseable {
    */
   void updateVolume(String name) throws IOException {
     Manifest volume = pod.named("spec.volumes", name);
-    boolean isSecret = volume.has("secret");
-    Manifest source =
-        isSecret
-            ? sibling("secrets", volume.text("secret.secretName"))
-            : sibling("configmaps", volume.text("configMap.name"));
+    String kind =
+        Stream.of("secret", "configMap", "projected").filter(volume::has).findFirst().orElseThrow();
+    Manifest source = volume.at(kind);
     Path version = Files.createTempDirectory(directory.resolve(name), "..");
-    for (Map.Entry<String, String> file : source.map("data").entrySet()) {
-      String content = file.getValue();
-      Files.write(
-          version.resolve(file.getKey()),
-          isSecret ? Base64.getDecoder().decode(content) : content.getBytes(UTF_8));
+    switch (kind) {
+      case "secret" -> project("secrets", source.text("secretName"), source, version);
+      case "configMap" -> project("configmaps", source.text("name"), source, version);
+      default -> {
+        for (Manifest part : source.list("sources")) {
+          project("secrets", part.text("secret.name"), part.at("secret"), version);
+        }
+      }
     }
-    int mode = Integer.parseInt(volume.at(isSecret ? "secret" : "configMap").text("defaultMode"));
+    int mode = Integer.parseInt(source.text("defaultMode"));
     host.shell()
         .run(
             """
@@ -130,13 +159,33 @@ final class Pod implements AutoCloseable {
                 .formatted(version.getParent(), version.getFileName(), id("fsGroup"), mode | 0440));
   }
 
-  private String execute() {
+  private void project(String kind, String name, Manifest source, Path target) throws IOException {
+    Optional<Manifest> object = sibling(kind, name);
+    if (object.isEmpty() && source.isTrue("optional")) {
+      return;
+    }
+    Map<String, String> data = object.orElseThrow().map("data");
+    Map<String, String> files =
+        source.has("items")
+            ? source.list("items").stream()
+                .collect(
+                    toMap(it -> it.text("path"), it -> requireNonNull(data.get(it.text("key")))))
+            : data;
+    for (Map.Entry<String, String> file : files.entrySet()) {
+      byte[] content = file.getValue().getBytes(UTF_8);
+      Files.write(
+          target.resolve(file.getKey()),
+          kind.equals("secrets") ? Base64.getDecoder().decode(content) : content);
+    }
+  }
+
+  private String execute(Manifest spec) {
     Map<String, String> environment = new LinkedHashMap<>();
     environment.put("PATH", "/opt/pawl/bin:/usr/bin:/bin");
     environment.put("JAVA_HOME", System.getProperty("java.home"));
     // Stands in for the memory limit, and spares the CPU.
     environment.put("PAWL_JAVA_OPTS", "-Xmx512m -XX:TieredStopAtLevel=1");
-    for (Manifest variable : container.list("env")) {
+    for (Manifest variable : spec.list("env")) {
       environment.put(
           variable.text("name"),
           variable.has("value")
@@ -146,8 +195,8 @@ final class Pod implements AutoCloseable {
     String command =
         Stream.of(
                 environment.entrySet().stream().map(it -> it.getKey() + "=" + it.getValue()),
-                container.list("command").stream().map(word -> String.valueOf(word.json())),
-                container.list("args").stream().map(word -> String.valueOf(word.json())))
+                spec.list("command").stream().map(word -> String.valueOf(word.json())),
+                spec.list("args").stream().map(word -> String.valueOf(word.json())))
             .flatMap(words -> words)
             .map(word -> "'" + expand(word, environment) + "'")
             .collect(joining(" "));
@@ -170,15 +219,14 @@ final class Pod implements AutoCloseable {
     return pod.at("spec.securityContext").text(field);
   }
 
-  private Manifest sibling(String kind, String name) {
+  private Optional<Manifest> sibling(String kind, String name) {
     return host.api()
-        .get("/api/v1/namespaces/%s/%s/%s".formatted(pod.text("metadata.namespace"), kind, name))
-        .orElseThrow();
+        .get("/api/v1/namespaces/%s/%s/%s".formatted(pod.text("metadata.namespace"), kind, name));
   }
 
   /** Publishes the pod's DNS name, provided that its Service does so before the pod is ready. */
   void publishName() throws IOException {
-    Manifest service = sibling("services", pod.text("spec.subdomain"));
+    Manifest service = sibling("services", pod.text("spec.subdomain")).orElseThrow();
     assertThat(service.text("spec.clusterIP")).isEqualTo("None");
     assertThat(service.isTrue("spec.publishNotReadyAddresses")).isTrue();
     assertThat(pod.map("metadata.labels")).containsAllEntriesOf(service.map("spec.selector"));
@@ -224,12 +272,14 @@ final class Pod implements AutoCloseable {
     return job.process().pid();
   }
 
-  /** Sends SIGTERM, and expects the process to exit within its grace period. */
+  /** Sends SIGTERM, and expects each process to exit within the grace period. */
   void terminate() throws IOException {
-    job.process().destroy();
-    assertThat(job.process().onExit())
-        .succeedsWithin(
-            Duration.ofSeconds(Long.parseLong(pod.text("spec.terminationGracePeriodSeconds"))));
+    Duration grace =
+        Duration.ofSeconds(Long.parseLong(pod.text("spec.terminationGracePeriodSeconds")));
+    for (Process process : List.of(job.process(), sidecar.process())) {
+      process.destroy();
+      assertThat(process.onExit()).succeedsWithin(grace);
+    }
     host.network().withdraw(dnsName());
   }
 
@@ -243,5 +293,6 @@ final class Pod implements AutoCloseable {
   @Override
   public void close() {
     job.close();
+    sidecar.close();
   }
 }
