@@ -56,21 +56,18 @@ record ClusterTour(
 
   private void failOver() {
     transcript.skipLine();
-    String leader = leader();
+    String leader = cluster.awaitLeader();
     cluster.stop(leader);
     transcript.say("Stop the leader, " + leader);
     run(SECRET + ", again", "version 2", "put", PATH);
     run("", SECRET + ", again", "get", PATH);
     cluster.start(leader);
-    cluster.awaitConvergence();
+    long applied = cluster.awaitConvergence().get(0).applied().orElseThrow();
     transcript.show(
         Tone.SAFE,
         "Start %s again".formatted(leader),
-        "%s leads, and all members have revision %s".formatted(leader(), latestRevision()));
-  }
-
-  private String leader() {
-    return client.cluster().status().leader().orElseThrow();
+        "%s leads, and all members have applied entry %s"
+            .formatted(cluster.awaitLeader(), applied));
   }
 
   private void rotateKey() {
@@ -125,6 +122,7 @@ record ClusterTour(
     cluster.awaitConvergence();
     try (PawlClient repaired = cluster.connect("n1")) {
       String text = repaired.get(PATH).orElseThrow().text();
+      checkState(text.equals(SECRET + ", again"), "n1 has the wrong content for %s.", PATH);
       transcript.show(
           Tone.SAFE, "Start n1 again", "it rebuilds its store, and reads \"%s\"".formatted(text));
     }

@@ -8,12 +8,13 @@ import io.pawl.app.client.PawlClient;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.writer.NodeName;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.Consumer;
 
 /**
  * Shows an attack on a repeated nonce, how the writer registry prevents it, and what the cluster
- * behind the registry survives. Every result comes from the run, which fails on an unexpected one.
+ * behind the registry survives. Every result comes from the run, which fails if a defense does.
  */
 public final class Demo {
   static final ImmutableMap<String, String> ENGINES =
@@ -39,6 +40,7 @@ public final class Demo {
         };
     try (LocalCluster cluster = new LocalCluster(ENGINES, 0, halt);
         PawlClient client = cluster.connect()) {
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(cluster)));
       transcript.heading("1. The attack: a writer keeps its AES-GCM counter in a file");
       attack(CounterWriter.create(WRITER, cluster.home()), transcript);
 
@@ -54,6 +56,14 @@ public final class Demo {
     transcript.show("Swap a storage engine", "docs/how-to/add-a-storage-engine.md");
     transcript.show("Property-test an application", "docs/how-to/property-test-an-application.md");
     transcript.show("Run the secret store", "pawl dev");
+  }
+
+  private static void cleanUp(LocalCluster cluster) {
+    try {
+      cluster.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static void attack(CounterWriter writer, Transcript transcript) throws IOException {

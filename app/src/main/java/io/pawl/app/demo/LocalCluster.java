@@ -8,6 +8,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.net.HostAndPort;
 import com.google.common.util.concurrent.Uninterruptibles;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.Release;
 import io.pawl.app.SecretStore;
 import io.pawl.app.Security;
@@ -98,22 +99,31 @@ public final class LocalCluster implements AutoCloseable {
     awaitConvergence();
   }
 
-  /** Waits until every node is a member and has applied the same entries. */
-  void awaitConvergence() {
-    await(client -> client.cluster().members(), this::hasConverged);
+  /** Waits until every node is a member and has applied the same entries, and returns them. */
+  @CanIgnoreReturnValue
+  List<MemberApi.Member> awaitConvergence() {
+    return await(client -> client.cluster().members(), this::hasConverged);
+  }
+
+  String awaitLeader() {
+    return await(client -> client.cluster().status().leader().orElse(""), name -> !name.isEmpty());
   }
 
   void awaitReencryption() {
     await(PawlClient::keys, keys -> keys.leftToReencrypt() == 0);
   }
 
-  private <T> void await(Function<PawlClient, T> query, Predicate<T> isDone) {
+  @CanIgnoreReturnValue
+  private <T> T await(Function<PawlClient, T> query, Predicate<T> isDone) {
     try (PawlClient client = connect()) {
       Stopwatch elapsed = Stopwatch.createStarted();
-      for (T status = query.apply(client); !isDone.test(status); status = query.apply(client)) {
+      T status = query.apply(client);
+      while (!isDone.test(status)) {
         checkState(elapsed.elapsed().compareTo(TIMEOUT) < 0, "Timed out at: %s", status);
         Uninterruptibles.sleepUninterruptibly(PAUSE);
+        status = query.apply(client);
       }
+      return status;
     }
   }
 
@@ -122,7 +132,8 @@ public final class LocalCluster implements AutoCloseable {
         && members.stream().map(MemberApi.Member::applied).distinct().count() == 1;
   }
 
-  public void start(String name) {
+  public synchronized void start(String name) {
+    checkState(Files.exists(home), "The cluster has been closed.");
     Addresses addresses = Objects.requireNonNull(nodes.get(name));
     NodeBuilder node =
         Release.node()
@@ -143,13 +154,14 @@ public final class LocalCluster implements AutoCloseable {
     start(name);
   }
 
-  public void stop(String name) {
+  public synchronized void stop(String name) {
     Objects.requireNonNull(running.remove(name)).close();
   }
 
   /** Stops all nodes in parallel, because each waits for its open connections. */
-  void stop() {
-    running.keySet().parallelStream().forEach(this::stop);
+  synchronized void stop() {
+    running.values().parallelStream().forEach(Node::close);
+    running.clear();
   }
 
   /** The URLs of all nodes, for {@code PAWL_ADDR}. */
@@ -177,10 +189,12 @@ public final class LocalCluster implements AutoCloseable {
     return home.resolve("kek");
   }
 
-  /** Stops all nodes and deletes their data. */
+  /** Stops all nodes and deletes their data. A shutdown hook may call this too. */
   @Override
-  public void close() throws IOException {
+  public synchronized void close() throws IOException {
     stop();
-    MoreFiles.deleteRecursively(home, RecursiveDeleteOption.ALLOW_INSECURE);
+    if (Files.exists(home)) {
+      MoreFiles.deleteRecursively(home, RecursiveDeleteOption.ALLOW_INSECURE);
+    }
   }
 }
