@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the operator what has changed, by comparing successive observations of this node (ADR
- * 0074). A state that lasts less than the interval between two observations may go unnoticed.
+ * Tells the operator what has changed, by comparing successive observations of this node. A state
+ * that lasts less than the interval between two observations may go unnoticed.
  */
 public final class NodeObserver implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeObserver.class);
