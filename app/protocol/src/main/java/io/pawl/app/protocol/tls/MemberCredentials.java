@@ -8,6 +8,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.writer.NodeName;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -120,7 +121,9 @@ public final class MemberCredentials {
     TlsIdentity identity = TlsIdentity.parse(publicFiles);
     Optional<String> invalid = publicProblem(identity);
     if (inUse.isPresent() && invalid.isPresent()) {
-      throw CERTIFICATE_UNUSABLE.fault("%s: %s", publicFiles.certificate(), invalid.get());
+      throw CERTIFICATE_UNUSABLE.fault(
+          "%s: %s This applies to every certificate in the file.",
+          publicFiles.certificate(), invalid.get());
     }
     checkUntrusted(identity, reloader.loaded().everyone());
     return identity;
@@ -133,11 +136,21 @@ public final class MemberCredentials {
 
   /** Catches an easy mistake: on a client, {@code --tls-ca} does name the public CA. */
   private static void checkUntrusted(TlsIdentity publicIdentity, TlsIdentity trust) {
-    X509Certificate[] chain = publicIdentity.chain().toArray(X509Certificate[]::new);
-    if (PeerTrust.isIssuedBy(trust, chain, /* isServer= */ true)) {
+    if (authorityKeys(trust).stream()
+        .anyMatch(key -> publicIdentity.chain().stream().anyMatch(it -> isSignedBy(it, key)))) {
       throw CERTIFICATE_UNUSABLE.fault(
           "The CA of --public-cert is in --tls-ca or --members-ca, so it could issue an operator's"
               + " or a member's certificate. Use separate CAs for those.");
+    }
+  }
+
+  /** Unlike path validation, this also recognizes an expired certificate. */
+  private static boolean isSignedBy(X509Certificate certificate, PublicKey key) {
+    try {
+      certificate.verify(key);
+      return true;
+    } catch (GeneralSecurityException e) {
+      return false;
     }
   }
 

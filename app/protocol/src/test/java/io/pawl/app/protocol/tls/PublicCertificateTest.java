@@ -76,6 +76,8 @@ final class PublicCertificateTest {
   void its_ca_cannot_become_a_ca_of_clients_or_members() throws IOException {
     for (TestCa trusted : List.of(clients, members)) {
       assertThatThrownBy(() -> load(trusted.issue("www"))).hasMessageContaining("Use separate CAs");
+      assertThatThrownBy(() -> load(trusted.issue("old", Duration.ofDays(-1))))
+          .hasMessageContaining("Use separate CAs");
     }
     MemberCredentials tls = load(corporate.issue("www"));
 
