@@ -48,7 +48,8 @@ ingress:
 networkPolicy:
   enabled: false
   # Who else may reach the client ports, as in the "from" of a NetworkPolicy. Include Prometheus and
-  # the ingress controller. The default is every pod, and an empty list is nobody.
+  # the ingress controller. The default is every pod, and an empty list is nobody. Clients outside
+  # the cluster or on a host network need an ipBlock.
   clients:
     - namespaceSelector: {}
 

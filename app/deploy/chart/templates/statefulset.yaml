@@ -17,7 +17,7 @@ spec:
     matchLabels: {{- include "pawl.selector" . | nindent 6 }}
   template:
     metadata:
-      labels: {{- merge (include "pawl.labels" . | fromYaml) .Values.podLabels | toYaml | nindent 8 }}
+      labels: {{- merge (include "pawl.labels" . | fromYaml) (.Values.podLabels | default dict) | toYaml | nindent 8 }}
       annotations:
         # Restarts the pods when the configuration changes.
         checksum/config: {{ include "pawl.config" . | sha256sum | quote }}

@@ -135,6 +135,7 @@ final class HelmChartTest {
     "backups.claims=a, claims",
     "resources.limit.cpu=1, limit",
     "service.type=Nodeport, NodePort",
+    "networkPolicy.clients[0].podSelector.matchLabel.a=b, matchLabels",
     "plainHttp=no, boolean"
   })
   void a_typo_is_rejected(String value, String hint) {
