@@ -51,7 +51,9 @@ public final class PatchCommand extends ValueCommands.WriteCommand {
         new LinkedHashMap<>(current.jsonObject().orElseThrow(this::notAnObject));
     for (String field : removed) {
       if (!object.keySet().remove(field)) {
-        throw CliError.FIELD_UNKNOWN.fault("%s has no field %s, so nothing changed.", path, field);
+        // What follows a mistaken "=" is probably a secret.
+        throw CliError.FIELD_UNKNOWN.fault(
+            "%s has no field %s, so nothing changed.", path, field.replaceFirst("(?s)=.*", "=..."));
       }
     }
     object.putAll(changed);

@@ -19,16 +19,17 @@ final class VariableNames {
   private static final Pattern DANGEROUS =
       Pattern.compile(
           """
-          PAWL_.* | VAULT_(ADDR|TOKEN) | SSL_CERT_(FILE|DIR)
+          PAWL_.* | VAULT_(ADDR|TOKEN|CACERT) | SSL_CERT_(FILE|DIR) | SSLKEYLOGFILE
           # Loaders and shells
           | LD_(PRELOAD|AUDIT|LIBRARY_PATH) | DYLD_.* | GCONV_PATH | OPENSSL_(CONF|MODULES)
-          | (CD|F|MAIL)?PATH | (XDG_CONFIG_)?HOME | SHELL | (BASH_)?ENV | ZDOTDIR | IFS | PS[0-4] | PROMPT_COMMAND
+          | (CD|F|MAIL)?PATH | (XDG_CONFIG_)?HOME | SHELL | BASH_ENV | ZDOTDIR | IFS | PS[0-4] | PROMPT_COMMAND
           # Runtimes
           | (NODE|_JAVA|JDK_JAVA|JAVA_TOOL)_OPTIONS | JAVA_(HOME|OPTS) | CLASSPATH | NODE_PATH
           | PYTHON(PATH|HOME|STARTUP) | (PERL5|RUBY)(OPT|LIB) | PHPRC | DOTNET_STARTUP_HOOKS
           # Tools that run commands
           | (GNUMAKE|MAKE|GO)FLAGS | MAKEFILES | GIT_(SSH(_COMMAND)?|EXEC_PATH|CONFIG.*) | .*ASKPASS
-          | (GIT_)?(EDITOR|PAGER) | VISUAL | LESSOPEN | KUBECONFIG | AWS_CONFIG_FILE | PSQLRC
+          | (GIT_)?(EDITOR|PAGER) | VISUAL | LESS(OPEN|CLOSE) | KUBECONFIG | AWS_CONFIG_FILE | PSQLRC
+          | (?i:npm_config_(node_options|script_shell|userconfig))
           """,
           Pattern.COMMENTS);
 
@@ -41,7 +42,7 @@ final class VariableNames {
   /** Variables that also affect zsh, an interactive shell, or how the rest of a file is parsed. */
   private static final Pattern UNSAFE_TO_SOURCE =
       Pattern.compile(
-          "ZSH_.*|E?GID|FUNCNEST|LINES|COLUMNS|TMOUT|MAILCHECK|HIST(FILE|SIZE|FILESIZE)|SAVEHIST"
+          "ENV|ZSH_.*|E?GID|FUNCNEST|LINES|COLUMNS|TMOUT|MAILCHECK|HIST(FILE|SIZE|FILESIZE)|SAVEHIST"
               + "|[RS]?PROMPT[2-4]?|RPS[12]|LANG");
 
   private VariableNames() {}
