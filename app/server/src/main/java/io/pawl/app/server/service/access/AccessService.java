@@ -104,13 +104,17 @@ public final class AccessService {
     NameResolver resolver =
         new NameResolver(new Principals(backup, context.operatorCertificates()));
     try {
-      return denial(resolver.resolveConfirmed(name), backup, context).command();
+      NamedPrincipal principal =
+          NamedPrincipal.parse(name).isPresent()
+              ? resolver.resolveToDeny(name)
+              : resolver.resolveConfirmed(name);
+      return denial(principal, backup, context).command();
     } catch (Fault unresolved) {
       throw unresolved
           .sentinel()
           .fault(
               unresolved,
-              "In the backup: %s Omit a role that is newer than the backup.",
+              "In the backup: %s A role that is newer than the backup needs no denial.",
               unresolved.detail());
     }
   }
