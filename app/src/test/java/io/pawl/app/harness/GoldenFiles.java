@@ -5,10 +5,11 @@ import io.pawl.app.protocol.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * The files that a real node wrote at one cluster version. Its data directory, snapshot and backup
- * hold the same state.
+ * hold the same state, except for the tables that a backup omits.
  *
  * @param root the directory that contains them
  */
@@ -20,10 +21,16 @@ public record GoldenFiles(int clusterVersion, Path root) {
    * What the files must lead to, and what a client kept.
    *
    * @param fingerprint of the state, see {@link io.pawl.app.state.GoldenHistories#fingerprint}
+   * @param backupFingerprint empty before cluster version 4, when a backup had every row
    * @param token may read {@link #VALUE}
    * @param ciphertext of {@link #PLAINTEXT}, under the transit key {@code k}
    */
-  public record Expected(String cluster, String fingerprint, String token, String ciphertext) {}
+  public record Expected(
+      String cluster,
+      String fingerprint,
+      Optional<String> backupFingerprint,
+      String token,
+      String ciphertext) {}
 
   public static GoldenFiles of(int clusterVersion) {
     return new GoldenFiles(clusterVersion, Path.of("src/test/golden/v" + clusterVersion));

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.zip.GZIPOutputStream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -44,8 +45,14 @@ class GoldenHistoriesRecorderTest {
 
   @Example
   void record_what_the_model_leaves_out() {
+    play(FeatureScript::new);
+    play(MergeScript::new);
+    play(CoreScript::new);
+  }
+
+  private static void play(Function<SystemUnderTest, Script> script) {
     try (Recorder recorder = new Recorder()) {
-      new ScriptedHistory(recorder).play();
+      script.apply(recorder).play();
     }
   }
 
@@ -64,7 +71,7 @@ class GoldenHistoriesRecorderTest {
   }
 
   static final class Recorder implements SystemUnderTest {
-    private final SystemUnderTest system = new InMemorySystem();
+    private final SystemUnderTest system = new InMemorySystem(GoldenApplication.CATALOG);
     private final List<String> steps = new ArrayList<>(List.of("start"));
 
     @Override

@@ -11,7 +11,6 @@ import io.pawl.app.Features;
 import io.pawl.app.features.TestFeatures;
 import io.pawl.app.features.state.model.InMemorySystem;
 import io.pawl.app.features.state.model.RowCheck;
-import io.pawl.app.server.Server;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Catalog;
@@ -81,17 +80,17 @@ class GoldenHistoriesTest {
     }
     assertThat(lines).last().asString().startsWith("end ");
 
-    Catalog catalog = Server.catalogOf(Features.ALL);
+    Catalog catalog = GoldenApplication.CATALOG;
     Set<Integer> opcodes = new HashSet<>();
     for (Slice slice : catalog.slices().implementing(Slice.class)) {
       opcodes.addAll(RecordedSchema.of(slice, catalog.slices()).opcodes());
     }
     List<Table> tables = new ArrayList<>(catalog.slices().tables());
-    InMemorySystem system = new InMemorySystem();
+    InMemorySystem system = new InMemorySystem(catalog);
     for (int i = 0; i < lines.size(); i++) {
       List<String> words = Splitter.on(' ').splitToList(lines.get(i));
       switch (words.get(0)) {
-        case "start" -> system = new InMemorySystem();
+        case "start" -> system = new InMemorySystem(catalog);
         case "entry" -> {
           List<Proposal> entry = decode(Bytes.ofHex(words.get(1)), catalog);
           opcodes.removeAll(acceptedOpcodes(entry, system.apply(entry)));

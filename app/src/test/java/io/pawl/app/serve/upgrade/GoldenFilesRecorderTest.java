@@ -4,9 +4,11 @@ package io.pawl.app.serve.upgrade;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.app.Features;
 import io.pawl.app.api.Condition;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient;
+import io.pawl.app.features.jwt.io.TestIssuer;
 import io.pawl.app.features.login.io.TestProvider;
 import io.pawl.app.features.oidc.TestOpenIdProvider;
 import io.pawl.app.harness.GoldenFiles;
@@ -15,9 +17,11 @@ import io.pawl.app.harness.TestNode;
 import io.pawl.app.protocol.json.Json;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.state.GoldenHistories;
+import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.testkit.Deadline;
 import java.io.ByteArrayInputStream;
@@ -28,6 +32,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +53,7 @@ final class GoldenFilesRecorderTest {
       assertThat(pawl.cluster().status().clusterVersion())
           .contains(ClusterVersion.SUPPORTED.value());
       configureSingleSignOn(pawl.vaultApi());
+      signInAsDelegate(node.http(), pawl.vaultApi());
       writeEveryKindOfRow(node.http(), pawl);
       String token = node.http().createToken("app").token();
       String ciphertext = encrypt(node.http(), pawl, golden);
@@ -68,10 +74,60 @@ final class GoldenFilesRecorderTest {
             golden.expectations(),
             Json.write(
                     new GoldenFiles.Expected(
-                        cluster.toString(), GoldenHistories.fingerprint(store), token, ciphertext))
+                        cluster.toString(),
+                        GoldenHistories.fingerprint(store),
+                        Optional.of(backupFingerprint(store)),
+                        token,
+                        ciphertext))
                 + "\n");
       }
     }
+  }
+
+  private static String backupFingerprint(WriterRegistryStore store) {
+    InMemoryMachine backup = new InMemoryMachine(Features.CATALOG);
+    store.scan(
+        Bytes.EMPTY,
+        (key, row) -> {
+          if (Features.CATALOG.slices().tableOf(key).orElseThrow().isBackedUp()) {
+            backup.putRow(key, row);
+          }
+          return true;
+        });
+    return GoldenHistories.fingerprint(backup);
+  }
+
+  /** Leaves the record of a person, and a login method that they have configured. */
+  private static void signInAsDelegate(TestHttpClient http, VaultApiClient vault) {
+    TestIssuer issuer = TestIssuer.ec("1");
+    Map<String, String> config = Map.of("jwt_validation_pubkeys", issuer.pem());
+    vault.write(
+        "sys/policies/acl/team",
+        Map.of("policy", "path \"auth/team/*\" { capabilities = [\"update\"] }"));
+    vault.write("sys/auth/team", Map.of("type", "jwt"));
+    vault.write("auth/team/config", config);
+    vault.write(
+        "auth/team/role/people",
+        Map.of(
+            "user_claim",
+            "sub",
+            "bound_audiences",
+            "pawl",
+            "groups_claim",
+            "groups",
+            "token_policies",
+            "team"));
+    String jwt =
+        issuer.sign(
+            Map.of("sub", "dana", "aud", "pawl", "exp", 1L << 40, "groups", List.of("team")));
+    String token =
+        http.send("POST", "/v1/auth/team/login", Json.write(Map.of("role", "people", "jwt", jwt)))
+            .body()
+            .replaceAll("(?s).*\"client_token\":\"([^\"]+)\".*", "$1");
+    assertThat(
+            http.send("POST", "/v1/auth/team/config", Json.write(config), "X-Vault-Token", token)
+                .statusCode())
+        .isEqualTo(204);
   }
 
   private void configureSingleSignOn(VaultApiClient vault) throws IOException {

@@ -77,11 +77,18 @@ final class GoldenFilesTest {
               RaftCipher.of(Features.CATALOG, keys, Features.CATALOG.state(replayed)));
       assertThat(GoldenHistories.fingerprint(replayed)).as("log").isEqualTo(expected);
 
-      for (Path file : List.of(golden.snapshot(), golden.backup())) {
-        InMemoryStore loaded = new InMemoryStore();
-        new StoreApplier(Features.CATALOG, cluster, loaded, kek::unwrap).readSnapshot(file);
-        assertThat(GoldenHistories.fingerprint(loaded)).as("%s", file).isEqualTo(expected);
-      }
+      Map<Path, String> files =
+          Map.of(
+              golden.snapshot(),
+              expected,
+              golden.backup(),
+              golden.expected().backupFingerprint().orElse(expected));
+      files.forEach(
+          (file, fingerprint) -> {
+            InMemoryStore loaded = new InMemoryStore();
+            new StoreApplier(Features.CATALOG, cluster, loaded, kek::unwrap).readSnapshot(file);
+            assertThat(GoldenHistories.fingerprint(loaded)).as("%s", file).isEqualTo(fingerprint);
+          });
     }
   }
 

@@ -6,6 +6,7 @@ import static io.pawl.app.features.TestFeatures.CATALOG;
 import io.pawl.app.server.state.TestState;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.row.OrderedBytes;
@@ -13,7 +14,15 @@ import java.util.List;
 
 /** The state machine alone, on a sorted map. */
 public final class InMemorySystem implements SystemUnderTest {
-  private final TestState state = new TestState(CATALOG);
+  private final TestState state;
+
+  public InMemorySystem() {
+    this(CATALOG);
+  }
+
+  public InMemorySystem(Catalog catalog) {
+    state = new TestState(catalog);
+  }
 
   @Override
   public List<Result> apply(List<Proposal> entry) {

@@ -12,6 +12,7 @@ import static io.pawl.app.features.TestFeatures.TRANSIT;
 import static io.pawl.app.features.kv.ValueFixtures.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.app.api.error.AccessError;
 import io.pawl.app.features.SynchronousProviders;
 import io.pawl.app.features.jwt.io.TestIssuer;
 import io.pawl.app.features.jwt.state.JwtConfig;
@@ -26,30 +27,34 @@ import io.pawl.app.features.state.model.SystemUnderTest;
 import io.pawl.app.server.http.InMemoryApi;
 import io.pawl.app.server.http.InMemoryApi.Client;
 import io.pawl.app.server.state.Annotations;
+import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountChange;
+import io.pawl.app.server.state.mount.MountTable;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Person;
+import io.pawl.app.server.state.policy.Rule;
 import io.pawl.app.server.state.restore.RestoreChange;
 import io.pawl.app.server.state.restore.RestoreChange.Action;
 import io.pawl.app.server.state.restore.RestoreTable;
 import io.pawl.app.server.state.restore.Row;
+import io.pawl.app.server.state.token.PersonChange;
+import io.pawl.app.server.state.token.PersonRecord;
+import io.pawl.app.server.state.token.PersonTable;
 import io.pawl.domain.arbitrary.KeyFixtures;
-import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.log.RequestId;
-import io.pawl.domain.log.Result;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.machine.State;
-import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
-/** The commands and fields that the model does not generate, for the {@link GoldenHistories}. */
-final class ScriptedHistory {
+/** The features' commands and fields that the model does not generate, across an upgrade. */
+final class FeatureScript extends Script {
   private static final TestIssuer ISSUER = TestIssuer.ec("1");
 
   /** More than one step of a restore clears. */
@@ -67,22 +72,26 @@ final class ScriptedHistory {
               LOGIN,
               APPROLE,
               JWT,
-              KUBERNETES));
+              KUBERNETES),
+          ClusterVersion.V3);
   private final Client operator = api.operator;
-  private final SystemUnderTest system;
-  private long requests;
 
-  ScriptedHistory(SystemUnderTest system) {
-    this.system = system;
+  FeatureScript(SystemUnderTest system) {
+    super(system);
   }
 
+  @Override
   void play() {
     configure();
+    upgrade();
     actAsPeople();
-    api.proposals().forEach(proposal -> system.apply(List.of(proposal)).get(0).orThrow());
+    actAsDelegate();
+    disableMethods();
+    copy(api);
     configureOidc();
     restore();
     abandonRestore();
+    fillWithPeople();
     cleanUp();
   }
 
@@ -113,6 +122,15 @@ final class ScriptedHistory {
         "x",
         "issuer",
         "https://a/" + "long".repeat(20));
+  }
+
+  /** The leader adopts the person who has signed in before. */
+  private void upgrade() {
+    var unused = signIn("early", "guests");
+    api.commit(
+        List.of(new Command.Upgrade(ClusterVersion.SUPPORTED, List.of("n1-1", "n2-1", "n3-1"))));
+    api.runJobs();
+    assertThat(PersonTable.get(api.states().get(0), "auth/jwt/sub:early")).isPresent();
   }
 
   /** The guards of these requests rely on the rows that make a group's people operators. */
@@ -159,9 +177,34 @@ final class ScriptedHistory {
         api.anonymous("10.0.0.9").post("auth/jwt/login", "role", "people", "jwt", jwt));
   }
 
-  private static void post(Client client, String path, Object... fields) {
-    InMemoryApi.Reply reply = client.post(path, fields);
-    assertThat(reply.status()).as(reply.body()).isIn(200, 204);
+  private void actAsDelegate() {
+    post(operator, "sys/auth/team", "type", "jwt");
+    api.putPolicy("team", Rule.of("auth/team/*", Capability.CREATE, Capability.UPDATE));
+    Client delegate =
+        api.withToken(operator.post("auth/token/create", "policies", List.of("team")));
+    post(delegate, "auth/team/config", "jwt_validation_pubkeys", ISSUER.pem());
+    post(delegate, "auth/team/role/web", "user_claim", "sub", "bound_subject", "web");
+  }
+
+  /** The sweeps remove a delegation and a reservation for operators. */
+  private void disableMethods() {
+    operator.send("DELETE", "identity/group/name/admins", "").expect(204);
+    operator.send("DELETE", "sys/auth/team", "").expect(204);
+    operator.send("DELETE", "sys/auth/jwt", "").expect(204);
+    api.runJobs();
+  }
+
+  private void fillWithPeople() {
+    Mount method = MountTable.get(state(), SignOnFixtures.MOUNT.path()).orElseThrow();
+    List<String> people =
+        IntStream.range(0, 256).mapToObj(i -> Person.principal(method.path(), "x" + i)).toList();
+    for (String principal : people) {
+      PersonRecord person = new PersonRecord(principal, "x".repeat(32 << 10), Optional.empty());
+      accept(new PersonChange.Adopt(List.of(person)));
+    }
+    refuse(AccessError.PEOPLE_FULL, proposal(SignOnFixtures.loginOfPerson(method)));
+    accept(new PersonChange.Evict(people));
+    accept(SignOnFixtures.loginOfPerson(method));
   }
 
   /** Not through the API, which would contact the provider. */
@@ -248,28 +291,5 @@ final class ScriptedHistory {
   private ValueChange put(String name, int length) {
     return new ValueChange.Put(
         new ValueName(name), ValueChange.Condition.NONE, "", envelope(length));
-  }
-
-  /** Its content is all zeros, which keeps the compressed history small. */
-  private Bytes envelope(int length) {
-    return UnencryptedEnvelope.of(
-        KeyTable.activeStorageKey(state()).orElseThrow(), Bytes.wrap(new byte[length]));
-  }
-
-  private void accept(Command command) {
-    apply(command).orThrow();
-  }
-
-  private void refuse(Command command) {
-    assertThat(apply(command)).isInstanceOf(Result.Refused.class);
-  }
-
-  private Result apply(Command command) {
-    RequestId id = new RequestId(state().revision(), 0, ++requests);
-    return system.apply(List.of(new Proposal(id, command))).get(0);
-  }
-
-  private State state() {
-    return CATALOG.state(system.rows());
   }
 }
