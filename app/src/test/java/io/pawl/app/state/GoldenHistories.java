@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.stream.IntStream;
 
 /**
- * Recorded runs of the model and of a script, one file per cluster version. Together, its runs
+ * Recorded runs of the model and of the scripts, one file per cluster version. Together, its runs
  * accept every kind of command and reach nearly every refusal. A file is compressed text with one
  * step per line:
  *
@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  */
 public final class GoldenHistories {
   /** The highest cluster version that has been released. The formats of a later one may change. */
-  private static final ClusterVersion FROZEN = ClusterVersion.V3;
+  private static final ClusterVersion FROZEN = ClusterVersion.V4;
 
   private GoldenHistories() {}
 
