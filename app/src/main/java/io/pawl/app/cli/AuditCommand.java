@@ -80,7 +80,7 @@ final class AuditCommand extends PawlCommand {
   @Override
   protected Stream<AuditRecord> run(Console console) throws IOException {
     Instant from = parseArgument(this::earliestTime);
-    var unused = parseArgument(() -> Optional.ofNullable(caller).map(NamedPrincipal::parse));
+    var unused = parseArgument(() -> Optional.ofNullable(caller).flatMap(NamedPrincipal::parse));
     List<AuditRecord> entries = new ArrayList<>();
     AuditPathFilter paths = new AuditPathFilter(name);
     SortedMap<String, NamedPrincipal> callers = new TreeMap<>();

@@ -50,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
  * RollingUpgradeTest} covers the same procedure without needing a second build.
  */
 @Tag("upgrade")
+@SuppressWarnings("NullAway.Init") // Each test starts its own cluster.
 final class PreviousReleaseTest {
   private static final int WRITES_PER_STEP = 50;
   private static final String ADMIN_POLICY =

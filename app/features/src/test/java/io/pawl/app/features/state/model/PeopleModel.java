@@ -12,8 +12,8 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import net.jqwik.api.Arbitraries;
@@ -22,7 +22,7 @@ import net.jqwik.api.Combinators;
 
 /** Specifies the records of people. */
 final class PeopleModel {
-  private final SortedMap<String, PersonRecord> people = new TreeMap<>();
+  private final NavigableMap<String, PersonRecord> people = new TreeMap<>();
   private boolean isAdopted;
 
   /** Generates changes for the principals that tokens have, so that some cannot be evicted. */
