@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.pawl</groupId>
     <artifactId>pawl</artifactId>
-    <version>2.0.0</version>
+    <version>3.0.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
