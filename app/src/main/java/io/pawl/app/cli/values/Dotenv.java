@@ -70,7 +70,8 @@ final class Dotenv {
     String literal = assignment.group("single");
     return literal != null
         ? literal
-        : assignment.group("unquoted").replaceFirst("(?s)[ \\t]#.*", "").strip();
+        : CharMatcher.anyOf(" \t")
+            .trimFrom(assignment.group("unquoted").replaceFirst("(?s)[ \\t]#.*", ""));
   }
 
   private static String unescape(MatchResult escape) {

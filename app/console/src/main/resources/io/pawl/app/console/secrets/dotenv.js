@@ -1,10 +1,12 @@
 // Parses `.env` files. They have no standard, so this accepts the common subset and expands nothing.
+// It must agree with the CLI's `Dotenv`, so it avoids `.`, `\s` and `trim`, which treat some Unicode
+// characters as line breaks or spaces.
 
-const BLANK = /(?:\s|#.*)*/y;
+const BLANK = /(?:[ \t-\r\uFEFF]|#[^\r\n]*)*/y;
 const NAME = /(?:export[ \t]+)?([\w.-]+)[ \t]*=/y;
-const DOUBLE_QUOTED = /[ \t]*"((?:[^"\\]|\\[^])*)"[ \t]*(?:#.*)?$/my;
-const SINGLE_QUOTED = /[ \t]*'([^']*)'[ \t]*(?:#.*)?$/my;
-const UNQUOTED = /(?![ \t]*["'])(.*?)(?:[ \t]#.*)?$/my;
+const DOUBLE_QUOTED = /[ \t]*"((?:[^"\\]|\\[^])*)"[ \t]*(?=[#\r\n]|$)/y;
+const SINGLE_QUOTED = /[ \t]*'([^']*)'[ \t]*(?=[#\r\n]|$)/y;
+const UNQUOTED = /(?![ \t]*["'])([^\r\n]*?)(?=[ \t]#|[\r\n]|$)/y;
 const ESCAPES = { n: "\n", r: "\r", t: "\t", '"': '"', "\\": "\\", $: "$", "`": "`" };
 
 /** Returns pairs of a name and a value. Throws rather than skip a line that it cannot parse. */
@@ -24,19 +26,23 @@ export function parseDotenv(text) {
     return (
       take(DOUBLE_QUOTED)?.replace(/\\(.)/g, unescape) ??
       take(SINGLE_QUOTED) ??
-      take(UNQUOTED)?.trim()
+      take(UNQUOTED)?.replace(/^[ \t]+|[ \t]+$/g, "")
     );
   }
 
-  const fields = [];
+  const fields = new Map();
   for (take(BLANK); position < text.length; take(BLANK)) {
+    const start = position;
+    const line = () => text.slice(0, start).split("\n").length;
     const name = take(NAME);
     const value = name && takeValue();
     if (value === undefined) {
-      const line = text.slice(0, position).split("\n").length;
-      throw new Error(`Line ${line} is not of the form NAME=value. Check it and its quotes.`);
+      throw new Error(`Line ${line()} is not of the form NAME=value. Check it and its quotes.`);
     }
-    fields.push([name, value]);
+    if (fields.has(name)) {
+      throw new Error(`Line ${line()} repeats a name. Remove one of the two lines.`);
+    }
+    fields.set(name, value);
   }
-  return fields;
+  return [...fields];
 }
