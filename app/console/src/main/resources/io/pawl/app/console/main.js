@@ -10,7 +10,7 @@ import { closeDialogs, confirmDiscard, hasDraft } from "./lib/dialog.js";
 import { fill, h } from "./lib/dom.js";
 import { currentRoute, href } from "./lib/route.js";
 import { clearWarnings, placeWarnings } from "./lib/warnings.js";
-import { button, clearToast, icon, spinner } from "./lib/widgets.js";
+import { button, clearToast, icon, spinner, toast } from "./lib/widgets.js";
 import { secretsView } from "./secrets/secrets.js";
 import { finishFlow, isCallback } from "./session/oidc.js";
 import { OPERATOR } from "./session/permissions.js";
@@ -72,9 +72,13 @@ async function leave(session) {
 }
 
 function expire(session) {
+  const losesDraft = hasDraft() || document.querySelector(".unsaved") !== null;
   forget(session.saved);
   session.api.close();
   showSignIn(sessionEnded());
+  if (losesDraft) {
+    toast("Your unsaved changes were discarded. Sign in, and make them again.");
+  }
 }
 
 function showView(session) {

@@ -16,6 +16,7 @@ export class Row {
   #isRevealed = false;
   #isExpanded = false;
   #lineBreak;
+  #encodedFile = null;
   #status = h("div", {});
   #notes = h("div", { class: "row-notes" });
 
@@ -166,6 +167,9 @@ export class Row {
     if (this.change && this.field && format === "Text" && text.endsWith("\n")) {
       yield "The value ends with a line break, which is stored too.";
     }
+    if (text === this.#encodedFile) {
+      yield "The file is not printable UTF-8, so it is stored in Base64. Applications must decode it.";
+    }
     if (this.#lineBreak !== "\n" && !this.#options.readonly) {
       yield "If you edit this value, all its lines will end in CRLF.";
     }
@@ -175,6 +179,7 @@ export class Row {
     const submit = async ({ file }) => {
       const { format, text } = decode({ bytes: await readFile(file), type: file.type });
       const name = this.name || file.name;
+      this.#encodedFile = format === "Base64" && !this.#options.isSingle ? text : null;
       this.set({ name, format: this.#options.isSingle ? format : "Text", text });
     };
     const hint = this.#options.isSingle
