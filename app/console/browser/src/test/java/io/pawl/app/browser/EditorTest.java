@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -89,6 +90,10 @@ final class EditorTest extends ConsoleTest {
     browser.click("Save");
     browser.awaitText("2 changed host, user, port, gone, tls.", "its change to host, user.");
     assertStored("conflict", theirs);
+    browser.awaitText("2 current");
+    browser.click("Copy the secret");
+    browser.awaitText("Copied");
+    assertThat(browser.clipboard()).isEqualTo(theirs);
     browser.click("Reveal host");
     browser.awaitText("Replaces theirs");
     browser.click("Options for port");
@@ -97,6 +102,76 @@ final class EditorTest extends ConsoleTest {
     save(3);
 
     assertStored("conflict", "{\"host\":\"mine\",\"user\":\"theirs\",\"port\":2,\"tls\":true}");
+  }
+
+  @Test
+  void saving_again_after_a_lost_response_finds_the_change() {
+    edit("lost", "{\"a\":1}");
+    browser.run(
+        """
+        const send = fetch;
+        window.fetch = async (target, options) => {
+          const response = await send(target, options);
+          return options.method === "PUT" && response.ok ? Promise.reject() : response;
+        };
+        """);
+    browser.type("Value of a", "2", Keys.ENTER);
+    browser.awaitText("may still have been applied");
+
+    browser.click("Save");
+
+    browser.awaitText("Version 2 already has your changes.", "2 current");
+  }
+
+  @Test
+  void a_page_that_was_left_open_edits_the_current_value_on_kv_version_1() {
+    post("sys/mounts/flat", Map.of("type", "kv-v1"));
+    post("flat/db", Map.of("a", "1"));
+    signIn("secrets?path=flat/db");
+    browser.awaitText("Show fields");
+    post("flat/db", Map.of("b", "2"));
+
+    browser.click("Show fields");
+    browser.type("Value of b", "mine");
+    post("flat/db", Map.of("b", "2", MARKUP, "3"));
+    browser.click("Save");
+    browser.awaitText("changed " + MARKUP);
+    browser.click("Save");
+
+    browser.awaitText("Saved version");
+    assertStored("db?mount=flat/", Json.write(Map.of("b", "mine", MARKUP, "3")));
+  }
+
+  @Test
+  void a_draft_that_ends_with_its_session_is_reported() {
+    api().send("PUT", "/v1/values/expired", "{\"a\":1}");
+    String token = operator.access().createToken("bob", true, Optional.empty()).token();
+    signIn(api(), "secrets?path=secret/expired", token);
+    browser.click("Show fields");
+    browser.type("Value of a", "2");
+    post("auth/token/revoke", Map.of("token", token));
+
+    browser.click("Save");
+
+    browser.awaitText("Your unsaved changes were discarded");
+  }
+
+  @Test
+  void a_file_is_not_altered_silently(@TempDir Path directory) throws IOException {
+    edit("exact", "{\"file\":\"\"}");
+    load("file", Files.writeString(directory.resolve("latin"), "ü", ISO_8859_1));
+    browser.awaitText("stored in Base64");
+    browser.click("Import .env or JSON");
+    browser.type("Paste .env or JSON", "A=1\nA=2");
+    browser.click("Import");
+    browser.awaitText("Line 2 repeats a name");
+    String dotenv = "#\u2028HIDDEN=1\n__proto__=a\u2028B=b\u00a0\n";
+    browser.upload("Or choose a file", Files.writeString(directory.resolve(".env"), dotenv));
+    browser.click("Import");
+    browser.awaitText("1 changed, 1 added");
+    save(2);
+
+    assertStored("exact", "{\"file\":\"/A==\",\"__proto__\":\"a\u2028B=b\u00a0\"}");
   }
 
   @Test

@@ -22,18 +22,31 @@ import { metadataCard } from "./metadata.js";
 import { createSecret, valueCard } from "./value.js";
 
 export async function secretDetails(secret) {
+  const [value, ...others] = await cards(secret, refresh);
+  const region = h("div", { class: "stack" }, others);
+
+  /** Keeps the value's card, which may hold a draft. */
+  function refresh() {
+    const render = async () => (await cards(secret, refresh)).slice(1);
+    fill(region, load(render));
+  }
+  return [value, region];
+}
+
+/** The first card is for the value. */
+async function cards(secret, onStale) {
   // A policy may grant the value without its metadata.
   const history =
     (await secret.may("inspect")) &&
     (await secret.history().catch(onStatus(404, [])).catch(onStatus(403, null)));
   if (!history) {
-    return Promise.all([valueCard(secret, null), deletionCard(secret, null)]);
+    return Promise.all([valueCard(secret, null, onStale), deletionCard(secret, null)]);
   }
   const metadata = secret.isVersioned && (await secret.metadata().catch(onStatus(404, null)));
   if (!metadata) {
     return history.length > 0
-      ? Promise.all([valueCard(secret, history[0]), deletionCard(secret, history[0])])
-      : missing(secret);
+      ? Promise.all([valueCard(secret, history[0], onStale), deletionCard(secret, history[0])])
+      : [missing(secret)];
   }
   const versions = history.map((it) => ({
     ...it,
@@ -42,7 +55,7 @@ export async function secretDetails(secret) {
   const [current] = versions;
   const hasValue = current !== undefined && !current.deleted;
   return Promise.all([
-    hasValue ? valueCard(secret, current) : deletedCard(secret, current),
+    hasValue ? valueCard(secret, current, onStale) : deletedCard(secret, current),
     versionsCard(secret, versions),
     metadataCard(secret, metadata),
     deletionCard(secret, current, { hasValue, hasMetadata: true }),

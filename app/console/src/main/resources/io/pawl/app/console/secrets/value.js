@@ -20,9 +20,18 @@ import {
 import { decode, join, split } from "./content.js";
 import { Editor } from "./editor.js";
 
-/** @param current the metadata of the current version, if the user may read it */
-export async function valueCard(secret, current) {
-  const read = () => secret.read(current?.version);
+/**
+ * @param current the metadata of the current version, if the user may read it
+ * @param onStale called on finding that the secret has changed since then
+ */
+export async function valueCard(secret, current, onStale) {
+  async function read() {
+    const value = await secret.read();
+    if (current && value.etag !== String(current.etag)) {
+      onStale();
+    }
+    return value;
+  }
   const [mayRead, mayEdit] = await Promise.all([secret.may("read"), secret.may("edit")]);
   const prompt = (...content) => h("div", { class: "body actions muted" }, content);
   if (!mayRead) {
@@ -32,7 +41,7 @@ export async function valueCard(secret, current) {
   }
 
   // Even the names of the fields are encrypted, so showing them takes an audited read.
-  const show = async () => fill(body, editForm(secret, await read(), mayEdit)).focus();
+  const show = async () => fill(body, editForm(secret, await read(), mayEdit, onStale)).focus();
   const note = "This reads the secret, which is audited. Values stay masked until you reveal them.";
   const showButton = button("Show fields", show, { class: "primary" });
   const body = h("div", { tabindex: -1 }, prompt(showButton, note));
@@ -45,7 +54,7 @@ export async function valueCard(secret, current) {
   return card("Value", actions, body);
 }
 
-function editForm(secret, original, mayEdit) {
+function editForm(secret, original, mayEdit, onStale) {
   let base = original;
   const editor = new Editor(split(original), { readonly: !mayEdit, onChange });
   const conflict = h("div", { role: "alert", tabindex: -1 });
@@ -66,23 +75,34 @@ function editForm(secret, original, mayEdit) {
       return;
     }
     const value = join(editor.draft);
+    const latest = base ?? original;
     // A media type such as text/csv is kept as long as the format is.
-    const type = decode(value).format === decode(original).format ? original.type : value.type;
+    const type = decode(value).format === decode(latest).format ? latest.type : value.type;
     editor.element.inert = true;
     const version = await secret
       .write({ ...value, type }, base)
       .catch(onStatus(412, null))
       .finally(() => (editor.element.inert = false));
     if (version) {
-      // Otherwise, navigating would ask whether to discard the draft.
-      editor.element.remove();
-      toast(`Saved version ${version}.`);
-      navigate();
-    } else {
-      base = await secret.read().catch(onStatus(404, null));
-      const title = "Nothing was saved, because the secret changed while you were editing";
-      fill(conflict, notice("warn", title, reconcile(editor, base))).focus();
+      finish(`Saved version ${version}.`);
+      return;
     }
+    base = await secret.read().catch(onStatus(404, null));
+    // An earlier attempt may have succeeded although its response was lost.
+    if (base && String(base.bytes) === String(value.bytes) && base.type === type) {
+      finish(`Version ${base.version} already has your changes.`);
+      return;
+    }
+    const title = "Nothing was saved, because the secret changed while you were editing";
+    fill(conflict, notice("warn", title, reconcile(editor, base))).focus();
+    onStale();
+  }
+
+  function finish(message) {
+    // Otherwise, navigating would ask whether to discard the draft.
+    editor.element.remove();
+    toast(message);
+    navigate();
   }
   return form({ class: "value-form" }, save, conflict, editor.element, footer);
 }
@@ -97,6 +117,9 @@ function reconcile(editor, theirs) {
     return `Version ${theirs.version} has another format. Saving replaces all of it.`;
   }
   const { changed, overwritten } = editor.rebase(fields);
+  if (!editor.summary()) {
+    return `Version ${theirs.version} already has your changes, and is shown below.`;
+  }
   const list = (names) => names.map((name) => `\`${name}\``).join(", ");
   const outcome =
     overwritten.length > 0
