@@ -102,6 +102,9 @@ function differences(...versions) {
 
 function importFields(onFields) {
   async function submit({ pasted, file }) {
+    if (file.name && pasted.trim()) {
+      throw new Error("Clear the pasted text to import the file, and import the text afterward.");
+    }
     const text = file.name ? await readText(file) : pasted;
     const isJson = text.trimStart().startsWith("{");
     const pairs = isJson ? Object.entries(parseJson(text, "The text")) : parseDotenv(text);
