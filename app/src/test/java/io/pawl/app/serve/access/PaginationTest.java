@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
 import io.pawl.app.api.KeyApi;
-import io.pawl.app.api.Level;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestNode;
+import io.pawl.app.server.state.policy.Capability;
+import io.pawl.app.server.state.policy.Rule;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.row.Page;
@@ -15,6 +16,7 @@ import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeName;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("faults")
 final class PaginationTest {
   private static final int PRINCIPALS = Page.MAX_ITEMS + 50;
+  private static final String POLICY = Rule.of("secret/data/shared/*", Capability.READ).toString();
 
   @Test
   void the_client_reads_every_page_of_tokens_rules_and_writers(@TempDir Path directory) {
@@ -35,8 +38,9 @@ final class PaginationTest {
       for (int i = 0; i < PRINCIPALS; i++) {
         NodeName name = new NodeName("app-" + i);
         NodeId id = NodeId.of(name);
+        // With a policy the application exists, which spares each token a search for lookalikes.
+        pawl.vaultApi().write("sys/policy/principal:" + name.value(), Map.of("policy", POLICY));
         var unused = pawl.access().createToken(name.value(), false, Optional.empty());
-        pawl.access().allow(name.value(), Level.READ, "secret/shared/");
         if (slots.add(id.slot().toString())) {
           var epoch = new KeyApi.RegisterRequest(key.value(), 0, "1".repeat(32));
           assertThat(pawl.cluster().registerWriter(name.value(), epoch).outcome())

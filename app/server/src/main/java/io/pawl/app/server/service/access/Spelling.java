@@ -23,9 +23,11 @@ final class Spelling {
 
   /** Whether they are variants, or one typo apart. Numbers, as in web1 and web2, are no typos. */
   static boolean isClose(String first, String second) {
-    int start = Strings.commonPrefix(fold(first), fold(second)).length();
-    String a = fold(first).substring(start);
-    String b = fold(second).substring(start);
+    String left = fold(first);
+    String right = fold(second);
+    int start = Strings.commonPrefix(left, right).length();
+    String a = left.substring(start);
+    String b = right.substring(start);
     int end = Strings.commonSuffix(a, b).length();
     return a.equals(b)
         || (Math.max(first.length(), second.length()) >= MIN_TYPO_LENGTH
