@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.runAsync;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import io.pawl.app.api.ValueApi;
 import io.pawl.app.client.PawlClient;
@@ -17,12 +18,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.LongAccumulator;
+import java.util.stream.IntStream;
 
 /**
  * Clients that each write new values and read them back, until they are closed or a request fails.
  */
 public final class WriteLoad implements AutoCloseable {
   private static final String PREFIX = "secret/load/";
+  private static final int READERS = 16;
 
   private final List<CompletableFuture<Void>> clients = new ArrayList<>();
   private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
@@ -71,7 +74,11 @@ public final class WriteLoad implements AutoCloseable {
 
   /** Asserts that every acknowledged write still decrypts to its content. */
   public void assertReadable(PawlClient client) {
-    acknowledged.forEach(name -> assertContent(client, name));
+    List<List<String>> shares =
+        Lists.partition(List.copyOf(acknowledged), acknowledged.size() / READERS + 1);
+    Background.forEach(
+        IntStream.range(0, shares.size()).boxed().toList(),
+        reader -> shares.get(reader).forEach(name -> assertContent(client, name)));
   }
 
   private static void assertContent(PawlClient client, String name) {
