@@ -96,7 +96,14 @@ public final class Jvm {
    */
   public static void installDistribution(Path home) throws IOException {
     Path bin = Files.createDirectories(home.resolve("bin"));
-    Files.copy(Path.of("src/main/package/bin/pawl"), bin.resolve("pawl"), COPY_ATTRIBUTES);
+    // The browser tests run in a subdirectory of this module.
+    Path launcher =
+        Stream.iterate(Path.of("").toAbsolutePath(), Path::getParent)
+            .map(directory -> directory.resolve("src/main/package/bin/pawl"))
+            .filter(Files::exists)
+            .findFirst()
+            .orElseThrow();
+    Files.copy(launcher, bin.resolve("pawl"), COPY_ATTRIBUTES);
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
     manifest
