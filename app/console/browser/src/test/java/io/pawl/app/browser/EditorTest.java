@@ -168,6 +168,9 @@ final class EditorTest extends ConsoleTest {
     String dotenv = "#\u2028HIDDEN=1\n__proto__=a\u2028B=b\u00a0\n";
     browser.upload("Or choose a file", Files.writeString(directory.resolve(".env"), dotenv));
     browser.click("Import");
+    browser.awaitText("Clear the pasted text");
+    browser.type("Paste .env or JSON", Keys.chord(Keys.CONTROL, "a"), Keys.DELETE);
+    browser.click("Import");
     browser.awaitText("1 changed, 1 added");
     save(2);
 
