@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient;
+import io.pawl.app.features.jwt.io.TestIssuer;
 import io.pawl.app.protocol.json.Json;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.domain.row.OrderedBytes;
@@ -51,6 +52,7 @@ public record PlantedNames(String allowed, String denied) {
       vault.write("sys/" + APPROLE, Map.of("type", "approle"));
       vault.write(APPROLE + "/role/" + ROLE, Map.of("role_id", ROLE_ID));
       plantGroup(vault);
+      plantPerson(vault, operator);
       PlantedNames names = new PlantedNames(token(pawl, "allowed-" + MARKER), token(pawl, DENIED));
       var unused = pawl.access().deny(DENIED);
       names.assertInEffect(operator);
@@ -66,6 +68,19 @@ public record PlantedNames(String allowed, String denied) {
     vault.write(
         "identity/group-alias",
         Map.of("name", "alias-" + MARKER, "mount_accessor", accessor, "canonical_id", id));
+  }
+
+  private static void plantPerson(VaultApiClient vault, TestHttpClient member) {
+    TestIssuer issuer = TestIssuer.ec("1");
+    vault.write(JWT + "/config", Map.of("jwt_validation_pubkeys", issuer.pem()));
+    vault.write(
+        JWT + "/role/" + ROLE,
+        Map.of("user_claim", "sub", "bound_audiences", "pawl", "groups_claim", "groups"));
+    String jwt =
+        issuer.sign(
+            Map.of("sub", "person-" + MARKER, "aud", "pawl", "exp", 1L << 40, "groups", List.of()));
+    String login = Json.write(Map.of("role", ROLE, "jwt", jwt));
+    assertThat(member.send("POST", "/v1/" + JWT + "/login", login).statusCode()).isEqualTo(200);
   }
 
   private static String token(PawlClient pawl, String principal) {
