@@ -42,7 +42,8 @@ public final class LogAuthenticator {
    *
    * <p>Discards a configuration that is empty, or under a key that this member lacks. A snapshot's
    * configuration is stored just before the snapshot, which has the key, so the leader will send
-   * both again. A forger gains nothing by this, because the file can just as well be deleted.
+   * both again. Until then, the member uses the newest configuration in its log, and without one it
+   * must rejoin. A forger gains nothing by this, because the file can just as well be deleted.
    */
   public AuthenticatedHistory finish() throws IOException {
     try {

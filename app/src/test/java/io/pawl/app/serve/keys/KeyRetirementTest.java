@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -112,17 +113,58 @@ final class KeyRetirementTest {
     assertThat(memberIds()).isEqualTo(ids);
   }
 
-  /**
-   * The configuration reaches the disk with a snapshot's first chunk, and its key with the last.
-   */
   @Test
-  void a_member_without_a_usable_configuration_gets_one_with_the_next_snapshot()
+  void a_member_without_a_usable_configuration_falls_back_on_the_one_in_its_log()
       throws IOException {
     List<String> ids = memberIds();
     rotateBoth();
     retireBoth();
     compact();
+    // Every term starts with a configuration, whereas a compaction may or may not leave one.
+    cluster.stopAll();
+    startAll();
+    assertServes(0, 1, 2);
     cluster.stop(2);
+    assertThat(hasConfigurationInLog(2)).isTrue();
+    interruptSnapshotAfterConfiguration();
+
+    cluster.start(2);
+
+    assertServes(2);
+    assertThat(memberIds()).isEqualTo(ids);
+    assertFormsQuorumWithoutFirstMember();
+  }
+
+  @Test
+  void a_member_without_any_configuration_rejoins() throws IOException {
+    List<String> ids = memberIds();
+    String id = cluster.member(2).status().id();
+    cluster.stop(2);
+    // An election just after the compaction would append another configuration.
+    Deadline.await(
+        () -> "n3 has purged its configurations",
+        () -> {
+          cluster.start(2);
+          assertServes(2);
+          var unused = cluster.member(2).send("POST", "/v1/compaction?member=" + id, "");
+          cluster.stop(2);
+          return !hasConfigurationInLog(2);
+        });
+    interruptSnapshotAfterConfiguration();
+
+    cluster.start(2);
+
+    assertServes(2);
+    cluster.awaitMembers(0, 1, 2);
+    assertThat(memberIds()).hasSameSizeAs(ids).doesNotContain(id);
+    assertFormsQuorumWithoutFirstMember();
+  }
+
+  /**
+   * Leaves n3 as if it had crashed between storing a snapshot's configuration and the snapshot,
+   * which has the configuration's key.
+   */
+  private void interruptSnapshotAfterConfiguration() throws IOException {
     assertThat(pawl.rotateKey(Purpose.RAFT).key()).isPositive();
     Deadline.await(
         () -> "the leader uses the new key",
@@ -134,12 +176,10 @@ final class KeyRetirementTest {
         logOf(0).configurationFile(),
         logOf(2).configurationFile(),
         StandardCopyOption.REPLACE_EXISTING);
+  }
 
-    cluster.start(2);
-    assertServes(2);
-    assertThat(memberIds()).isEqualTo(ids);
-
-    // Only a full member can form a quorum with n2.
+  /** Only a full member can form a quorum with n2. */
+  private void assertFormsQuorumWithoutFirstMember() {
     cluster.stop(0);
     pawl.put("secret/b", SECRET);
   }
@@ -238,6 +278,15 @@ final class KeyRetirementTest {
   private StoredLog logOf(int member) throws IOException {
     Path segment = LogFiles.segments(cluster.node(member).data).get(0);
     return new StoredLog(segment.resolve("../..").normalize());
+  }
+
+  private boolean hasConfigurationInLog(int member) {
+    try {
+      return LogFiles.read(cluster.node(member).data).stream()
+          .anyMatch(LogEntryProto::hasConfigurationEntry);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private Optional<DekId> configurationKey(int member) {
