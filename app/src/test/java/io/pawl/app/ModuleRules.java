@@ -22,8 +22,6 @@ final class ModuleRules {
     "io.pawl.domain..", "io.pawl.ports..", "io.pawl.adapters..", "io.pawl.app.replica.."
   };
 
-  ;
-
   private static final String FEATURES = "io.pawl.app.features..";
 
   /** The rest of {@code app} is the top layer, so none of these may depend on it. */
