@@ -56,6 +56,27 @@ final class NamesTest {
   }
 
   @Test
+  void a_list_of_names_is_not_taken_for_a_new_principal() {
+    company.signIn("1", "frank");
+    createToken("web").expect(200);
+
+    for (String list :
+        List.of(
+            "app:web,bob",
+            "app:web,",
+            "app:a,app:b",
+            "auth/sso/sub:1,2",
+            "auth/sso/sub:2,auth/sso/sub:3")) {
+      company.deny(list).expect(404, "looks like a list");
+      company.allow(list, "read", "").expect(404, "looks like a list");
+    }
+
+    company.deny("auth/sso/sub:cn=eric,dc=example").expect(200, "new person");
+    company.signIn("1,app:", "dana");
+    company.deny("auth/sso/sub:1,app:").expect(200, "sso-dana");
+  }
+
+  @Test
   void a_command_for_a_role_or_a_group_works_or_says_which_does() {
     Client dana = company.signIn("1", "dana");
     String group =

@@ -4,6 +4,7 @@ package io.pawl.app.server.service.access;
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.stream.Collectors.joining;
 
+import com.google.common.base.Splitter;
 import io.pawl.app.api.AccessApi.Kind;
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.server.state.policy.Person;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
  */
 record NameResolver(Principals principals) {
   private static final int MAX_LISTED = 10;
+  private static final Splitter LIST_SEPARATOR = Splitter.on(',').trimResults();
 
   /**
    * Resolves a qualified name, or a short name that only one principal has.
@@ -121,11 +123,22 @@ record NameResolver(Principals principals) {
     return Optional.of(notice.formatted(principal.name()) + suggestion(lookalikes(principal)));
   }
 
-  private static Optional<NamedPrincipal> parse(String given) {
-
+  private Optional<NamedPrincipal> parse(String given) {
     Optional<NamedPrincipal> qualified = NamedPrincipal.parse(given);
     Principal.requireValid(qualified.map(NamedPrincipal::name).orElse(given));
+    if (qualified.isPresent() && !principals.exists(qualified.get()) && isList(given)) {
+      throw AccessError.PRINCIPAL_UNKNOWN.fault(
+          "%s looks like a list. Repeat the command or the option for each principal.", given);
+    }
     return qualified;
+  }
+
+  /** A comma alone does not make a list, because a subject may be a distinguished name. */
+  private boolean isList(String given) {
+    List<String> parts = LIST_SEPARATOR.splitToList(given);
+    return parts.size() > 1
+        && (parts.stream().skip(1).anyMatch(part -> NamedPrincipal.parse(part).isPresent())
+            || NamedPrincipal.parse(parts.get(0)).filter(principals::exists).isPresent());
   }
 
   private NamedPrincipal resolveQualified(NamedPrincipal named) {
