@@ -7,7 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pawl.app.api.AccessApi;
 import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.client.VaultApiClient;
+import io.pawl.app.features.jwt.io.TestIssuer;
 import io.pawl.app.harness.TestNode;
+import io.pawl.app.protocol.json.Json;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.ports.store.StoreError;
@@ -15,6 +18,7 @@ import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -32,6 +36,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Restores a backup that contains an operator token, which was revoked afterwards. */
 @Execution(ExecutionMode.CONCURRENT)
 final class RestoreTest {
+  private static final TestIssuer ISSUER = TestIssuer.ec("1");
+
   @TempDir private static Path home;
   private static Path backup;
   private static Path kek;
@@ -50,11 +56,29 @@ final class RestoreTest {
       pawl.put("secret/app/db", "s3cret");
       AccessApi.CreateTokenResponse token =
           pawl.access().createToken("fired", true, Optional.empty());
-      original.http().send("POST", "/v1/sys/auth/oidc", "{\"type\": \"oidc\"}");
+      configureLogins(pawl.vaultApi());
+      assertThat(signInAsErin(original)).isEqualTo(200);
       var unused = pawl.cluster().backup(backup);
       pawl.access().revokeToken(token.id());
       revoked = token.token();
     }
+  }
+
+  private static void configureLogins(VaultApiClient vault) {
+    vault.write("sys/auth/oidc", Map.of("type", "jwt"));
+    vault.write("auth/oidc/config", Map.of("jwt_validation_pubkeys", ISSUER.pem()));
+    vault.write(
+        "auth/oidc/role/people",
+        Map.of("user_claim", "name", "bound_audiences", "pawl", "groups_claim", "groups"));
+  }
+
+  private static int signInAsErin(TestNode node) {
+    String jwt =
+        ISSUER.sign(
+            Map.of(
+                "sub", "1", "name", "erin", "aud", "pawl", "exp", 1L << 40, "groups", List.of()));
+    String login = Json.write(Map.of("role", "people", "jwt", jwt));
+    return node.http().send("POST", "/v1/auth/oidc/login", login).statusCode();
   }
 
   @BeforeEach
@@ -127,6 +151,20 @@ final class RestoreTest {
     assertThat(restored.err())
         .contains("Did you mean the application app:fired?", "the token permits nothing");
     assertThat(readWith(revoked)).as(restored.err()).isEqualTo(403);
+  }
+
+  @Test
+  void a_restore_does_not_serve_a_person_whose_display_name_was_denied_as_a_subject() {
+    String from = "--from=" + backup;
+    String address = "--addr=" + node.http().url();
+    String mistake = "--deny=auth/oidc/sub:oidc-erin";
+
+    Output refused = Output.of("init", from, mistake, address);
+    Output restored = Output.of("init", from, mistake, "--deny=auth/oidc/sub:1", address);
+
+    assertThat(refused.err()).contains("PRINCIPAL_AMBIGUOUS", "Add `--deny auth/oidc/sub:1`");
+    assertThat(restored.out()).as(restored.err()).contains("oidc-erin (auth/oidc/sub:1) is denied");
+    assertThat(signInAsErin(node)).isEqualTo(403);
   }
 
   @Test

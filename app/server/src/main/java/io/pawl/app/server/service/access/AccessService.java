@@ -3,6 +3,7 @@ package io.pawl.app.server.service.access;
 
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.stream.Collectors.toSet;
 
 import io.pawl.app.api.AccessApi.Kind;
 import io.pawl.app.api.error.AccessError;
@@ -21,6 +22,7 @@ import io.pawl.domain.machine.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -97,25 +99,49 @@ public final class AccessService {
   }
 
   /**
-   * The command that denies a principal in a backup. A display name is refused, because it may have
-   * changed hands since. Scans the backup.
+   * The commands that deny principals in a backup. Scans the backup.
+   *
+   * <p>They must also deny everyone whom a name may have been meant for. Reporting those afterward
+   * would be too late: the cluster serves by then, and may know them only from tokens that it
+   * drops.
    */
-  public static Command denialIn(State backup, String name, Context.Read context) {
+  public static List<Command> denialsIn(State backup, List<String> names, Context.Read context) {
     NameResolver resolver =
         new NameResolver(new Principals(backup, context.operatorCertificates()));
+    List<NamedPrincipal> denied =
+        names.stream().map(name -> resolveInBackup(name, resolver)).toList();
+    Set<String> covered = denied.stream().map(NamedPrincipal::name).collect(toSet());
+    for (NamedPrincipal principal : denied) {
+      Fault.throwIfPresent(
+          resolver
+              .possibleAccountsOf(principal)
+              .filter(it -> !covered.contains(it.name()))
+              .filter(it -> !PolicyTable.isSuspended(backup, it.name()))
+              .findFirst()
+              .map(other -> uncoveredAccount(principal, other)));
+    }
+    return denied.stream().map(principal -> denial(principal, backup, context).command()).toList();
+  }
+
+  private static Fault uncoveredAccount(NamedPrincipal denied, NamedPrincipal other) {
+    return AccessError.PRINCIPAL_AMBIGUOUS.fault(
+        "In the backup, %s may be the %s, who could still sign in. Add `--deny %s`. If that is somebody else, run `pawl readmit` afterward.",
+        denied.name(), other, other.name());
+  }
+
+  /** Refuses a display name, because it may have changed hands since the backup. */
+  private static NamedPrincipal resolveInBackup(String name, NameResolver resolver) {
+    Optional<NamedPrincipal> qualified = NamedPrincipal.parse(name);
     try {
-      NamedPrincipal principal =
-          NamedPrincipal.parse(name).isPresent()
-              ? resolver.resolveToDeny(name)
-              : resolver.resolveConfirmed(name);
-      return denial(principal, backup, context).command();
+      return qualified.isPresent() ? resolver.resolveToDeny(name) : resolver.resolveConfirmed(name);
     } catch (Fault unresolved) {
+      String advice =
+          qualified.filter(it -> it.kind() == Kind.ROLE).isPresent()
+              ? " A role that is newer than the backup needs no denial."
+              : "";
       throw unresolved
           .sentinel()
-          .fault(
-              unresolved,
-              "In the backup: %s A role that is newer than the backup needs no denial.",
-              unresolved.detail());
+          .fault(unresolved, "In the backup: %s%s", unresolved.detail(), advice);
     }
   }
 

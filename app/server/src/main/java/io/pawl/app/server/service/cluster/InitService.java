@@ -70,9 +70,7 @@ public final class InitService {
         keepTokens,
         backup -> {
           context.authorize(backup);
-          return denied.stream()
-              .map(name -> AccessService.denialIn(backup, name, context))
-              .toList();
+          return AccessService.denialsIn(backup, denied, context);
         });
   }
 
