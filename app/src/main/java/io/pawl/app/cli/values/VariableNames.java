@@ -29,7 +29,7 @@ final class VariableNames {
           # Tools that run commands
           | (GNUMAKE|MAKE|GO)FLAGS | MAKEFILES | GIT_(SSH(_COMMAND)?|EXEC_PATH|CONFIG.*) | .*ASKPASS
           | (GIT_)?(EDITOR|PAGER) | VISUAL | LESS(OPEN|CLOSE) | KUBECONFIG | AWS_CONFIG_FILE | PSQLRC
-          | (?i:npm_config_(node_options|script_shell|userconfig))
+          | (?i:npm_config_(node_options|script_shell|git|(user|global)config))
           """,
           Pattern.COMMENTS);
 
