@@ -28,8 +28,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The demo's last part: a lost leader, a key rotation, an engine swap and a tampered store. It runs
- * the same commands that a user would, and shows a result only after verifying it.
+ * The demo's last part: a stopped leader, a key rotation, an engine swap and a tampered store. It
+ * runs the same commands that a user would, and shows a result only after verifying it.
  */
 record ClusterTour(
     Demo.Shell shell, Transcript transcript, LocalCluster cluster, PawlClient client) {
@@ -58,7 +58,8 @@ record ClusterTour(
     transcript.skipLine();
     String leader = cluster.awaitLeader();
     cluster.stop(leader);
-    transcript.say("Stop the leader, " + leader);
+    transcript.show(
+        "Stop the leader, " + leader, "it hands over to " + cluster.awaitLeaderOtherThan(leader));
     run(SECRET + ", again", "version 2", "put", PATH);
     run("", SECRET + ", again", "get", PATH);
     cluster.start(leader);
@@ -180,7 +181,7 @@ record ClusterTour(
     checkState(List.of().equals(report.get("problems")), "Unexpected report: %s", output);
     transcript.show(
         Tone.SAFE,
-        "$ pawl check-nonces",
+        "$ pawl check-nonces DIR --kek KEK",
         "%s ciphertexts, %s reused nonces"
             .formatted(report.get("envelopes"), report.get("repeated")));
   }

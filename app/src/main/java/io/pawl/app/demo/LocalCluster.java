@@ -106,7 +106,12 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   String awaitLeader() {
-    return await(client -> client.cluster().status().leader().orElse(""), name -> !name.isEmpty());
+    return awaitLeaderOtherThan("");
+  }
+
+  String awaitLeaderOtherThan(String former) {
+    return await(
+        client -> client.cluster().status().leader().orElse(former), name -> !name.equals(former));
   }
 
   void awaitReencryption() {
