@@ -10,6 +10,7 @@ import io.pawl.domain.writer.NodeName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
@@ -38,9 +39,10 @@ public final class Demo {
         fault -> {
           throw fault;
         };
+    AtomicBoolean isInterrupted = new AtomicBoolean();
     try (LocalCluster cluster = new LocalCluster(ENGINES, 0, halt);
         PawlClient client = cluster.connect()) {
-      Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(cluster)));
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(cluster, isInterrupted)));
       transcript.heading("1. The attack: a writer keeps its AES-GCM counter in a file");
       attack(CounterWriter.create(WRITER, cluster.home()), transcript);
 
@@ -50,15 +52,21 @@ public final class Demo {
 
       transcript.heading("3. The cluster behind the registry");
       new ClusterTour(shell, transcript, cluster, client).play();
+    } catch (IOException | RuntimeException e) {
+      if (isInterrupted.get()) {
+        return; // The shutdown hook has closed the cluster, which is no failure of a defense.
+      }
+      throw e;
     }
     transcript.heading("What to try next");
     transcript.show("Study the design", "docs/getting-started/core.md");
     transcript.show("Swap a storage engine", "docs/how-to/add-a-storage-engine.md");
     transcript.show("Property-test an application", "docs/how-to/property-test-an-application.md");
-    transcript.show("Run the secret store", "pawl dev");
+    transcript.show("Run the secret store", "pawl dev (in a checkout, app/pawl dev)");
   }
 
-  private static void cleanUp(LocalCluster cluster) {
+  private static void cleanUp(LocalCluster cluster, AtomicBoolean isInterrupted) {
+    isInterrupted.set(true);
     try {
       cluster.close();
     } catch (IOException e) {
