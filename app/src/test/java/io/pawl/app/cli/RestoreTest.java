@@ -162,7 +162,8 @@ final class RestoreTest {
     Output refused = Output.of("init", from, mistake, address);
     Output restored = Output.of("init", from, mistake, "--deny=auth/oidc/sub:1", address);
 
-    assertThat(refused.err()).contains("PRINCIPAL_AMBIGUOUS", "Add `--deny auth/oidc/sub:1`");
+    assertThat(refused.err())
+        .contains("PRINCIPAL_AMBIGUOUS", "the person oidc-erin (auth/oidc/sub:1)");
     assertThat(restored.out()).as(restored.err()).contains("oidc-erin (auth/oidc/sub:1) is denied");
     assertThat(signInAsErin(node)).isEqualTo(403);
   }

@@ -65,13 +65,17 @@ final class NamesTest {
             "app:web,bob",
             "app:web,",
             "app:a,app:b",
+            "app:a%0Aapp:b",
+            "auth/sso/sub:2,3",
             "auth/sso/sub:1,2",
             "auth/sso/sub:2,auth/sso/sub:3")) {
       company.deny(list).expect(404, "looks like a list");
       company.allow(list, "read", "").expect(404, "looks like a list");
     }
 
+    company.signIn("cn=eric", "eric");
     company.deny("auth/sso/sub:cn=eric,dc=example").expect(200, "new person");
+    company.deny("app:Doe,%20Jane").expect(200, "new application");
     company.signIn("1,app:", "dana");
     company.deny("auth/sso/sub:1,app:").expect(200, "sso-dana");
   }
@@ -151,6 +155,15 @@ final class NamesTest {
     company.deny("auth/sso/sub:frank").expect(200, "logins of the person sso-frank");
 
     company.login("frank", "other").expect(403);
+  }
+
+  @Test
+  void a_denial_reports_whom_it_missed_even_if_the_subject_is_stored_as_a_digest() {
+    company.signIn("1", "José Silva");
+
+    for (String typed : List.of("Jos%C3%A9%20Silva", "sso-Jos%C3%A9%20Silva", "1%20", "1%0D")) {
+      company.deny("auth/sso/sub:" + typed).expect(200, "logins of the person", "(auth/sso/sub:1)");
+    }
   }
 
   @Test

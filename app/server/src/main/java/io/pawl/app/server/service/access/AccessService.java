@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.stream.Collectors.toSet;
 
+import com.google.common.collect.Maps;
 import io.pawl.app.api.AccessApi.Kind;
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.server.pipeline.Context;
@@ -21,6 +22,7 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -101,32 +103,30 @@ public final class AccessService {
   /**
    * The commands that deny principals in a backup. Scans the backup.
    *
-   * <p>They must also deny everyone whom a name may have been meant for. Reporting those afterward
-   * would be too late: the cluster serves by then, and may know them only from tokens that it
-   * drops.
+   * <p>The names must include every other account that may be a named person's. Reporting those
+   * afterward would be too late: the cluster serves by then, and may know them only from tokens
+   * that it drops.
    */
   public static List<Command> denialsIn(State backup, List<String> names, Context.Read context) {
     NameResolver resolver =
         new NameResolver(new Principals(backup, context.operatorCertificates()));
-    List<NamedPrincipal> denied =
-        names.stream().map(name -> resolveInBackup(name, resolver)).toList();
-    Set<String> covered = denied.stream().map(NamedPrincipal::name).collect(toSet());
-    for (NamedPrincipal principal : denied) {
-      Fault.throwIfPresent(
-          resolver
-              .possibleAccountsOf(principal)
-              .filter(it -> !covered.contains(it.name()))
-              .filter(it -> !PolicyTable.isSuspended(backup, it.name()))
-              .findFirst()
-              .map(other -> uncoveredAccount(principal, other)));
-    }
-    return denied.stream().map(principal -> denial(principal, backup, context).command()).toList();
-  }
-
-  private static Fault uncoveredAccount(NamedPrincipal denied, NamedPrincipal other) {
-    return AccessError.PRINCIPAL_AMBIGUOUS.fault(
-        "In the backup, %s may be the %s, who could still sign in. Add `--deny %s`. If that is somebody else, run `pawl readmit` afterward.",
-        denied.name(), other, other.name());
+    Map<String, NamedPrincipal> denied = Maps.toMap(names, name -> resolveInBackup(name, resolver));
+    Set<String> covered = denied.values().stream().map(NamedPrincipal::name).collect(toSet());
+    denied.forEach(
+        (name, principal) -> {
+          List<NamedPrincipal> missed =
+              resolver
+                  .possibleAccountsOf(principal, name)
+                  .filter(it -> !covered.contains(it.name()))
+                  .filter(it -> !PolicyTable.isSuspended(backup, it.name()))
+                  .toList();
+          if (!missed.isEmpty()) {
+            throw AccessError.PRINCIPAL_AMBIGUOUS.fault(
+                "In the backup, %s may also mean %s, who could still sign in. Add a --deny for each, and later readmit any who is somebody else.",
+                name, NameResolver.join(missed));
+          }
+        });
+    return denied.values().stream().map(it -> denial(it, backup, context).command()).toList();
   }
 
   /** Refuses a display name, because it may have changed hands since the backup. */
@@ -191,7 +191,7 @@ public final class AccessService {
         denial.write(),
         denied,
         principals.tokens(denied, now).count(),
-        gaps.uncovered(new NameResolver(principals).possibleAccountsOf(denied)),
+        gaps.uncovered(new NameResolver(principals).possibleAccountsOf(denied, name)),
         warnings);
   }
 

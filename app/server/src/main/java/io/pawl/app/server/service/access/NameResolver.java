@@ -4,7 +4,6 @@ package io.pawl.app.server.service.access;
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.stream.Collectors.joining;
 
-import com.google.common.base.Splitter;
 import io.pawl.app.api.AccessApi.Kind;
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.server.state.policy.Person;
@@ -18,6 +17,7 @@ import io.pawl.domain.machine.State;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  */
 record NameResolver(Principals principals) {
   private static final int MAX_LISTED = 10;
-  private static final Splitter LIST_SEPARATOR = Splitter.on(',').trimResults();
+  private static final Pattern NEXT_QUALIFIED_NAME = Pattern.compile("[,\\s](auth/|app:|group:)");
 
   /**
    * Resolves a qualified name, or a short name that only one principal has.
@@ -73,16 +73,22 @@ record NameResolver(Principals principals) {
   /**
    * The people who may be the same human: those with that subject at any login method and, if the
    * subject has never signed in, those for whose name it may have been mistaken.
+   *
+   * @param given the name as it was typed, because a principal has only a digest of some subjects
    */
-  Stream<NamedPrincipal> possibleAccountsOf(NamedPrincipal person) {
+  Stream<NamedPrincipal> possibleAccountsOf(NamedPrincipal person, String given) {
     if (person.kind() != Kind.PERSON) {
       return Stream.empty();
     }
     boolean isUnseen = principals.lastLogin(person).isEmpty();
+    String typed = NamedPrincipal.parse(given).isPresent() ? subjectOf(given) : chosenPart(person);
     return principals
         .all()
         .filter(it -> it.kind() == Kind.PERSON)
-        .filter(it -> it.localName().equals(person.localName()) || (isUnseen && isTwin(person, it)))
+        .filter(
+            it ->
+                it.localName().equals(person.localName())
+                    || (isUnseen && isTwin(person, typed, it)))
         .distinct();
   }
 
@@ -126,19 +132,28 @@ record NameResolver(Principals principals) {
   private Optional<NamedPrincipal> parse(String given) {
     Optional<NamedPrincipal> qualified = NamedPrincipal.parse(given);
     Principal.requireValid(qualified.map(NamedPrincipal::name).orElse(given));
-    if (qualified.isPresent() && !principals.exists(qualified.get()) && isList(given)) {
+    if (qualified.filter(it -> isList(given, it) && !principals.exists(it)).isPresent()) {
       throw AccessError.PRINCIPAL_UNKNOWN.fault(
           "%s looks like a list. Repeat the command or the option for each principal.", given);
     }
     return qualified;
   }
 
-  /** A comma alone does not make a list, because a subject may be a distinguished name. */
-  private boolean isList(String given) {
-    List<String> parts = LIST_SEPARATOR.splitToList(given);
-    return parts.size() > 1
-        && (parts.stream().skip(1).anyMatch(part -> NamedPrincipal.parse(part).isPresent())
-            || NamedPrincipal.parse(parts.get(0)).filter(principals::exists).isPresent());
+  /** A comma alone does not make a list: a subject or a certificate's name may contain one. */
+  private boolean isList(String given, NamedPrincipal parsed) {
+    if (NEXT_QUALIFIED_NAME.matcher(given).find()) {
+      return true;
+    }
+    int comma = given.indexOf(',');
+    if (comma < 0) {
+      return false;
+    }
+    boolean isDistinguishedName = given.contains("=");
+    return parsed.kind() == Kind.PERSON
+        ? !isDistinguishedName
+        : principals.exists(
+            new NamedPrincipal(
+                parsed.kind(), parsed.name().replaceFirst("(?s),.*", ""), Optional.empty()));
   }
 
   private NamedPrincipal resolveQualified(NamedPrincipal named) {
@@ -201,7 +216,7 @@ record NameResolver(Principals principals) {
 
   /** Refuses a new principal that is almost certainly a mistake, even with a qualified name. */
   private void requireDistinct(NamedPrincipal added) {
-    List<NamedPrincipal> twins = search(existing -> isTwin(added, existing));
+    List<NamedPrincipal> twins = search(existing -> isTwin(added, chosenPart(added), existing));
     if (!twins.isEmpty()) {
       throw AccessError.PRINCIPAL_AMBIGUOUS.fault(
           "There is no %s, and a new one would be mistaken for %s.", added, join(twins));
@@ -209,7 +224,7 @@ record NameResolver(Principals principals) {
   }
 
   /** An application may share a group's name or a user name, but not a name as listings show it. */
-  private static boolean isTwin(NamedPrincipal added, NamedPrincipal existing) {
+  private static boolean isTwin(NamedPrincipal added, String chosen, NamedPrincipal existing) {
     Stream<String> taken;
     if (added.kind() == Kind.PERSON) {
       taken =
@@ -219,7 +234,7 @@ record NameResolver(Principals principals) {
     } else {
       taken = existing.kind() == Kind.GROUP ? Stream.empty() : existing.shortNames().limit(1);
     }
-    return taken.anyMatch(name -> Spelling.isVariant(name, chosenPart(added)));
+    return taken.anyMatch(name -> Spelling.isVariant(name, chosen));
   }
 
   private List<NamedPrincipal> lookalikes(NamedPrincipal missing) {
@@ -236,10 +251,14 @@ record NameResolver(Principals principals) {
   /** A name without what qualifies it, such as a person's subject. */
   private static String chosenPart(NamedPrincipal principal) {
     return switch (principal.kind()) {
-      case PERSON -> principal.name().substring(principal.name().indexOf(':') + 1);
+      case PERSON -> subjectOf(principal.name());
       case ROLE -> principal.localName();
       case APPLICATION, GROUP -> principal.name();
     };
+  }
+
+  private static String subjectOf(String person) {
+    return person.substring(person.indexOf(':') + 1);
   }
 
   private boolean looksLikeDisplayName(String name) {
@@ -265,7 +284,7 @@ record NameResolver(Principals principals) {
     return similar.isEmpty() ? "" : " Did you mean %s?".formatted(join(similar));
   }
 
-  private static String join(List<NamedPrincipal> found) {
+  static String join(List<NamedPrincipal> found) {
     return found.stream().limit(MAX_LISTED).map(it -> "the " + it).collect(joining(" or "))
         + (found.size() > MAX_LISTED ? " or others" : "");
   }
