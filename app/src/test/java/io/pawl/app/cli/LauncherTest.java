@@ -53,7 +53,8 @@ final class LauncherTest {
     String script =
         """
         mkfifo ready
-        echo input | pawl exec $T --env-fields secret/env -- sh -c '
+        # Under nohup, the signal is ignored, and a shell cannot trap it.
+        echo input | env --default-signal=HUP pawl exec $T --env-fields secret/env -- sh -c '
           trap "echo reloaded; exit 7" HUP
           cat; echo $$ >&3; while sleep 0.1; do :; done' 3>ready &
         read pid <ready
