@@ -13,6 +13,8 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -147,18 +149,36 @@ public interface KekContract {
     }
   }
 
+  /** Each thread has a key of its own, which reveals a buffer that they share. */
   @Test
   default void a_kek_is_thread_safe() {
     try (Kek kek = open()) {
-      assertThat(IntStream.range(0, 200).parallel().allMatch(n -> roundTrips(kek))).isTrue();
+      List<Runnable> tasks =
+          IntStream.range(0, 4).mapToObj(n -> repeatedRoundTrip(kek, (byte) n)).toList();
+      Executor newThread = task -> new Thread(task).start();
+      Deadline.join(
+          CompletableFuture.allOf(
+              tasks.stream()
+                  .map(task -> CompletableFuture.runAsync(task, newThread))
+                  .toArray(CompletableFuture[]::new)));
     }
   }
 
-  private static boolean roundTrips(Kek kek) {
-    try (SecretBytes dek = KekFixtures.dek((byte) 0);
+  /** Makes one round trip, and returns a task that expects the same result from many more. */
+  private static Runnable repeatedRoundTrip(Kek kek, byte value) {
+    List<String> alone = roundTrip(kek, value);
+    return () -> {
+      for (int n = 0; n < 50; n++) {
+        assertThat(roundTrip(kek, value)).isEqualTo(alone);
+      }
+    };
+  }
+
+  private static List<String> roundTrip(Kek kek, byte value) {
+    try (SecretBytes dek = KekFixtures.dek(value);
         SecretBytes unwrapped =
             kek.unwrap(KekFixtures.BINDING, kek.wrap(KekFixtures.BINDING, dek)).orElseThrow()) {
-      return unwrapped.isSameAs(dek);
+      return KekFixtures.encodings(unwrapped);
     }
   }
 
