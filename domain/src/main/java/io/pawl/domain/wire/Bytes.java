@@ -104,7 +104,11 @@ public final class Bytes implements Comparable<Bytes> {
   }
 
   long longAt(int index) {
-    return ByteBuffer.wrap(array).getLong(index);
+    long value = 0;
+    for (int i = index; i < index + Long.BYTES; i++) {
+      value = value << Byte.SIZE | Byte.toUnsignedLong(array[i]);
+    }
+    return value;
   }
 
   void writeTo(ByteBuffer buffer) {
