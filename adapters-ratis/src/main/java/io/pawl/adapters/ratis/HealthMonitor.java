@@ -121,7 +121,7 @@ final class HealthMonitor implements AutoCloseable {
         stateMachine.lastPosition(log.lastEntry()).index(),
         local.replicatedWithoutLeader(),
         committed,
-        stateMachine.deliveredIndex());
+        UpdaterIndex.of(division));
   }
 
   private Activity activity(boolean isApplying) {

@@ -75,9 +75,6 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   private final SyncMarkWriter syncMark;
   private final AppliedIndex appliedIndex = new AppliedIndex();
 
-  /** The highest index that Ratis has delivered. Ratis rejects a snapshot beyond it. */
-  private volatile long delivered = RaftLog.INVALID_LOG_INDEX;
-
   private volatile boolean isDecrypting;
   private volatile @Nullable Thread applyingThread;
 
@@ -152,11 +149,6 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
         thread == null ? 0 : ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId()));
   }
 
-  /** Unlike the applied index, this also advances while the log is replayed after a restart. */
-  long deliveredIndex() {
-    return delivered;
-  }
-
   /**
    * Returns the last position that this member has stored. That counts a snapshot that has replaced
    * the log, although it may take minutes to load.
@@ -192,6 +184,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
     snapshotDirectory.init(storage);
     syncMark.open();
     getLifeCycle().startAndTransition(this::loadLatestSnapshot);
+    snapshotter.countStoredLog();
   }
 
   /**
@@ -324,9 +317,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
     LogEntryProto entry = transaction.getLogEntry();
     LogPosition position = new LogPosition(entry.getTerm(), entry.getIndex());
     if (entry.getIndex() <= getLastAppliedTermIndex().getIndex()) {
-      // Ratis replays its log after a restart. Startup has authenticated these entries already.
-      snapshotter.onEntryApplied(entry.getStateMachineLogEntry().getLogData().size());
-      notifyTermIndexUpdated(position.term(), position.index());
+      // Ratis resumes after a snapshot that it has received, even if the store was ahead of it.
       return CompletableFuture.completedFuture(new Results(List.of()));
     }
     try {
@@ -374,11 +365,10 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
 
   /**
    * Advances the applied index. Ratis calls this for entries without proposals, such as a new
-   * leader's first entry. After a restart, it replays entries that the store already contains.
+   * leader's first entry.
    */
   @Override
   public void notifyTermIndexUpdated(long term, long index) {
-    delivered = Math.max(delivered, index);
     if (index > getLastAppliedTermIndex().getIndex()) {
       setLastAppliedTermIndex(TermIndex.valueOf(term, index));
       appliedIndex.advanceTo(index);
@@ -409,13 +399,15 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   }
 
   /**
-   * Returns the index up to which Ratis may now purge the log, or -1. Does nothing while Ratis is
-   * replaying entries that the store already contains.
+   * Returns the index up to which Ratis may now purge the log, or -1. Does nothing while the store
+   * is ahead of what Ratis has committed and delivered, as it is after a restart.
    */
   @Override
   public long takeSnapshot() {
     long applied = getLastAppliedTermIndex().getIndex();
-    return delivered < applied ? RaftLog.INVALID_LOG_INDEX : snapshotter.poll(applied);
+    RaftServer.Division division = division();
+    long known = Math.min(UpdaterIndex.of(division), division.getRaftLog().getLastCommittedIndex());
+    return known < applied ? RaftLog.INVALID_LOG_INDEX : snapshotter.poll(applied);
   }
 
   /**

@@ -101,6 +101,7 @@ final class RatisLog implements RunningLog {
     division = server.getDivision(group);
     RaftConfiguration fallback = division.getRaftConf();
     Signal.installInUpdater(division);
+    UpdaterIndex.skipAppliedEntries(division);
     ReplyExecutor.install(division);
     logHook =
         LogHook.install(

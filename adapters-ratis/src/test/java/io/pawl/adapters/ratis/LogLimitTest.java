@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a restart has to read and decrypt. */
+/** What a restart has to read, decrypt and deliver. */
 final class LogLimitTest {
   @TempDir Path directory;
 
@@ -45,6 +45,42 @@ final class LogLimitTest {
       file.setLength(bytes);
     }
     return new SingleFileSnapshotInfo(new FileInfo(path, null), 1, 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"31, false", "32, true"})
+  void the_log_from_before_a_restart_counts_toward_the_next_snapshot(long logMib, boolean isDue)
+      throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory, 1)) {
+      cluster.append(1);
+      cluster.stop("n1");
+      // Ratis pads its open segment with zeros, which stand in for entries here.
+      Path segments = cluster.stored("n1").directory().resolve(StoredLog.SEGMENT_DIRECTORY);
+      try (var file = new RandomAccessFile(segments.resolve("log_inprogress_0").toFile(), "rw")) {
+        file.setLength(logMib << 20);
+      }
+
+      cluster.start("n1");
+
+      var stateMachine = (LogStateMachine) cluster.log("n1").division().getStateMachine();
+      assertThat(stateMachine.snapshotter().isDueAt(1)).isEqualTo(isDue);
+    }
+  }
+
+  @Test
+  void a_restarted_member_resumes_after_its_last_applied_entry() {
+    try (TestCluster cluster = TestCluster.started(directory, 2)) {
+      cluster.append(1);
+      cluster.awaitSameState();
+      cluster.stop("n1");
+      cluster.stop("n2");
+
+      // Without a quorum, nothing is committed, so Ratis cannot have delivered an entry.
+      cluster.start("n1");
+
+      assertThat(UpdaterIndex.of(cluster.log("n1").division()))
+          .isEqualTo(cluster.applier("n1").applied().index());
+    }
   }
 
   @Test

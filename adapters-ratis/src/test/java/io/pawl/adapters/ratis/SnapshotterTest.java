@@ -126,7 +126,7 @@ final class SnapshotterTest {
 
   /**
    * Leaves n1 with a snapshot, and with a later write at the start of a new segment. Ratis purges
-   * nothing until it has replayed that write, for which it needs a leader.
+   * nothing until it learns that this write is committed, for which it needs a leader.
    *
    * @return the position of the write
    */

@@ -161,6 +161,17 @@ public record StoredLog(Path directory) {
     return begun.size() > 1 || begun.stream().anyMatch(segment -> segment.last() < index);
   }
 
+  /** Returns the size in bytes of the segments that may have entries after this index. */
+  public long sizeAfter(long index) throws IOException {
+    long size = 0;
+    for (Segment segment : segments()) {
+      if (segment.last() > index) {
+        size += Files.size(segment.file());
+      }
+    }
+    return size;
+  }
+
   /** Lists until the result is stable, because a listing can miss a file that is being renamed. */
   List<Segment> segments() throws IOException {
     List<Segment> previous = List.of();

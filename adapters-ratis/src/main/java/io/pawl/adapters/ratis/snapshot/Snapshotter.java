@@ -93,6 +93,11 @@ public final class Snapshotter implements AutoCloseable {
     var unused = tempFile.toFile().delete();
   }
 
+  /** Counts the log from before a restart toward the next snapshot, in whole segments. */
+  public void countStoredLog() throws IOException {
+    logBytes.set(storedLog.sizeAfter(reportedIndex()));
+  }
+
   /** Records that an entry of the given size was applied. */
   public void onEntryApplied(int length) {
     logBytes.addAndGet(length);
@@ -215,7 +220,8 @@ public final class Snapshotter implements AutoCloseable {
    * snapshots. A follower that is still receiving one would need the latest anyway.
    *
    * @param requestPoll asks Ratis to call {@link #poll}. It is repeated, because Ratis may answer
-   *     with a poll that began earlier, and a poll reports nothing while the log is being replayed
+   *     with a poll that began earlier, and a restarted member reports nothing until it has a
+   *     leader
    */
   CompletableFuture<LogPosition> purge(LogPosition snapshot, Runnable requestPoll) {
     return CompletableFuture.supplyAsync(
