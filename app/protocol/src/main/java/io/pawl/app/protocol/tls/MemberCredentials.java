@@ -125,8 +125,21 @@ public final class MemberCredentials {
           "%s: %s This applies to every certificate in the file.",
           publicFiles.certificate(), invalid.get());
     }
+    if (inUse.filter(old -> omitsIssuer(identity.chain(), old.chain())).isPresent()) {
+      throw CERTIFICATE_UNUSABLE.fault(
+          "%s lacks the intermediate CA that the previous file had. Append it.",
+          publicFiles.certificate());
+    }
     checkUntrusted(identity, reloader.loaded().everyone());
     return identity;
+  }
+
+  /** Without its intermediate CA, neither clients nor {@link #checkUntrusted} can find the root. */
+  private static boolean omitsIssuer(List<X509Certificate> chain, List<X509Certificate> previous) {
+    return chain.size() == 1
+        && previous.stream()
+            .filter(issuer -> !isSignedBy(issuer, issuer.getPublicKey()))
+            .anyMatch(issuer -> isSignedBy(chain.get(0), issuer.getPublicKey()));
   }
 
   private static Optional<String> publicProblem(TlsIdentity identity) {

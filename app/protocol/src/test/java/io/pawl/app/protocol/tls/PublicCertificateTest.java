@@ -87,6 +87,37 @@ final class PublicCertificateTest {
     assertThat(tls.clients().current().authorities()).hasSize(1);
   }
 
+  @Test
+  void a_renewal_that_omits_the_intermediate_ca_cannot_hide_the_root() throws IOException {
+    TestCa issuer = corporate.intermediate("issuer", TestCa.YEAR);
+    MemberCredentials tls = load(withChain(issuer.issue("www"), issuer));
+    Credentials port = tls.publicPort().orElseThrow();
+    TlsIdentity before = port.current();
+
+    TlsFiles renewed = issuer.issue("www");
+
+    await(() -> tls.warning().isPresent());
+    assertThat(port.current()).isEqualTo(before);
+
+    var unused = withChain(renewed, issuer);
+    await(() -> tls.warning().isEmpty() && !port.current().equals(before));
+  }
+
+  @Test
+  void a_renewal_may_omit_the_root() throws IOException {
+    Credentials port =
+        load(withChain(corporate.issue("www"), corporate)).publicPort().orElseThrow();
+
+    corporate.issue("www");
+
+    await(() -> port.current().chain().size() == 1);
+  }
+
+  private static TlsFiles withChain(TlsFiles files, TestCa issuer) throws IOException {
+    Files.writeString(files.certificate(), Files.readString(issuer.file()), APPEND);
+    return files;
+  }
+
   private MemberCredentials load(TlsFiles publicFiles) {
     return new MemberCredentials(
         members.issueForHost("n1").withAuthorities(clients.file()),
