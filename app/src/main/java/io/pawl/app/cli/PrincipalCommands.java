@@ -50,7 +50,7 @@ final class PrincipalCommands {
                   principal.startsWith(TokenMount.PATH) ? "" : ", and " + others);
       return uncovered.isEmpty()
           ? summary
-          : "%s\nThese credentials, which it created or which have its name or its grants, still work:\n  %s\nRevoke those that it may hold, or deny their principals."
+          : "%s\nThese credentials, which it created or which have its grants or a name like its own, still work:\n  %s\nRevoke those that it may hold, or deny their principals."
               .formatted(summary, String.join("\n  ", uncovered));
     }
 

@@ -56,6 +56,29 @@ final class NamesTest {
   }
 
   @Test
+  void the_denial_of_a_mistyped_name_reports_who_keeps_their_access() {
+    company.signIn("f-ida", "ida");
+    createToken("billing").expect(200);
+
+    for (int attempt = 0; attempt < 2; attempt++) {
+      assertThat(uncovered("app:biling")).contains("application app:billing");
+      assertThat(uncovered("app:ida")).contains("person sso-ida");
+      assertThat(uncovered("auth/sso/sub:f-iad")).contains("person sso-ida");
+    }
+
+    company.deny("app:newcomer").expect(200, "new application");
+    company.deny("billing").expect(200);
+    for (String name : List.of("app:newcomer", "app:billing", "app:biling")) {
+      assertThat(company.deny(name).expect(200).body()).doesNotContain("uncovered");
+    }
+  }
+
+  private String uncovered(String name) {
+    String body = company.deny(name).expect(200, "\"uncovered\":[").body();
+    return body.replaceFirst("(?s).*\"uncovered\":\\[(.*?)].*", "$1");
+  }
+
+  @Test
   void a_list_of_names_is_not_taken_for_a_new_principal() {
     company.signIn("1", "frank");
     createToken("web").expect(200);

@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Adds and removes grants, and denies and readmits principals. Each edits the principal's own
@@ -187,11 +188,14 @@ public final class AccessService {
     DenialGaps gaps = new DenialGaps(name, denied, principals.state(), now);
     List<String> warnings = new ArrayList<>(denial.warnings());
     warnings.addAll(gaps.warnings(principals.isOperatorCertificate(denied)));
+    NameResolver resolver = new NameResolver(principals);
+    Stream<NamedPrincipal> others =
+        Stream.concat(resolver.possibleAccountsOf(denied, name), resolver.possiblyMeantBy(denied));
     return new Changed(
         denial.write(),
         denied,
         principals.tokens(denied, now).count(),
-        gaps.uncovered(new NameResolver(principals).possibleAccountsOf(denied, name)),
+        gaps.uncovered(others.distinct()),
         warnings);
   }
 

@@ -30,13 +30,13 @@ record DenialGaps(String given, NamedPrincipal denied, State state, long now) {
    * Describes the working credentials that the principal created, or that have its name or its
    * grants.
    *
-   * @param accounts the people who may be the same human
+   * @param accounts the principals who may be the same human, or who may have been meant
    */
   List<String> uncovered(Stream<NamedPrincipal> accounts) {
     Stream<String> logins =
         accounts
-            .filter(person -> !PolicyTable.isSuspended(state, person.name()))
-            .map(person -> "logins of the " + person);
+            .filter(account -> !PolicyTable.isSuspended(state, account.name()))
+            .map(account -> "logins of the " + account);
     Stream<String> others =
         state.slices().implementing(CredentialOwner.class).stream()
             .flatMap(slice -> slice.createdBy(state, this::isAmong, now));

@@ -92,6 +92,17 @@ record NameResolver(Principals principals) {
         .distinct();
   }
 
+  /** If a principal is new, the people, applications and roles whose names it may be a typo for. */
+  Stream<NamedPrincipal> possiblyMeantBy(NamedPrincipal principal) {
+    return isNew(principal)
+        ? lookalikes(principal).stream().filter(it -> it.kind() != Kind.GROUP)
+        : Stream.empty();
+  }
+
+  private boolean isNew(NamedPrincipal principal) {
+    return principal.kind() != Kind.ROLE && !principals.existsApartFromDenial(principal);
+  }
+
   /** Resolves the name of an application, which is new unless it exists or resembles something. */
   NamedPrincipal resolveApplication(String given) {
     Optional<NamedPrincipal> qualified = parse(given);
@@ -119,7 +130,7 @@ record NameResolver(Principals principals) {
    * alone does not silence this, so repeating a mistake repeats the notice.
    */
   Optional<String> noticeIfNew(NamedPrincipal principal) {
-    if (principals.existsApartFromDenial(principal) || principal.kind() == Kind.ROLE) {
+    if (!isNew(principal)) {
       return Optional.empty();
     }
     String notice =
