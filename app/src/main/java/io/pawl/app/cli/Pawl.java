@@ -221,7 +221,7 @@ public final class Pawl extends PawlCommand {
       json = command.isJson();
       return command.execute(console);
     } catch (ParameterException e) {
-      console.warn(describe(e));
+      console.warn(withoutValues(describe(e), args));
       return ExitCode.USAGE.code();
     } catch (Fault e) {
       if (e.sentinel() == CliError.OUTPUT_FAILED) {
@@ -247,6 +247,16 @@ public final class Pawl extends PawlCommand {
             ? ""
             : " Available: %s.".formatted(String.join(", ", command.subcommands().keySet()));
     return "%s.%s See %s --help.".formatted(problem, verbs, command.qualifiedName());
+  }
+
+  /** Hides the values of the {@code FIELD=VALUE} arguments that picocli has quoted. */
+  private static String withoutValues(String message, String... args) {
+    String hidden = message;
+    for (String argument : args) {
+      String withoutValue = argument.replaceFirst("(?s)=.+", "=...");
+      hidden = hidden.replace("'" + argument + "'", "'" + withoutValue + "'");
+    }
+    return hidden;
   }
 
   /**

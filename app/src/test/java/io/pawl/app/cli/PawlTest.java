@@ -23,6 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** Tests behavior shared by all commands: help, error reporting and output failures. */
@@ -161,6 +163,24 @@ final class PawlTest {
     assertThat(Output.of("kek").err())
         .isEqualTo(
             "Missing subcommand. Available: generate, check, replace. See pawl kek --help.\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "put password=hunter2, Specify PATH before the fields",
+    "put password=hunter2/x secret/db, Specify PATH before the fields",
+    "patch password=hunter2 user=a, Specify PATH before the fields",
+    "auth config oidc_client_secret=hunter2, Specify METHOD before the fields",
+    "get secret/db password=hunter2, password=...",
+    "putt secret/db user=a password=hunter2, password=...",
+    "put secret/db --password=hunter2, --password=...",
+    "put secret/db --if-version password=hunter2, password=..."
+  })
+  void a_misplaced_field_is_neither_sent_nor_shown(String arguments, String problem) {
+    Output output = Output.of(arguments.split(" ", -1));
+
+    assertThat(output.code()).isEqualTo(ExitCode.USAGE.code());
+    assertThat(output.err()).contains(problem).doesNotContain("hunter2");
   }
 
   @Test

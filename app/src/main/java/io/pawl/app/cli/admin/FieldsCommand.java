@@ -19,6 +19,11 @@ abstract class FieldsCommand extends ClusterCommand {
           "A field of the request. Separate the items of a list with commas. FIELD=@FILE reads the value from a file, which keeps a secret off the command line.")
   private List<String> arguments = new ArrayList<>();
 
+  @Override
+  protected final void checkUsage() {
+    requireNameBeforeFields();
+  }
+
   final Map<String, Object> fields(Console console) {
     return new LinkedHashMap<>(parseArgument(() -> ValueInput.settings(arguments, console)));
   }

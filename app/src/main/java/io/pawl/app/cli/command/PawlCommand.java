@@ -15,6 +15,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.IExitCodeGenerator;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
@@ -60,6 +61,19 @@ public abstract class PawlCommand {
     if (isJson() && !output.isFile()) {
       throw usageError(
           "--json requires --out, because the value would also go to standard output.");
+    }
+  }
+
+  /**
+   * Fails with a usage error if the first parameter is a {@code FIELD=VALUE}. Its value would be
+   * sent as part of a path, which errors and the audit log show.
+   */
+  protected final void requireNameBeforeFields() {
+    for (PositionalParamSpec parameter : spec.positionalParameters()) {
+      if (parameter.index().contains(0)
+          && parameter.stringValues().stream().anyMatch(it -> it.matches("(?s)[^/]*=.*"))) {
+        throw usageError("Specify %s before the fields.".formatted(parameter.paramLabel()));
+      }
     }
   }
 

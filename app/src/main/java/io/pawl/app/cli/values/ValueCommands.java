@@ -128,6 +128,7 @@ public final class ValueCommands {
 
     @Override
     protected void checkUsage() {
+      requireNameBeforeFields();
       if (!fields.isEmpty() && (dotenv || input.isFile())) {
         throw usageError("FIELD=VALUE cannot be combined with --in or --dotenv.");
       }
