@@ -12,9 +12,12 @@ import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +38,12 @@ public final class MemberCredentials {
   private final List<String> hosts;
   private final Reloader<Content> reloader;
   private final Optional<Reloader<TlsIdentity>> publicCertificate;
+
+  /**
+   * Every certificate that the public port has presented. A renewal with an incomplete chain would
+   * otherwise hide which root issued it.
+   */
+  private final Set<X509Certificate> presented = ConcurrentHashMap.newKeySet();
 
   /**
    * One certificate with three sets of trusted CAs.
@@ -125,21 +134,9 @@ public final class MemberCredentials {
           "%s: %s This applies to every certificate in the file.",
           publicFiles.certificate(), invalid.get());
     }
-    if (inUse.filter(old -> omitsIssuer(identity.chain(), old.chain())).isPresent()) {
-      throw CERTIFICATE_UNUSABLE.fault(
-          "%s lacks the intermediate CA that the previous file had. Append it.",
-          publicFiles.certificate());
-    }
-    checkUntrusted(identity, reloader.loaded().everyone());
+    checkUntrusted(identity.chain(), reloader.loaded().everyone());
+    presented.addAll(identity.chain());
     return identity;
-  }
-
-  /** Without its intermediate CA, neither clients nor {@link #checkUntrusted} can find the root. */
-  private static boolean omitsIssuer(List<X509Certificate> chain, List<X509Certificate> previous) {
-    return chain.size() == 1
-        && previous.stream()
-            .filter(issuer -> !isSignedBy(issuer, issuer.getPublicKey()))
-            .anyMatch(issuer -> isSignedBy(chain.get(0), issuer.getPublicKey()));
   }
 
   private static Optional<String> publicProblem(TlsIdentity identity) {
@@ -148,12 +145,13 @@ public final class MemberCredentials {
   }
 
   /** Catches an easy mistake: on a client, {@code --tls-ca} does name the public CA. */
-  private static void checkUntrusted(TlsIdentity publicIdentity, TlsIdentity trust) {
+  private static void checkUntrusted(Collection<X509Certificate> publicChain, TlsIdentity trust) {
     if (authorityKeys(trust).stream()
-        .anyMatch(key -> publicIdentity.chain().stream().anyMatch(it -> isSignedBy(it, key)))) {
+        .anyMatch(key -> publicChain.stream().anyMatch(it -> isSignedBy(it, key)))) {
       throw CERTIFICATE_UNUSABLE.fault(
           "The CA of --public-cert is in --tls-ca or --members-ca, so it could issue an operator's"
-              + " or a member's certificate. Use separate CAs for those.");
+              + " or a member's certificate. Use separate CAs for those. If you have replaced the"
+              + " CA of --public-cert, restart this node.");
     }
   }
 
@@ -193,9 +191,7 @@ public final class MemberCredentials {
       }
     }
     TlsIdentity everyone = clients.trusting(concat(clients.authorities(), members.authorities()));
-    if (inUse.isPresent()) {
-      publicCertificate.ifPresent(it -> checkUntrusted(it.loaded(), everyone));
-    }
+    checkUntrusted(presented, everyone);
     return new Content(members, clients, everyone, defects);
   }
 

@@ -88,34 +88,19 @@ final class PublicCertificateTest {
   }
 
   @Test
-  void a_renewal_that_omits_the_intermediate_ca_cannot_hide_the_root() throws IOException {
+  void a_renewal_without_its_chain_cannot_hide_the_root() throws IOException {
     TestCa issuer = corporate.intermediate("issuer", TestCa.YEAR);
-    MemberCredentials tls = load(withChain(issuer.issue("www"), issuer));
+    TlsFiles complete = issuer.issue("www");
+    Files.writeString(complete.certificate(), Files.readString(issuer.file()), APPEND);
+    MemberCredentials tls = load(complete);
     Credentials port = tls.publicPort().orElseThrow();
-    TlsIdentity before = port.current();
-
-    TlsFiles renewed = issuer.issue("www");
-
-    await(() -> tls.warning().isPresent());
-    assertThat(port.current()).isEqualTo(before);
-
-    var unused = withChain(renewed, issuer);
-    await(() -> tls.warning().isEmpty() && !port.current().equals(before));
-  }
-
-  @Test
-  void a_renewal_may_omit_the_root() throws IOException {
-    Credentials port =
-        load(withChain(corporate.issue("www"), corporate)).publicPort().orElseThrow();
-
-    corporate.issue("www");
-
+    corporate.intermediate("sibling", TestCa.YEAR).issue("www");
     await(() -> port.current().chain().size() == 1);
-  }
 
-  private static TlsFiles withChain(TlsFiles files, TestCa issuer) throws IOException {
-    Files.writeString(files.certificate(), Files.readString(issuer.file()), APPEND);
-    return files;
+    Files.writeString(clients.file(), Files.readString(corporate.file()), APPEND);
+
+    await(() -> tls.warning().isPresent() || port.current().authorities().size() > 1);
+    assertThat(port.current().authorities()).hasSize(1);
   }
 
   private MemberCredentials load(TlsFiles publicFiles) {
