@@ -149,7 +149,7 @@ final class PrincipalCommands {
       description = {
         "Lock a person, an application or a role out.",
         "Its logins, tokens and certificates stop working immediately, even on open connections, and even if it is an operator."
-            + " If credentials that it created still work, this lists them, and exits with code 11."
+            + " If credentials that it created still work, or if a new name is within one typo of another, this lists them, and exits with code 11."
       },
       footer = "pawl deny oidc-dana")
   static final class Deny extends PrincipalCommand {

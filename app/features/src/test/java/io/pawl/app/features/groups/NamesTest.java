@@ -60,17 +60,24 @@ final class NamesTest {
     company.signIn("f-ida", "ida");
     createToken("billing").expect(200);
 
-    for (int attempt = 0; attempt < 2; attempt++) {
-      assertThat(uncovered("app:biling")).contains("application app:billing");
-      assertThat(uncovered("app:ida")).contains("person sso-ida");
-      assertThat(uncovered("auth/sso/sub:f-iad")).contains("person sso-ida");
-    }
+    assertThat(uncovered("app:biling")).contains("application app:billing", "readmit app:biling");
+    assertThat(uncovered("app:ida")).contains("person sso-ida");
+    assertThat(uncovered("auth/sso/sub:f-iad")).contains("person sso-ida");
 
-    company.deny("app:newcomer").expect(200, "new application");
-    company.deny("billing").expect(200);
-    for (String name : List.of("app:newcomer", "app:billing", "app:biling")) {
-      assertThat(company.deny(name).expect(200).body()).doesNotContain("uncovered");
+    assertThat(company.deny("app:newcomer").expect(200).body()).doesNotContain("uncovered");
+    assertThat(company.deny("app:biling").expect(200, "Did you mean").body())
+        .as("a repetition, which confirms the name")
+        .doesNotContain("uncovered");
+  }
+
+  @Test
+  void denied_lookalikes_do_not_hide_the_principal_that_was_meant() {
+    for (char letter = 'a'; letter < 'm'; letter++) {
+      company.deny("app:worker-" + letter).expect(200);
     }
+    createToken("app:worker-y").expect(200);
+
+    assertThat(uncovered("app:worker-z")).contains("app:worker-y").doesNotContain("app:worker-a");
   }
 
   private String uncovered(String name) {

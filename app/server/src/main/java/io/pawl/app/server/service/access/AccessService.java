@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -86,8 +87,10 @@ public final class AccessService {
   /** Locks a principal out. It keeps its grants and its credentials, but they permit nothing. */
   public Operation<Changed> deny(String name) {
     AtomicInteger attempts = new AtomicInteger();
+    AtomicBoolean isNew = new AtomicBoolean();
     Planner denial =
         (principal, context) -> {
+          isNew.set(!Principals.of(context).exists(principal));
           boolean isGuarded = attempts.getAndIncrement() < GUARDED_DENIALS;
           return denial(principal, isGuarded ? context.state() : context.unguardedState(), context);
         };
@@ -96,7 +99,7 @@ public final class AccessService {
             Permission.OPERATOR,
             context ->
                 edit(name, resolver -> resolver.resolveToDeny(name), denial, context)
-                    .thenCompose(denied -> withGaps(name, denied, context)))
+                    .thenCompose(denied -> withGaps(name, denied, isNew.get(), context)))
         .withResources(name)
         .evenIfAuditFails();
   }
@@ -173,15 +176,21 @@ public final class AccessService {
         named.name());
   }
 
-  /** The barrier lets the search see every token that was created before the denial. */
+  /**
+   * The barrier lets the search see every token that was created before the denial.
+   *
+   * @param isNew whether the denial introduced the principal, so that its name may be a typo.
+   *     Repeating the denial therefore confirms the name
+   */
   private static CompletableFuture<Changed> withGaps(
-      String name, Changed denial, Context.Write context) {
+      String name, Changed denial, boolean isNew, Context.Write context) {
     return context
         .barrier()
-        .thenCompose(current -> context.blocking(() -> findGaps(name, denial, context)));
+        .thenCompose(current -> context.blocking(() -> findGaps(name, denial, isNew, context)));
   }
 
-  private static Changed findGaps(String name, Changed denial, Context.Read context) {
+  private static Changed findGaps(
+      String name, Changed denial, boolean isNew, Context.Read context) {
     NamedPrincipal denied = denial.principal();
     Principals principals = Principals.of(context);
     long now = context.time().earliest();
@@ -189,13 +198,13 @@ public final class AccessService {
     List<String> warnings = new ArrayList<>(denial.warnings());
     warnings.addAll(gaps.warnings(principals.isOperatorCertificate(denied)));
     NameResolver resolver = new NameResolver(principals);
-    Stream<NamedPrincipal> others =
-        Stream.concat(resolver.possibleAccountsOf(denied, name), resolver.possiblyMeantBy(denied));
     return new Changed(
         denial.write(),
         denied,
         principals.tokens(denied, now).count(),
-        gaps.uncovered(others.distinct()),
+        gaps.uncovered(
+            resolver.possibleAccountsOf(denied, name),
+            isNew ? resolver.possiblyMeantBy(denied) : Stream.empty()),
         warnings);
   }
 

@@ -92,15 +92,12 @@ record NameResolver(Principals principals) {
         .distinct();
   }
 
-  /** If a principal is new, the people, applications and roles whose names it may be a typo for. */
-  Stream<NamedPrincipal> possiblyMeantBy(NamedPrincipal principal) {
-    return isNew(principal)
-        ? lookalikes(principal).stream().filter(it -> it.kind() != Kind.GROUP)
-        : Stream.empty();
-  }
-
-  private boolean isNew(NamedPrincipal principal) {
-    return principal.kind() != Kind.ROLE && !principals.existsApartFromDenial(principal);
+  /** The people, applications and roles for whose names a new one may be a typo. */
+  Stream<NamedPrincipal> possiblyMeantBy(NamedPrincipal added) {
+    return principals
+        .all()
+        .filter(it -> it.kind() != Kind.GROUP && looksLike(added, it))
+        .distinct();
   }
 
   /** Resolves the name of an application, which is new unless it exists or resembles something. */
@@ -130,7 +127,7 @@ record NameResolver(Principals principals) {
    * alone does not silence this, so repeating a mistake repeats the notice.
    */
   Optional<String> noticeIfNew(NamedPrincipal principal) {
-    if (!isNew(principal)) {
+    if (principals.existsApartFromDenial(principal) || principal.kind() == Kind.ROLE) {
       return Optional.empty();
     }
     String notice =
@@ -249,10 +246,12 @@ record NameResolver(Principals principals) {
   }
 
   private List<NamedPrincipal> lookalikes(NamedPrincipal missing) {
-    return search(
-        it ->
-            !it.qualifiedName().equals(missing.qualifiedName())
-                && spellings(it).anyMatch(name -> Spelling.isClose(name, chosenPart(missing))));
+    return search(it -> looksLike(missing, it));
+  }
+
+  private static boolean looksLike(NamedPrincipal missing, NamedPrincipal existing) {
+    return !existing.qualifiedName().equals(missing.qualifiedName())
+        && spellings(existing).anyMatch(name -> Spelling.isClose(name, chosenPart(missing)));
   }
 
   private static Stream<String> spellings(NamedPrincipal principal) {
