@@ -167,10 +167,12 @@ final class PawlTest {
 
   @ParameterizedTest
   @CsvSource({
-    "put password=hunter2, Specify PATH before the fields",
-    "put password=hunter2/x secret/db, Specify PATH before the fields",
-    "patch password=hunter2 user=a, Specify PATH before the fields",
-    "auth config oidc_client_secret=hunter2, Specify METHOD before the fields",
+    "put password=hunter2, Expected PATH",
+    "put password=hunter2/x secret/db, Expected PATH",
+    "patch password=hunter2 user=a, Expected PATH",
+    "auth config oidc_client_secret=hunter2, Expected METHOD",
+    "get password=hunter2, Expected PATH",
+    "api post password=hunter2, Expected PATH",
     "get secret/db password=hunter2, password=...",
     "putt secret/db user=a password=hunter2, password=...",
     "put secret/db --password=hunter2, --password=...",

@@ -44,6 +44,11 @@ public final class ApiCommand extends ClusterCommand {
   }
 
   @Override
+  protected void checkUsage() {
+    rejectFieldAsName();
+  }
+
+  @Override
   protected Stream<Reply> run(PawlClient pawl, Console console) {
     VaultApiClient api = pawl.vaultApi().warningTo(console::warn);
     String path = target.replaceFirst("^/(v1/)?", "");

@@ -21,7 +21,7 @@ abstract class FieldsCommand extends ClusterCommand {
 
   @Override
   protected final void checkUsage() {
-    requireNameBeforeFields();
+    rejectFieldAsName();
   }
 
   final Map<String, Object> fields(Console console) {

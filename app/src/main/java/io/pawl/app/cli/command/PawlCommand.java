@@ -65,14 +65,14 @@ public abstract class PawlCommand {
   }
 
   /**
-   * Fails with a usage error if the first parameter is a {@code FIELD=VALUE}. Its value would be
-   * sent as part of a path, which errors and the audit log show.
+   * Fails with a usage error if a {@code FIELD=VALUE} has taken the place of a name. Its value
+   * would be sent as part of a path, which errors and the audit log show.
    */
-  protected final void requireNameBeforeFields() {
+  protected final void rejectFieldAsName() {
     for (PositionalParamSpec parameter : spec.positionalParameters()) {
-      if (parameter.index().contains(0)
-          && parameter.stringValues().stream().anyMatch(it -> it.matches("(?s)[^/]*=.*"))) {
-        throw usageError("Specify %s before the fields.".formatted(parameter.paramLabel()));
+      if (!parameter.isMultiValue()
+          && parameter.stringValues().stream().anyMatch(it -> it.matches("(?s)[^/?]*=.*"))) {
+        throw usageError("Expected %s, but found FIELD=VALUE.".formatted(parameter.paramLabel()));
       }
     }
   }

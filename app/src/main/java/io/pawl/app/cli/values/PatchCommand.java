@@ -35,11 +35,6 @@ public final class PatchCommand extends ValueCommands.WriteCommand {
   private List<String> removed = new ArrayList<>();
 
   @Override
-  protected void checkUsage() {
-    requireNameBeforeFields();
-  }
-
-  @Override
   WriteResult change(PawlClient pawl, Condition condition, Console console) {
     Map<String, String> changed = parseArgument(() -> ValueInput.fields(fields, console));
     if ((changed.isEmpty() && removed.isEmpty())

@@ -44,6 +44,11 @@ public final class ValueCommands {
         paramLabel = "PATH",
         description = "Path of the value, starting with its mount, such as secret/app/db.")
     String path = "";
+
+    @Override
+    protected void checkUsage() {
+      rejectFieldAsName();
+    }
   }
 
   /** A command that operates on all values under a prefix. */
@@ -128,7 +133,7 @@ public final class ValueCommands {
 
     @Override
     protected void checkUsage() {
-      requireNameBeforeFields();
+      super.checkUsage();
       if (!fields.isEmpty() && (dotenv || input.isFile())) {
         throw usageError("FIELD=VALUE cannot be combined with --in or --dotenv.");
       }
