@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -206,6 +207,25 @@ final class LogChainTest {
     await(() -> cluster.applier("n2").proposals().contains(15L));
     assertThat(log().getStartIndex()).isEqualTo(9);
     restart("n2");
+  }
+
+  /** After a restart, Ratis knows of no committed entry, and would install it. */
+  @ParameterizedTest
+  @ValueSource(longs = {NOTHING, 6})
+  void a_snapshot_that_ends_within_the_log_is_declined(long applied) throws Exception {
+    startWith(GENUINE, applied);
+    restart("n2");
+
+    try (LeaderConnection leader = connect()) {
+      var chunk = snapshotChunks(LEADER_TERM, TermIndex.valueOf(101, 4), 8).get(0);
+      assertThat(leader.install(chunk).getResult())
+          .isEqualTo(InstallSnapshotResult.ALREADY_INSTALLED);
+    }
+    await(() -> cluster.applier("n2").applied().index() >= 4);
+    append(GENUINE.write(11), 7, 7);
+
+    await(() -> cluster.applier("n2").proposals().contains(11L));
+    assertThat(cluster.applier("n2").proposals()).containsExactly(1L, 2L, 8L, 10L, 11L);
   }
 
   @Test

@@ -14,6 +14,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.IOUtils;
 import org.apache.ratis.util.TimeDuration;
 
@@ -34,10 +35,14 @@ public final class SnapshotConfiguration {
     InstallSnapshotRequestProto.SnapshotChunkProto chunk = request.getSnapshotChunk();
     Optional<LogChain> chain = LogHook.chain(division);
     TermIndex last = TermIndex.valueOf(chunk.getTermIndex());
+    boolean isCurrent = request.getLeaderTerm() >= division.getInfo().getCurrentTerm();
+    if (isCurrent) {
+      commitIfLogIsLonger(division.getRaftLog(), last);
+    }
     boolean installs =
-        chunk.getDone()
-            && last.getIndex() > division.getRaftLog().getLastCommittedIndex()
-            && request.getLeaderTerm() >= division.getInfo().getCurrentTerm();
+        isCurrent
+            && chunk.getDone()
+            && last.getIndex() > division.getRaftLog().getLastCommittedIndex();
     if (installs && chain.isPresent() && chain.get().checkSnapshot(last)) {
       truncate(division, request.getLeaderTerm(), last.getIndex());
     }
@@ -53,6 +58,17 @@ public final class SnapshotConfiguration {
     return division
         .getRaftServer()
         .installSnapshot(request.toBuilder().clearLastRaftConfigurationLogEntryProto().build());
+  }
+
+  /**
+   * Makes Ratis decline a snapshot that ends in the middle of the log. It would keep the later
+   * entries, but rewind its writer to the snapshot, and fail at the next append. The snapshot shows
+   * that its last entry is committed, so the member can apply its own entries instead.
+   */
+  private static void commitIfLogIsLonger(RaftLog log, TermIndex last) {
+    if (log.contains(last) && log.getNextIndex() > last.getIndex() + 1) {
+      var unused = log.updateCommitIndex(last.getIndex(), last.getTerm(), /* isLeader= */ false);
+    }
   }
 
   /**
