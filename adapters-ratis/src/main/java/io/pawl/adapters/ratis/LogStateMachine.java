@@ -317,7 +317,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
     LogEntryProto entry = transaction.getLogEntry();
     LogPosition position = new LogPosition(entry.getTerm(), entry.getIndex());
     if (entry.getIndex() <= getLastAppliedTermIndex().getIndex()) {
-      // Ratis resumes after a snapshot that it has received, even if the store was ahead of it.
+      // After installing a snapshot, Ratis delivers every later entry, even if the store has it.
       return CompletableFuture.completedFuture(new Results(List.of()));
     }
     try {

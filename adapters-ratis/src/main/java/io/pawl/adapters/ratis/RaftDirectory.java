@@ -176,8 +176,8 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
   }
 
   /**
-   * Saves the applied configuration in the configuration file, because repairing the log may drop
-   * its entry.
+   * Saves the applied configuration in the configuration file, because Ratis does not deliver its
+   * entry again, and repairing the log may drop it.
    */
   private void prepareConfiguration(AuthenticatedHistory history, long held) throws IOException {
     // The state at index 1 may have been restored from a backup, before any configuration.

@@ -24,7 +24,8 @@ final class UpdaterIndex {
 
   /**
    * Makes a division that has not started yet resume after the last applied entry. Ratis stores a
-   * configuration when it delivers the entry, so the caller must have stored the last applied one.
+   * configuration when it delivers the entry, so {@link RaftDirectory#prepare} stores the last
+   * applied one.
    */
   static void skipAppliedEntries(RaftServer.Division division) {
     Object state = RatisField.SERVER_STATE.get(division);

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import io.pawl.adapters.ratis.disk.StoredEntry;
 import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.log.LogError;
@@ -88,6 +89,23 @@ final class DurableMetadataTest {
   }
 
   /** Ratis' candidate can be overtaken between choosing its term and writing it. */
+  /** Ratis stores a configuration when it delivers the entry, which a restart skips. */
+  @Test
+  void a_member_that_has_lost_its_configuration_file_writes_it_at_startup() throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory, 2)) {
+      cluster.append(1);
+      cluster.awaitSameState();
+      cluster.stop("n1");
+      cluster.stop("n2");
+      long index = cluster.stored("n2").readConfiguration().orElseThrow().index();
+      Files.delete(cluster.stored("n2").configurationFile());
+
+      cluster.start("n2");
+
+      assertThat(cluster.stored("n2").readConfiguration().map(StoredEntry::index)).contains(index);
+    }
+  }
+
   @Test
   void a_late_write_does_not_replace_a_later_vote() throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, 1)) {

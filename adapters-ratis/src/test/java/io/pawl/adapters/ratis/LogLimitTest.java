@@ -10,6 +10,7 @@ import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
@@ -65,6 +66,16 @@ final class LogLimitTest {
       var stateMachine = (LogStateMachine) cluster.log("n1").division().getStateMachine();
       assertThat(stateMachine.snapshotter().isDueAt(1)).isEqualTo(isDue);
     }
+  }
+
+  @Test
+  void segments_that_a_snapshot_covers_do_not_count() throws IOException {
+    Path segments = Files.createDirectory(directory.resolve(StoredLog.SEGMENT_DIRECTORY));
+    Files.write(segments.resolve("log_0-4"), new byte[100]);
+    Files.write(segments.resolve("log_5-9"), new byte[10]);
+    Files.write(segments.resolve("log_inprogress_10"), new byte[1]);
+
+    assertThat(new StoredLog(directory).sizeAfter(4)).isEqualTo(11);
   }
 
   @Test

@@ -64,7 +64,7 @@ public final class Snapshotter implements AutoCloseable {
   /** The index up to which explicit requests for a snapshot purge the log. */
   private final AtomicLong requestedIndex = new AtomicLong();
 
-  /** The total size of the entries applied since a snapshot was last reported. */
+  /** An estimate of the log's size since a snapshot was last reported. */
   private final AtomicLong logBytes = new AtomicLong();
 
   private long notBefore = System.nanoTime();
