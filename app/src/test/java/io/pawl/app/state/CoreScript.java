@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /** Write limits, application versions, sealed tables and the expiry of results. */
 final class CoreScript extends Script {
   /** More than one expiry removes. */
-  private static final int RESULTS = 2100;
+  private static final int RESULTS = 300;
 
   CoreScript(SystemUnderTest system) {
     super(system);

@@ -25,10 +25,11 @@ import java.util.Optional;
 public record ExpireResults(long refuseBefore, long removeBefore) implements Command {
   static final int OPCODE = 0x1f;
 
-  /** This command stores a result too, so without a minimum, an idle cluster would keep writing. */
-  private static final int MIN_RESULTS = 1000;
-
-  private static final int BATCH_SIZE = 2000;
+  /**
+   * Reads and writes wait while a batch is applied, so it is small. Only a full batch is due: this
+   * command stores a result too, so an idle cluster would otherwise keep writing.
+   */
+  private static final int BATCH_SIZE = 250;
 
   public ExpireResults {
     checkArgument(
@@ -45,8 +46,7 @@ public record ExpireResults(long refuseBefore, long removeBefore) implements Com
     ExpireResults step = new ExpireResults(Math.max(before, oldest), oldest);
     boolean isDue =
         state.clusterVersion().isAtLeast(step.since())
-            && ResultTable.keysBefore(state, step.refuseBefore(), MIN_RESULTS).size()
-                == MIN_RESULTS;
+            && ResultTable.keysBefore(state, step.refuseBefore(), BATCH_SIZE).size() == BATCH_SIZE;
     return isDue ? Optional.of(step) : Optional.empty();
   }
 

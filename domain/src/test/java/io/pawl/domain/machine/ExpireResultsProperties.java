@@ -54,7 +54,7 @@ class ExpireResultsProperties {
 
   @Example
   void the_steps_leave_no_result_behind_although_old_ids_share_their_entries() {
-    write(5500);
+    write(748); // With the results of the setup, three full batches.
     long before = revision();
 
     for (int i = 0; i < 4; i++) {
@@ -68,7 +68,7 @@ class ExpireResultsProperties {
 
   @Example
   void the_results_from_before_a_restore_are_due_at_once() {
-    write(1000);
+    write(249);
     assertThat(next(0)).isEmpty();
     machine.skipTo(Transaction.REVISIONS_SKIPPED_BY_RESTORE);
 

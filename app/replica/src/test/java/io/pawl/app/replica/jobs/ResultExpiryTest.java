@@ -45,8 +45,9 @@ final class ResultExpiryTest {
     writeMany();
 
     runJobsFor(ResultExpiry.RETENTION.plusSeconds(1));
-    assertThat(member.state().page(RESULTS, RESULTS, 5, (key, row) -> key).items())
-        .hasSizeLessThan(5);
+    assertThat(member.state().page(RESULTS, RESULTS, 1000, (key, row) -> key).items())
+        .as("less than one batch")
+        .hasSizeLessThan(250);
 
     long settled = member.state().revision();
     runJobsFor(ResultExpiry.RETENTION.multipliedBy(2));
