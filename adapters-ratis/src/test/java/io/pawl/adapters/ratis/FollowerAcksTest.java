@@ -133,6 +133,25 @@ final class FollowerAcksTest {
   }
 
   @Test
+  void a_snapshot_that_ends_within_unsynced_entries_leaves_them_pending()
+      throws InterruptedException {
+    long last = SlowDisk.SNAPSHOT.getIndex() + 2;
+    disk.stall();
+    connection.send(entries(OLD_TERM, 0, last));
+    assertThat(connection.acknowledgesImmediately(heartbeat(OLD_TERM))).isFalse();
+
+    try (LeaderConnection second = follower.connect()) {
+      second.sendChunk(snapshot());
+      assertThat(second.failure()).hasMessageContaining("has not synced it yet");
+    }
+    disk.release();
+
+    assertThat(connection.acknowledgement().getMatchIndex()).isEqualTo(last);
+    assertThat(connection.install(snapshot()).getResult())
+        .isEqualTo(InstallSnapshotResult.ALREADY_INSTALLED);
+  }
+
+  @Test
   void appends_before_a_snapshot_do_not_delay_those_after_it() throws InterruptedException {
     disk.stall();
     connection.send(entries(OLD_TERM, 0, 2));

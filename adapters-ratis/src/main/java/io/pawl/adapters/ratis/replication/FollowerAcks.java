@@ -114,16 +114,20 @@ public final class FollowerAcks {
 
   /**
    * Installs a snapshot chunk. The last chunk replaces the log, after which Ratis never completes
-   * some of the pending appends, so this method fails their replies.
+   * some of the pending appends, so this method fails their replies. If the snapshot is declined,
+   * they stay pending, and later appends must still wait for them.
    */
   public synchronized InstallSnapshotReplyProto install(
       InstallSnapshotRequestProto request,
       CheckedSupplier<InstallSnapshotReplyProto, IOException> call)
       throws IOException {
+    long index = request.getSnapshotChunk().getTermIndex().getIndex();
+    boolean mayReplaceLog =
+        request.getSnapshotChunk().getDone() && log.get().getSnapshotIndex() < index;
     try {
       return exclusively(request.getLeaderTerm(), call);
     } finally {
-      if (request.getSnapshotChunk().getDone()) {
+      if (mayReplaceLog && log.get().getSnapshotIndex() >= index) {
         earlierAppends = DONE;
         IOException replaced = new IOException("A snapshot replaced the log before it was synced.");
         List.copyOf(pendingReplies.values())

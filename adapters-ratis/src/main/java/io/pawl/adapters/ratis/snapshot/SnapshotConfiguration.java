@@ -64,10 +64,15 @@ public final class SnapshotConfiguration {
    * Makes Ratis decline a snapshot that ends in the middle of the log. It would keep the later
    * entries, but rewind its writer to the snapshot, and fail at the next append. The snapshot shows
    * that its last entry is committed, so the member can apply its own entries instead.
+   *
+   * @throws IOException if that entry is still waiting for the disk. The leader then retries
    */
-  private static void commitIfLogIsLonger(RaftLog log, TermIndex last) {
+  private static void commitIfLogIsLonger(RaftLog log, TermIndex last) throws IOException {
     if (log.contains(last) && log.getNextIndex() > last.getIndex() + 1) {
       var unused = log.updateCommitIndex(last.getIndex(), last.getTerm(), /* isLeader= */ false);
+      if (log.getLastCommittedIndex() < last.getIndex()) {
+        throw new IOException("The log has entry %s, but has not synced it yet.".formatted(last));
+      }
     }
   }
 

@@ -67,7 +67,10 @@ public final class SnapshotReceiver {
     }
     try {
       InstallSnapshotReplyProto reply = install.get();
-      if (reply.getResult() != InstallSnapshotResult.SUCCESS) {
+      if (reply.getResult() == InstallSnapshotResult.ALREADY_INSTALLED) {
+        LOG.info("Declined the snapshot at index {}, which the log covers.", transfer.index());
+        end();
+      } else if (reply.getResult() != InstallSnapshotResult.SUCCESS) {
         abandon(transfer, "This member replied %s.".formatted(reply.getResult()));
       } else if (chunk.getDone()) {
         finish(transfer);
