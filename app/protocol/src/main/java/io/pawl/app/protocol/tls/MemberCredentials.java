@@ -40,8 +40,8 @@ public final class MemberCredentials {
   private final Optional<Reloader<TlsIdentity>> publicCertificate;
 
   /**
-   * Every certificate that the public port has presented. A renewal with an incomplete chain would
-   * otherwise hide which root issued it.
+   * Every public certificate that was loaded since startup. A renewal with an incomplete chain
+   * would otherwise hide which root issued it.
    */
   private final Set<X509Certificate> presented = ConcurrentHashMap.newKeySet();
 
@@ -149,9 +149,9 @@ public final class MemberCredentials {
     if (authorityKeys(trust).stream()
         .anyMatch(key -> publicChain.stream().anyMatch(it -> isSignedBy(it, key)))) {
       throw CERTIFICATE_UNUSABLE.fault(
-          "The CA of --public-cert is in --tls-ca or --members-ca, so it could issue an operator's"
-              + " or a member's certificate. Use separate CAs for those. If you have replaced the"
-              + " CA of --public-cert, restart this node.");
+          "The CA of --public-cert, or of one that this process loaded earlier, is in --tls-ca or"
+              + " --members-ca, so it could issue an operator's or a member's certificate. Use"
+              + " separate CAs for those.");
     }
   }
 
