@@ -41,7 +41,7 @@ record DenialGaps(String given, NamedPrincipal denied, State state, long now) {
             .filter(this::isAdmitted)
             .map(
                 other ->
-                    "those of the %s. If you meant that name, deny it and readmit %s. If not, ignore this."
+                    "those of the %s. If you meant that name, deny it and readmit %s. If not, repeat the denial to confirm it."
                         .formatted(other, denied.qualifiedName()));
     Stream<String> others =
         state.slices().implementing(CredentialOwner.class).stream()
