@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.wire;
 
+import com.google.common.primitives.Longs;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -104,11 +105,15 @@ public final class Bytes implements Comparable<Bytes> {
   }
 
   long longAt(int index) {
-    long value = 0;
-    for (int i = index; i < index + Long.BYTES; i++) {
-      value = value << Byte.SIZE | Byte.toUnsignedLong(array[i]);
-    }
-    return value;
+    return Longs.fromBytes(
+        array[index],
+        array[index + 1],
+        array[index + 2],
+        array[index + 3],
+        array[index + 4],
+        array[index + 5],
+        array[index + 6],
+        array[index + 7]);
   }
 
   void writeTo(ByteBuffer buffer) {
