@@ -75,7 +75,7 @@ final class NamesTest {
     for (char letter = 'a'; letter < 'm'; letter++) {
       company.deny("app:worker-" + letter).expect(200);
     }
-    createToken("app:worker-y").expect(200);
+    company.allow("app:worker-y", "read", "").expect(200);
 
     assertThat(uncovered("app:worker-z")).contains("app:worker-y").doesNotContain("app:worker-a");
   }
