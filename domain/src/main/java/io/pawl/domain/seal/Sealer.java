@@ -10,6 +10,7 @@ import com.google.common.primitives.Ints;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.Keystore.Dek;
+import io.pawl.domain.wire.Bytes;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
@@ -25,13 +26,19 @@ import javax.crypto.Cipher;
  * state use the same key and nonce only for identical messages.
  */
 public final class Sealer {
+  private static final Bytes SALT_LABEL = Bytes.utf8("pawl.salt.v1");
+
   private final Keystore keys;
   private final NonceSequence nonces;
 
   /** Derives salts under a private key, so that a salt cannot confirm a guessed message. */
   private final HashFunction saltMac;
 
-  /** The keys and the nonces must belong to the same cluster. */
+  /**
+   * The keys and the nonces must belong to the same cluster.
+   *
+   * @throws Fault {@code KEY_UNKNOWN} if the keystore lacks the key of the nonces
+   */
   public Sealer(Keystore keys, NonceSequence nonces, RandomSource random) {
     checkArgument(
         keys.cluster().equals(nonces.cluster()),
@@ -40,10 +47,26 @@ public final class Sealer {
         nonces.cluster());
     this.keys = keys;
     this.nonces = nonces;
-    byte[] secret = new byte[SecretBytes.LENGTH];
-    random.fill(secret);
-    this.saltMac = Hashing.hmacSha256(secret);
-    Arrays.fill(secret, (byte) 0);
+    this.saltMac = saltMac(keys.get(nonces.dek()), random);
+  }
+
+  /**
+   * Derives the MAC's key with HKDF-Extract. The DEK keeps it secret even if the random bytes are
+   * predictable, and the random bytes make it differ between processes.
+   */
+  private static HashFunction saltMac(Dek dek, RandomSource random) {
+    byte[] randomBytes = new byte[SecretBytes.LENGTH];
+    random.fill(randomBytes);
+    HashFunction extract = Hashing.hmacSha256(SALT_LABEL.concat(Bytes.wrap(randomBytes)).toArray());
+
+    byte[] secret = dek.secret().toArray(SecretAccess.granted());
+    byte[] macKey = extract.hashBytes(secret).asBytes();
+    try {
+      return Hashing.hmacSha256(macKey);
+    } finally {
+      Arrays.fill(secret, (byte) 0);
+      Arrays.fill(macKey, (byte) 0);
+    }
   }
 
   public DekId key() {

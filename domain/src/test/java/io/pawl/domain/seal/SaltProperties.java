@@ -76,13 +76,27 @@ class SaltProperties {
         .isNotEqualTo(firstEnvelope(seed + 1, plaintext, context).salt());
   }
 
+  /** Otherwise, an attacker who knows the seed could try every PIN against a stored salt. */
+  @Property
+  void a_predictable_generator_does_not_let_an_attacker_without_the_key_confirm_a_guess(
+      @ForAll long seed, @ForAll byte[] plaintext, @ForAll byte[] context) {
+    Keystore otherKey = SealFixtures.keystore(CLUSTER, DEK, secret(2));
+    Sealer attacker = new Sealer(otherKey, SealFixtures.sequence(), new Random(seed)::nextBytes);
+
+    assertThat(firstEnvelope(attacker, plaintext, context).salt())
+        .isNotEqualTo(firstEnvelope(seed, plaintext, context).salt());
+  }
+
   @Property
   void a_salt_is_the_truncated_hmac_of_the_nonce_and_the_message(
       @ForAll long seed, @ForAll byte[] plaintext, @ForAll byte[] context)
       throws GeneralSecurityException {
-    byte[] secret = new byte[SecretBytes.LENGTH];
-    new Random(seed).nextBytes(secret);
+    byte[] random = new byte[SecretBytes.LENGTH];
+    new Random(seed).nextBytes(random);
+    Bytes labeled = Bytes.utf8("pawl.salt.v1").concat(Bytes.wrap(random));
     Mac hmac = Mac.getInstance("HmacSHA256");
+    hmac.init(new SecretKeySpec(labeled.toArray(), "HmacSHA256"));
+    byte[] secret = hmac.doFinal(secret(1).toArray(SecretAccess.granted()));
     hmac.init(new SecretKeySpec(secret, "HmacSHA256"));
     Sealer sealer = sealer(seed);
 
@@ -101,10 +115,14 @@ class SaltProperties {
     return new Sealer(keys, SealFixtures.sequence(), new Random(seed)::nextBytes);
   }
 
-  /** Uses a new thread, because a thread's JDK cipher rejects the key and nonce it used last. */
   private Envelope firstEnvelope(long seed, byte[] plaintext, byte[] context) {
+    return firstEnvelope(sealer(seed), plaintext, context);
+  }
+
+  /** Uses a new thread, because a thread's JDK cipher rejects the key and nonce it used last. */
+  private static Envelope firstEnvelope(Sealer sealer, byte[] plaintext, byte[] context) {
     return CompletableFuture.supplyAsync(
-            () -> SealFixtures.decode(sealer(seed).seal(plaintext, context)),
+            () -> SealFixtures.decode(sealer.seal(plaintext, context)),
             task -> new Thread(task).start())
         .join();
   }
