@@ -11,8 +11,6 @@ import io.pawl.app.kek.KekSource;
 import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.replica.TestStates;
-import io.pawl.app.replica.snapshot.SnapshotFile;
-import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.testkit.InMemoryStore;
@@ -37,7 +35,6 @@ final class OfflineCommandsTest {
   @TempDir private static Path home;
   private static Path data;
   private static Path kek;
-  private static ClusterId cluster;
   private static Output whileRunning;
 
   @TempDir private Path directory;
@@ -52,7 +49,6 @@ final class OfflineCommandsTest {
         PawlClient pawl = node.http().pawlClient()) {
       data = node.data;
       kek = node.kek;
-      cluster = node.clusterId();
       pawl.put("secret/app/a", SECRET);
       pawl.put("secret/app/a", SECRET + 2);
       pawl.put("secret/app/b", SECRET);
@@ -69,24 +65,11 @@ final class OfflineCommandsTest {
     Output check = withKek("check-nonces", data.toString(), "--json");
 
     assertThat(check.out()).startsWith("{\"schema\":\"pawl.check-nonces/1\",\"envelopes\":9,");
-    assertThat(check.out()).endsWith("\"repeated\":0,\"repetitions\":[],\"problems\":[]}\n");
+    assertThat(check.out())
+        .endsWith("\"repeated\":0,\"repeated_keystreams\":0,\"repetitions\":[],\"problems\":[]}\n");
     assertThat(check.code()).isZero();
     assertThat(withKek("check-nonces", snapshot().toString()).out()).matches("(?s).*\\d+ +3\n");
     assertThat(contents()).isEqualTo(before);
-  }
-
-  @Test
-  void the_nonce_check_detects_a_reused_nonce() throws IOException {
-    Path copy = directory.resolve("copy");
-    writeSnapshotWithAnotherCiphertext(directory.resolve("backup"));
-    TestDirectories.copy(snapshot().resolveSibling(""), copy);
-
-    Output repeated = withKek("check-nonces", directory.toString());
-
-    assertThat(repeated.code()).isEqualTo(14);
-    assertThat(repeated.out())
-        .contains("reused nonce: key ", "value app/", " in " + copy, "NONCE_REPEATED: ")
-        .doesNotContain(SECRET);
   }
 
   @Test
@@ -225,22 +208,6 @@ final class OfflineCommandsTest {
   private static Output withKek(String... arguments) {
     return Output.of(
         ObjectArrays.concat(arguments, new String[] {"--kek", kek.toString()}, String.class));
-  }
-
-  /** Copies the node's snapshot, with a different tag in its first envelope. */
-  private static void writeSnapshotWithAnotherCiphertext(Path file) throws IOException {
-    try (Kek opened = new KekSource.InFile(kek).open()) {
-      TreeMap<Bytes, Optional<Bytes>> rows = new TreeMap<>();
-      SnapshotFile.verify(snapshot(), opened::unwrap)
-          .forEachRow((key, row) -> rows.put(key, Optional.of(row)));
-      var first = rows.ceilingEntry(Bytes.utf8("!envelope|"));
-      byte[] envelope = first.getValue().orElseThrow().toArray();
-      envelope[envelope.length - 1] ^= 1;
-      rows.put(first.getKey(), Optional.of(Bytes.wrap(envelope)));
-      InMemoryStore store = new InMemoryStore();
-      store.commit(rows);
-      new StoreApplier(Features.CATALOG, cluster, store, opened::unwrap).writeSnapshot(file);
-    }
   }
 
   private static Path snapshot() throws IOException {

@@ -34,9 +34,21 @@ public enum CliError implements Sentinel {
       "Print the whole value with `pawl get PATH`."),
   NONCE_REPEATED(
       Kind.CORRUPT,
-      "Different plaintexts were encrypted with the same key, salt and nonce.",
-      "Restart every process that encrypts, rotate the key, and treat these values as compromised."
-          + " If one of them fails to decrypt, the cause is corruption instead.");
+      "Different ciphertexts have the same key and nonce. Their salts kept the keystreams"
+          + " apart, so they reveal no plaintext.",
+      "Find out whether disks were rolled back, which also undoes writes and revocations,"
+          + " or a process was cloned with its memory. If neither happened, report a bug."
+          + " Restart every member, run `pawl rotate --purpose storage` and `pawl rotate"
+          + " --purpose raft`, and rotate every transit key. When `pawl keys list` shows nothing"
+          + " left to re-encrypt, run `pawl compact`. Older backups keep the repeated nonces."),
+  KEYSTREAM_REPEATED(
+      Kind.CORRUPT,
+      "Different ciphertexts have the same key, nonce and salt, so each reveals the"
+          + " other's plaintext, and they allow forgery.",
+      "Report a bug, and treat the secrets under that key as exposed. Restart every"
+          + " member, run `pawl rotate --purpose storage` and `pawl rotate --purpose raft`, and"
+          + " rotate every transit key. When `pawl keys list` shows nothing left to re-encrypt,"
+          + " run `pawl compact`. Then retire the key, and replace those secrets.");
 
   private final Definition definition;
 

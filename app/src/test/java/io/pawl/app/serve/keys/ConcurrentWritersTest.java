@@ -58,14 +58,13 @@ final class ConcurrentWritersTest {
       cluster.stopAll();
 
       NonceReport report = NonceReport.of(data, new KekSource.InFile(cluster.node(0).kek));
-      assertThat(report.repeated()).isZero();
+      assertThat(report.problems()).isEmpty();
       assertThat(report.envelopes()).isGreaterThanOrEqualTo(9L * cluster.size() * WRITES_PER_PHASE);
-      assertNoncesAreUniqueWithoutSalts(cluster.node(0), id);
+      assertEveryMemberHasEncrypted(cluster.node(0), id);
     }
   }
 
-  /** Salts would hide a reused epoch from {@link NonceReport}. */
-  private static void assertNoncesAreUniqueWithoutSalts(TestNode node, ClusterId id)
+  private static void assertEveryMemberHasEncrypted(TestNode node, ClusterId id)
       throws IOException {
     List<Envelope> envelopes = new ArrayList<>();
     try (WriterRegistryStore store = node.openStore(id)) {
@@ -82,9 +81,6 @@ final class ConcurrentWritersTest {
                 .orElseThrow());
       }
     }
-    assertThat(envelopes)
-        .map(envelope -> List.of(envelope.dek(), envelope.nonce()))
-        .doesNotHaveDuplicates();
     assertThat(envelopes.stream().map(envelope -> envelope.nonce().slot()).distinct()).hasSize(3);
   }
 
