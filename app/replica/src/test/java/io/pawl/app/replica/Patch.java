@@ -4,10 +4,10 @@ package io.pawl.app.replica;
 import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.common.base.Splitter;
 import com.google.common.base.Suppliers;
+import com.google.common.base.Throwables;
 import com.google.common.collect.Streams;
 import com.google.common.graph.Traverser;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -96,21 +96,32 @@ public final class Patch {
   }
 
   /**
-   * Runs a check against the patched code in this JVM, and returns its failure.
+   * Runs trials against the patched code in this JVM, until one fails with the given message. A bug
+   * often violates several properties, so other failures neither count nor end the search.
    *
-   * @param check needs a constructor without parameters. It gets its own copy of all of Pawl's
+   * @param trials needs a constructor without parameters. It gets its own copy of all of Pawl's
    *     classes
-   * @throws AssertionError if the check passes
    */
-  public Throwable failureOf(Class<? extends Runnable> check, Path directory)
+  public void assertCaught(
+      Class<? extends Supplier<Stream<Runnable>>> trials, String message, Path directory)
       throws IOException, ReflectiveOperationException {
     try (PatchedLoader loader = new PatchedLoader(compile(directory))) {
-      var constructor = loader.loadClass(check.getName()).getDeclaredConstructor();
+      var constructor = loader.loadClass(trials.getName()).getDeclaredConstructor();
       constructor.setAccessible(true);
-      Runnable patched = (Runnable) constructor.newInstance();
-      Throwable failure = catchThrowable(patched::run);
-      assertThat(failure).withFailMessage("%s has missed the bug.", check).isNotNull();
-      return failure;
+      Stream<?> patched = (Stream<?>) ((Supplier<?>) constructor.newInstance()).get();
+
+      assertThat(patched.anyMatch(trial -> failsWith(message, (Runnable) trial)))
+          .withFailMessage("No trial has failed with: %s", message)
+          .isTrue();
+    }
+  }
+
+  private static boolean failsWith(String message, Runnable trial) {
+    try {
+      trial.run();
+      return false;
+    } catch (AssertionError failure) {
+      return Throwables.getStackTraceAsString(failure).contains(message);
     }
   }
 

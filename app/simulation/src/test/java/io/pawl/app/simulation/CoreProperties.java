@@ -45,7 +45,7 @@ final class CoreProperties {
     check(scenario, members);
   }
 
-  private static void check(Scenario<Burst> scenario, int members) {
+  static void check(Scenario<Burst> scenario, int members) {
     LedgerModel model = new LedgerModel();
     Simulation.of(LedgerModel.CATALOG, members).run(scenario, model::perform, model::verify);
   }

@@ -112,6 +112,7 @@ final class LedgerModel {
 
     assertThat(calls).noneMatch(it -> it.outcome == Outcome.REFUSED);
     assertThat(effects)
+        .as("The writes that took effect")
         .isBetween(
             puts.stream().filter(it -> it.outcome == Outcome.SUCCEEDED).count(),
             puts.stream().filter(Call::mayTakeEffect).count());

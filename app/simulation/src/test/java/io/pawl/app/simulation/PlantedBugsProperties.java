@@ -12,32 +12,16 @@ import com.google.common.reflect.Reflection;
 import io.pawl.app.replica.Ledger;
 import io.pawl.app.replica.jobs.Job;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.registry.Ciphertext;
-import io.pawl.domain.registry.KeyTable;
-import io.pawl.domain.registry.Register;
-import io.pawl.domain.seal.KeyBinding;
-import io.pawl.domain.seal.Keystore;
-import io.pawl.domain.seal.NonceSequence;
-import io.pawl.domain.seal.Receipts;
-import io.pawl.domain.seal.Sealer;
-import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.writer.Incarnation;
-import io.pawl.domain.writer.LocalEpoch;
-import io.pawl.domain.writer.NodeId;
-import io.pawl.domain.writer.Registration;
 import io.pawl.ports.peers.Peers;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -51,7 +35,10 @@ import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.lifecycle.PerProperty;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 
-/** Shows that each of the simulation's checks finds a bug, and that its failures shrink. */
+/**
+ * Shows that the simulation finds bugs in commands, jobs and tests, and that its failures shrink.
+ * {@link CoreControlsTest} plants bugs in the core itself.
+ */
 final class PlantedBugsProperties {
   private static final int MAX_SHRUNK_SIZE = 3;
   private static final Bytes KEY = Bytes.utf8("key");
@@ -63,6 +50,7 @@ final class PlantedBugsProperties {
           schema -> {
             schema.command(0x81, in -> new Stamp());
             schema.command(0x82, in -> new FirstOnly());
+            schema.command(0x83, in -> new NotANumber());
           });
 
   private final Simulation simulation = Simulation.of(CATALOG, 3);
@@ -220,61 +208,6 @@ final class PlantedBugsProperties {
   }
 
   @Example
-  void a_writer_that_reuses_its_epoch() {
-    assertFinds(
-        "A nonce was used twice",
-        cluster -> {
-          SimulatedNode node = cluster.anyNode();
-          register(cluster, node);
-          putWithFirstNonce(cluster, node, node.replica().keys().keystore());
-          putWithFirstNonce(cluster, node, node.replica().keys().keystore());
-        });
-  }
-
-  @Example
-  void a_writer_that_does_not_register() {
-    assertFinds(
-        "has encrypted without a grant",
-        cluster -> {
-          SimulatedNode node = cluster.anyNode();
-          putWithFirstNonce(cluster, node, node.replica().keys().keystore());
-        });
-  }
-
-  @Example
-  void an_epoch_that_two_processes_share() {
-    assertFinds(
-        "Two processes were granted",
-        cluster -> {
-          SimulatedNode node = cluster.anyNode();
-          register(cluster, node);
-          int member = Integer.parseInt(node.toString().substring(1));
-          cluster.await(cluster.inject(new Incident(Incident.Kind.CRASH, member, Duration.ZERO)));
-          register(
-              cluster,
-              Stream.generate(cluster::anyNode)
-                  .filter(it -> it.self().equals(node.self()))
-                  .findFirst()
-                  .orElseThrow());
-        });
-  }
-
-  @Example
-  void a_ciphertext_that_does_not_decrypt() {
-    assertFinds(
-        "cannot decrypt a row of table entry",
-        cluster -> {
-          SimulatedNode node = cluster.anyNode();
-          Keystore wrong = new Keystore(node.replica().keys().keystore().cluster());
-          wrong.add(
-              new KeyBinding(wrong.cluster(), registrationOf(node).dek(), Purpose.STORAGE),
-              SecretBytes.filledBy(cluster.random()::nextBytes));
-          register(cluster, node);
-          putWithFirstNonce(cluster, node, wrong);
-        });
-  }
-
-  @Example
   void a_key_that_can_never_be_retired() {
     assertThatThrownBy(
             () ->
@@ -283,13 +216,6 @@ final class PlantedBugsProperties {
                         ONE_STEP,
                         (cluster, any) -> cluster.call(db -> db.keys().rotate(Purpose.STORAGE))))
         .hasMessageContaining("KEY_IN_LOG");
-  }
-
-  @Example
-  void a_row_that_only_one_member_has() {
-    assertFinds(
-        "have different rows",
-        cluster -> cluster.anyNode().store().commit(Map.of(KEY, Optional.of(KEY))));
   }
 
   /** The member has applied the command, so only a replay of its log decodes it again. */
@@ -320,14 +246,22 @@ final class PlantedBugsProperties {
 
   @Example
   void a_row_that_its_table_cannot_decode() {
-    Simulation single = Simulation.of(CATALOG, 1);
-    Map<Bytes, Optional<Bytes>> notANumber = Map.of(Ledger.WRITES, Optional.of(KEY));
+    assertFinds(
+        "cannot decode its row",
+        cluster -> cluster.call(db -> db.write(cipher -> new NotANumber())));
+  }
 
-    assertThatThrownBy(
-            () ->
-                single.run(
-                    ONE_STEP, (cluster, any) -> cluster.anyNode().store().commit(notANumber)))
-        .hasMessageContaining("cannot decode its row");
+  private record NotANumber() implements Command {
+    @Override
+    public StoredResult decide(Transaction tx) {
+      tx.put(Ledger.WRITES, KEY);
+      return tx.done();
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) {
+      out.u8(0x83);
+    }
   }
 
   /** A cluster whose members give the same response, whatever their logs need. */
@@ -340,34 +274,6 @@ final class PlantedBugsProperties {
                     method.getName().equals("needsKey")
                         ? completedFuture(response)
                         : method.invoke(peers, arguments)));
-  }
-
-  private static Registration registrationOf(SimulatedNode node) {
-    return new Registration(
-        KeyTable.activeStorageKey(node.replica().state()).orElseThrow(),
-        NodeId.of(node.self().name()),
-        new LocalEpoch(0),
-        new Incarnation.Present(1, 1));
-  }
-
-  private static void register(SimulatedCluster cluster, SimulatedNode node) {
-    cluster.await(node.database().members()); // Waits for a leader.
-    propose(cluster, node, new Register(registrationOf(node)));
-  }
-
-  private static void putWithFirstNonce(
-      SimulatedCluster cluster, SimulatedNode node, Keystore keys) {
-    NonceSequence nonces = new Receipts(keys.cluster()).redeem(registrationOf(node), 1);
-    Sealer sealer = new Sealer(keys, nonces, cluster.random()::nextBytes);
-    propose(
-        cluster,
-        node,
-        new Ledger.Put(Ledger.ENTRIES.seal(node.replica().state(), sealer, KEY, KEY)));
-  }
-
-  private static void propose(SimulatedCluster cluster, SimulatedNode node, Command command) {
-    RequestId id = node.replica().ports().entropy().requestId(0);
-    cluster.await(node.replica().propose(new Proposal(id, command)));
   }
 
   private void assertFinds(String problem, Consumer<SimulatedCluster> action) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class SimulationTest {
-  private static final int DEFAULT_SEEDS = 20;
+  static final int DEFAULT_SEEDS = 20;
   private static final int EXTENDED_SEEDS = 200;
 
   @Test

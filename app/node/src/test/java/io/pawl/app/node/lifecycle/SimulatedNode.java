@@ -242,7 +242,7 @@ final class SimulatedNode implements Platform {
   public void start(MemberIdentity member) {
     assertThat(running).isEmpty();
     assertThat(manifest.map(MemberIdentity::id)).contains(member.id());
-    assertThat(copied).doesNotContain(member.id());
+    assertThat(copied).as("the copied members").doesNotContain(member.id());
     requireKek();
     if (logOf(member).damage.isPresent()) {
       throw logOf(member).damage.get().fault("Found at startup.");

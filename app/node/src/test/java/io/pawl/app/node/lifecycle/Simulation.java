@@ -246,7 +246,7 @@ final class Simulation {
   private void initializeByMistake(SimulatedNode node) {
     if (node.isIdle() && !statuses(node).isEmpty()) {
       node.process().accept(new Event.Initialize(Optional.empty(), statuses(node)));
-      assertThat(node.process().refusal()).isPresent();
+      assertThat(node.process().refusal()).as("the refusal to initialize").isPresent();
     }
   }
 

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.simulation;
+
+import static org.junit.jupiter.params.provider.Arguments.argumentSet;
+
+import io.pawl.app.replica.CoreBugs;
+import io.pawl.app.replica.Patch;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import net.jqwik.api.sessions.JqwikSession;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Plants bugs in the core, which the scenarios of {@link CoreProperties} must find. */
+@Tag("faults")
+final class CoreControlsTest {
+  static Stream<Arguments> bugs() {
+    return Stream.of(
+        argumentSet(
+            "a restarted member reuses its epoch",
+            CoreBugs.REUSED_EPOCH,
+            "Two processes were granted"),
+        argumentSet(
+            "the registry accepts a clone", CoreBugs.ACCEPTED_CLONE, "Two processes were granted"),
+        argumentSet(
+            "the counter wraps around",
+            Patch.of("NonceSequence", "last + 1", "last % 8 + 1"),
+            "A nonce was used twice"),
+        argumentSet(
+            "a member takes a lost response for a grant",
+            Patch.of(
+                "WriterSessions",
+                "if (result instanceof Result.Unknown) {",
+                "if (result instanceof Result.Unknown) { if (true) return new Receipt(registration, 1);"),
+            "has encrypted without a grant"),
+        argumentSet(
+            "a member stays with its first raft key",
+            Patch.of(
+                "RaftCipher",
+                "session -> sealer = session",
+                "session -> sealer = canSeal() ? sealer : session"),
+            "does not register an epoch"),
+        argumentSet(
+            "re-encryption damages a row",
+            CoreBugs.UNREADABLE_REENCRYPTION,
+            "cannot decrypt a row of table entry"),
+        argumentSet(
+            "installing a snapshot leaves old rows behind",
+            Patch.of("StoreApplier", "install.put(key, Optional.empty());", ""),
+            "have different rows"),
+        argumentSet(
+            "a member rejects its own snapshot",
+            Patch.of(
+                "StoreApplier",
+                "!snapshot.cluster().equals(cluster)",
+                "snapshot.cluster() != cluster"),
+            "cannot start"),
+        argumentSet(
+            "a call never completes",
+            Patch.of(
+                "Replica", "return log.readBarrier()", "return new CompletableFuture<Boolean>()"),
+            "The call is stuck"),
+        argumentSet(
+            "a read skips its barrier",
+            Patch.of(
+                "Replica",
+                "return log.readBarrier()",
+                "return (applier.revision() > 0 ? completedFuture(true) : log.readBarrier())"),
+            "What was read"),
+        argumentSet(
+            "a retry is applied again", CoreBugs.NO_DEDUPLICATION, "The writes that took effect"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("bugs")
+  void the_simulation_fails(Patch bug, String message, @TempDir Path directory) throws Exception {
+    bug.assertCaught(Scenarios.class, message, directory);
+  }
+
+  private static final class Scenarios implements Supplier<Stream<Runnable>> {
+    private static final int TRIES = 100;
+
+    @Override
+    public Stream<Runnable> get() {
+      List<Scenario<LedgerModel.Burst>> scenarios = new ArrayList<>();
+      JqwikSession.run(
+          /* randomSeed= */ "1",
+          () -> LedgerModel.scenarios().sampleStream().limit(TRIES).forEach(scenarios::add));
+      return scenarios.stream().map(scenario -> () -> CoreProperties.check(scenario, 3));
+    }
+  }
+}
