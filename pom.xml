@@ -90,7 +90,7 @@
     <pawl.test.threads>4</pawl.test.threads>
     <pawl.test.timeout>5m</pawl.test.timeout>
     <!-- Tests with these tags are slow, and run only in the profile of the same name. -->
-    <pawl.excluded.tags>campaign,clients,faults,fuzz,golden,models,soak,throughput,upgrade</pawl.excluded.tags>
+    <pawl.excluded.tags>campaign,clients,controls,faults,fuzz,golden,models,soak,throughput,upgrade</pawl.excluded.tags>
     <pawl.included.tags/>
     <pawl.jit.level>1</pawl.jit.level>
     <pawl.jqwik.tries>100</pawl.jqwik.tries>
@@ -851,6 +851,17 @@
         <pawl.test.packages>io/pawl/app/campaign/**</pawl.test.packages>
         <pawl.startup.cache>true</pawl.startup.cache>
         <pawl.test.timeout>7d</pawl.test.timeout>
+      </properties>
+    </profile>
+
+    <!-- Runs only the slow positive controls of the campaign, the soak test and the demo. Needs root. -->
+    <profile>
+      <id>controls</id>
+      <properties>
+        <pawl.app.forks>1</pawl.app.forks>
+        <pawl.excluded.tags/>
+        <pawl.included.tags>controls</pawl.included.tags>
+        <pawl.test.timeout>30m</pawl.test.timeout>
       </properties>
     </profile>
 

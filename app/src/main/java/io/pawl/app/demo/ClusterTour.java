@@ -57,18 +57,28 @@ record ClusterTour(
   private void failOver() {
     transcript.skipLine();
     String leader = cluster.awaitLeader();
+    writeThrough(leader);
     cluster.stop(leader);
     transcript.show(
         "Stop the leader, " + leader, "it hands over to " + cluster.awaitLeaderOtherThan(leader));
     run(SECRET + ", again", "version 2", "put", PATH);
     run("", SECRET + ", again", "get", PATH);
     cluster.start(leader);
+    cluster.awaitConvergence();
+    writeThrough(leader);
     long applied = cluster.awaitConvergence().get(0).applied().orElseThrow();
     transcript.show(
         Tone.SAFE,
         "Start %s again".formatted(leader),
         "%s leads, and all members have applied entry %s"
             .formatted(cluster.awaitLeader(), applied));
+  }
+
+  /** A member must encrypt before and after its restart, or it could not repeat a nonce at all. */
+  private void writeThrough(String node) {
+    try (PawlClient member = cluster.connect(node)) {
+      member.put("secret/written-by/" + node, SECRET);
+    }
   }
 
   private void rotateKey() {

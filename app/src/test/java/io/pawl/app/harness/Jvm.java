@@ -80,7 +80,7 @@ public final class Jvm {
   }
 
   /** Like {@link #pawl()}, with more JVM options, and classes that replace those under test. */
-  static List<String> pawl(List<String> options, List<Path> overlay) {
+  public static List<String> pawl(List<String> options, List<Path> overlay) {
     if (USES_CACHE && overlay.isEmpty()) {
       return CACHE.get().pawl(options);
     }
