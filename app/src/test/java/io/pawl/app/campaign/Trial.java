@@ -13,6 +13,7 @@ import io.pawl.app.campaign.check.UniqueNonces;
 import io.pawl.app.campaign.check.Workload;
 import io.pawl.app.campaign.cluster.Machine;
 import io.pawl.app.campaign.cluster.Testbed;
+import io.pawl.app.campaign.transition.Backup;
 import io.pawl.app.campaign.transition.Transition;
 import io.pawl.app.campaign.transition.Trigger;
 import io.pawl.app.harness.Attempt;
@@ -20,8 +21,10 @@ import io.pawl.app.harness.Background;
 import io.pawl.app.harness.GoldenFiles;
 import io.pawl.app.protocol.MemberApi;
 import io.pawl.domain.log.ClusterVersion;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,6 +38,9 @@ import java.util.concurrent.CompletableFuture;
 
 /** Takes one cluster through the rounds of its plan, and checks it after each. */
 final class Trial {
+  /** For each workload on each member. */
+  private static final int OPERATIONS_AFTER_RECOVERY = 5;
+
   private final Testbed cluster;
   private final Figures figures;
   private final List<Workload> workloads;
@@ -109,9 +115,30 @@ final class Trial {
   }
 
   private void verify() {
-    workloads.forEach(workload -> workload.verify(cluster.clients()));
+    for (Workload workload : workloads) {
+      workload.verify(cluster.clients()); // New operations could overwrite the evidence.
+      cluster.members().forEach(member -> awaitService(workload, member));
+      workload.verify(cluster.clients());
+    }
+    // A later rotation would re-encrypt the values, and so erase a repeated nonce.
+    Path backup = new Backup(cluster, cluster.leader()).download();
+    DataFiles.assertUniqueNonces(List.of(backup), cluster.kek());
     verifyIdentities();
     cluster.members().forEach(member -> DataFiles.awaitNoLeftovers(member.data()));
+  }
+
+  /**
+   * Clients tolerate an unavailable member, and stop as soon as all are ready. Without this step, a
+   * member that has restarted could pass every check without having served a request.
+   */
+  private static void awaitService(Workload workload, Machine member) {
+    long goal = workload.operations() + OPERATIONS_AFTER_RECOVERY;
+    Deadline.await(
+        () -> "%s serves %s".formatted(member, workload.getClass().getSimpleName()),
+        () -> {
+          workload.step(member.http());
+          return workload.operations() >= goal;
+        });
   }
 
   /** Only corruption loses synced data, so no other fault is a reason to rejoin under a new id. */

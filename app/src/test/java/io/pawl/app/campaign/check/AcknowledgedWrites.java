@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.api.Api;
 import io.pawl.app.api.ValueApi;
 import io.pawl.app.harness.Attempt;
@@ -30,7 +31,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class AcknowledgedWrites implements Workload {
 
-  static final String PREFIX = "writes/";
+  private static final String PREFIX = "writes/";
 
   /** The number of values whose content each member is asked for in a check. */
   private static final int SAMPLE_SIZE = 25;
@@ -39,10 +40,14 @@ public final class AcknowledgedWrites implements Workload {
   private final Queue<Write> unresolved = new ConcurrentLinkedQueue<>();
   private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
 
+  private volatile Optional<Write> lastAcknowledged = Optional.empty();
+
   private record Write(String name, String idempotencyKey) {}
 
   @Override
   public void step(TestHttpClient member) {
+    // Faults rarely lose just the response to a write, so clients also act as if one had.
+    lastAcknowledged.ifPresent(write -> put(member, write));
     Optional.ofNullable(unresolved.poll())
         .or(() -> newWrite(member))
         .ifPresent(write -> send(member, write));
@@ -58,13 +63,18 @@ public final class AcknowledgedWrites implements Workload {
     return Optional.of(new Write(PREFIX + id, "%d-%016d".formatted(revision, id)));
   }
 
-  private void send(TestHttpClient member, Write write) {
+  @CanIgnoreReturnValue
+  private static Attempt put(TestHttpClient member, Write write) {
     String target = "/v1/values/" + write.name();
-    Attempt response =
-        member.attempt(
-            "PUT", target, SECRET + write.name(), "Idempotency-Key", write.idempotencyKey());
+    return member.attempt(
+        "PUT", target, SECRET + write.name(), "Idempotency-Key", write.idempotencyKey());
+  }
+
+  private void send(TestHttpClient member, Write write) {
+    Attempt response = put(member, write);
     if (response.isSuccess()) {
       acknowledged.add(write.name());
+      lastAcknowledged = Optional.of(write);
     } else {
       assertThat(response.isUnavailable()).as("%s was refused: %s", write, response).isTrue();
       unresolved.add(write);

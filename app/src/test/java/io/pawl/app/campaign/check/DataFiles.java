@@ -42,7 +42,7 @@ public final class DataFiles {
         () -> leftovers(data).isEmpty());
   }
 
-  static List<Path> leftovers(Path data) {
+  private static List<Path> leftovers(Path data) {
     return list(data).stream()
         .map(data::relativize)
         .filter(file -> !PERMANENT.matcher(file.toString()).matches())
@@ -59,10 +59,11 @@ public final class DataFiles {
   }
 
   /**
-   * Asserts that the files of stopped members decrypt, and that no two ciphertexts share a nonce.
+   * Asserts that backups or the files of stopped members decrypt, and that no two ciphertexts share
+   * a nonce.
    */
-  public static void assertUniqueNonces(List<Path> directories, Path kek) {
-    NonceReport report = NonceReport.of(directories, new KekSource.InFile(kek));
+  public static void assertUniqueNonces(List<Path> paths, Path kek) {
+    NonceReport report = NonceReport.of(paths, new KekSource.InFile(kek));
     assertThat(report.problems()).as("%s", report).isEmpty();
   }
 

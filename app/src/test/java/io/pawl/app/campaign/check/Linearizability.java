@@ -12,7 +12,7 @@ import java.util.List;
 
 /** Clients read one counter and increment it with compare-and-set. The history is linearizable. */
 public final class Linearizability implements Workload {
-  static final String COUNTER = "/v1/values/counter";
+  private static final String COUNTER = "/v1/values/counter";
 
   private final CounterHistory history = new CounterHistory();
 

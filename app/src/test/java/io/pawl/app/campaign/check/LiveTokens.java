@@ -23,16 +23,15 @@ public final class LiveTokens implements Workload {
   public static final Duration TTL = Duration.ofDays(30);
 
   /** Once there are this many live tokens, clients revoke the oldest ones. */
-  private static final int MAX_LIVE = 20;
+  static final int MAX_LIVE = 20;
 
   private static final String REQUEST =
       Json.write(
           new AccessApi.CreateTokenRequest(
               "app", false, Optional.of(TTL.toSeconds()), Optional.empty()));
 
-  // Package-private, so that a test can make them disagree with the cluster.
-  final Queue<CreateTokenResponse> live = new ConcurrentLinkedQueue<>();
-  final Queue<CreateTokenResponse> revoked =
+  private final Queue<CreateTokenResponse> live = new ConcurrentLinkedQueue<>();
+  private final Queue<CreateTokenResponse> revoked =
       Queues.synchronizedQueue(EvictingQueue.create(MAX_LIVE));
 
   private final AtomicLong operations = new AtomicLong();

@@ -24,8 +24,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Clients encrypt under one transit key. No nonce repeats under a key, even ignoring the random
- * salts that would hide it, and the ciphertexts still decrypt.
+ * Clients encrypt under one transit key. No nonce repeats under a key, even ignoring the salts that
+ * would hide it, and the ciphertexts still decrypt.
  */
 public final class UniqueNonces implements Workload {
   /** The path of the transit key. */
@@ -59,7 +59,7 @@ public final class UniqueNonces implements Workload {
   }
 
   /** Records the ciphertexts in the body of a response. */
-  void record(String body) {
+  private void record(String body) {
     for (MatchResult ciphertext : CIPHERTEXT.matcher(body).results().toList()) {
       Bytes bytes = Bytes.wrap(Base64.getDecoder().decode(ciphertext.group(1)));
       Envelope envelope = Envelope.decode(bytes).orElseThrow();

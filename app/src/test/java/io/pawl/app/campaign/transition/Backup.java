@@ -76,7 +76,7 @@ public record Backup(Testbed cluster, Machine source) implements Transition {
   }
 
   /** Retries until it has a backup. */
-  Path download() {
+  public Path download() {
     Path file = cluster.newFile();
     Operator.retry(() -> "a backup of %s succeeds".formatted(source), () -> tryDownload(file));
     verify(file);
