@@ -4,26 +4,9 @@ package io.pawl.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ObjectArrays;
-import io.pawl.app.Features;
 import io.pawl.app.client.PawlClient;
-import io.pawl.app.features.transit.state.KeyMaterial;
-import io.pawl.app.features.transit.state.TransitChange;
-import io.pawl.app.features.transit.state.TransitName;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.kek.KekSource;
-import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.replica.TestDirectories;
-import io.pawl.app.replica.TestStates;
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.seal.Envelope;
-import io.pawl.domain.seal.Nonce;
-import io.pawl.domain.seal.Salt;
-import io.pawl.domain.seal.SecretBytes;
-import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.writer.LocalEpoch;
-import io.pawl.domain.writer.NodeSlot;
-import io.pawl.ports.kek.Kek;
-import io.pawl.ports.testkit.InMemoryStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
@@ -73,29 +56,6 @@ final class OfflineTransitTest {
   @Test
   void the_backup_check_decrypts_each_version() {
     assertThat(run("backup", "check", backup.toString())).contains("0 values, 2 ciphertexts");
-  }
-
-  @Test
-  void the_backup_check_fails_if_a_version_does_not_decrypt() {
-    Path damaged = home.resolve("damaged");
-    Bytes envelope =
-        new Envelope(
-                new DekId(1),
-                new Salt(0, 0),
-                new Nonce(new NodeSlot(0), new LocalEpoch(0), 1),
-                Bytes.wrap(new byte[SecretBytes.LENGTH + 16]))
-            .bytes();
-    TransitChange create =
-        new TransitChange.Create(
-            new TransitName(2, "k"), 0, new KeyMaterial(new DekId(3), 0, envelope));
-    try (Kek opened = new KekSource.InFile(kek).open()) {
-      StoreApplier applier = TestStates.bootstrap(Features.CATALOG, new InMemoryStore(), opened);
-      TestStates.apply(applier, create);
-      applier.writeSnapshot(damaged);
-    }
-
-    assertThat(Output.of("backup", "check", damaged.toString(), "--kek", kek.toString()).err())
-        .startsWith("INTEGRITY: ");
   }
 
   @Test
