@@ -21,7 +21,7 @@ import org.assertj.core.api.SoftAssertions;
 final class Footprint {
   private static final double MIB = 1 << 20;
 
-  private enum Resource {
+  enum Resource {
     THREADS,
     DESCRIPTORS,
     RESIDENT_MIB,
@@ -82,8 +82,21 @@ final class Footprint {
     };
   }
 
-  double auditFilesDeleted() {
-    return metric(node.http().get("/metrics").body(), "pawl_audit_files_deleted_total");
+  /** Asserts that no resource keeps growing, the audit log turns over, and no error was logged. */
+  void assertHealthy(SoftAssertions softly) {
+    assertFlat(softly);
+    softly
+        .assertThat(metric(node.http().get("/metrics").body(), "pawl_audit_files_deleted_total"))
+        .as("deleted audit files")
+        .isPositive();
+    softly
+        .assertThat(disk)
+        .as("compressed audit files")
+        .isDirectoryContaining("glob:**/audit.log.*.gz");
+    softly
+        .assertThat(node.output().lines())
+        .as("logged errors")
+        .noneMatch(line -> line.contains(" ERROR "));
   }
 
   private static double metric(String metrics, String name) {
@@ -108,7 +121,7 @@ final class Footprint {
    * resources rise and fall with snapshots and compactions, so the later median is compared with
    * the earlier upper quartile. Steady growth exceeds that, and a cycle does not.
    */
-  void assertFlat(SoftAssertions softly) {
+  private void assertFlat(SoftAssertions softly) {
     samples.forEach(
         (resource, values) -> {
           List<List<Double>> thirds = Lists.partition(values, values.size() / 3);

@@ -42,10 +42,10 @@ final class SoakTest {
   private static final Duration DURATION = Duration.ofMinutes(Long.getLong("pawl.minutes", 30));
   private static final int SAMPLES = 90;
   private static final int SAMPLES_PER_ROTATION = 3;
-  private static final long DISK_BYTES = 1 << 30;
+  static final long DISK_BYTES = 1 << 30;
 
   /** The heap of the systemd unit, and full collections that leave no garbage to be measured. */
-  private static final List<String> JVM_OPTIONS = List.of("-Xmx1g", "-XX:MarkSweepDeadRatio=0");
+  static final List<String> JVM_OPTIONS = List.of("-Xmx1g", "-XX:MarkSweepDeadRatio=0");
 
   @TempDir Path directory;
   @TempDir Path mounts;
@@ -88,20 +88,8 @@ final class SoakTest {
 
       SoftAssertions.assertSoftly(
           softly -> {
-            for (Footprint footprint : footprints) {
-              footprint.assertFlat(softly);
-              softly.assertThat(footprint.auditFilesDeleted()).as("audit files").isPositive();
-            }
-            for (TestNode node : nodes) {
-              softly
-                  .assertThat(node.output().lines())
-                  .filteredOn(line -> line.contains(" ERROR "))
-                  .isEmpty();
-              softly
-                  .assertThat(mounts.resolve(node.name))
-                  .isDirectoryContaining("glob:**/audit.log.*.gz");
-            }
-            softly.check(() -> assertLastBackupRestores(cluster, load));
+            footprints.forEach(footprint -> footprint.assertHealthy(softly));
+            softly.check(() -> assertLastBackupRestores(cluster, load, directory));
           });
     }
   }
@@ -127,7 +115,8 @@ final class SoakTest {
             "--backup-keep=2");
   }
 
-  private void assertLastBackupRestores(TestCluster cluster, SoakLoad load) throws IOException {
+  static void assertLastBackupRestores(TestCluster cluster, SoakLoad load, Path directory)
+      throws IOException {
     TestNode source = cluster.node(cluster.leader());
     // The first may have been started before the last write.
     awaitNextBackup(source);
@@ -143,18 +132,18 @@ final class SoakTest {
     }
   }
 
-  private void awaitNextBackup(TestNode node) {
+  static void awaitNextBackup(TestNode node) {
     Optional<Path> last = lastBackup(node);
     Deadline.await(() -> "there is a backup after " + last, () -> !lastBackup(node).equals(last));
   }
 
-  private Optional<Path> lastBackup(TestNode node) {
+  private static Optional<Path> lastBackup(TestNode node) {
     return DataFiles.list(backupDirectory(node)).stream()
         .filter(file -> file.toString().endsWith(".backup"))
         .max(Comparator.naturalOrder());
   }
 
-  private Path backupDirectory(TestNode node) {
-    return mounts.resolve(node.name).resolve("backups");
+  static Path backupDirectory(TestNode node) {
+    return node.data.resolveSibling("backups");
   }
 }
