@@ -60,7 +60,8 @@ final class DemoControlsTest {
                 "StoreApplier",
                 "publish(machine.state());",
                 """
-                store.commit(Map.of(Bytes.utf8("~local"), Optional.of(Bytes.utf8(toString()))));
+                Bytes local = io.pawl.domain.row.Rows.u64(hashCode());
+                store.commit(Map.of(Bytes.utf8("!retired|none"), Optional.of(local)));
                 publish(machine.state());
                 """),
             "The members have different states"),
