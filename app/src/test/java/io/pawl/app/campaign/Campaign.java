@@ -51,7 +51,6 @@ final class Campaign {
     int roundsBefore = rounds;
     Path directory = Sandbox.DIRECTORY.resolve("cluster" + plan.number());
     try (Testbed cluster = new Testbed(directory, plan.engines(), plan.tls())) {
-      options.overlay().ifPresent(cluster::overlay);
       try {
         runRounds(plan, new Trial(plan, cluster, figures));
       } catch (AssertionError | RuntimeException failure) {

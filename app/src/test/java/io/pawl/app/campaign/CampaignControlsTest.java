@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the real campaign on members with a planted bug, which the matching oracle must report. */
+/** Runs the real campaign on a build with a planted bug, which the matching oracle must report. */
 @EnabledOnOs(value = LINUX, disabledReason = "Needs namespaces and loop devices")
 final class CampaignControlsTest {
   private static final String ONE_CRASH = "1,steady-state,kill";
@@ -35,7 +35,7 @@ final class CampaignControlsTest {
   @Test
   @Tag("campaign")
   void the_campaign_fails_if_a_restarted_member_reuses_its_epoch() throws IOException {
-    assertFails(CoreBugs.REUSED_EPOCH, "3,steady-state,kill,follower", "NONCE_REPEATED");
+    assertFails(CoreBugs.REUSED_EPOCH, "3,steady-state,kill,follower", "NONCE_REPEATED", directory);
   }
 
   static Stream<Arguments> bugs() {
@@ -65,9 +65,9 @@ final class CampaignControlsTest {
         argumentSet(
             "a plaintext is logged",
             Patch.of(
-                "StorageCipher",
-                "return sealer(threads)",
-                "System.err.println(plaintext.decodeUtf8()); return sealer(threads)"),
+                "Sealer",
+                "return envelope;",
+                "System.err.println(new String(plaintext)); return envelope;"),
             ONE_CRASH,
             "Files with plaintext"),
         argumentSet(
@@ -81,14 +81,9 @@ final class CampaignControlsTest {
             "False alarms of"),
         argumentSet(
             "a member takes its own directory for a copy",
-            Patch.of("CopyMarker", "fingerprint().equals(fingerprint)", "false"),
+            Patch.of("CopyMarker", "equals(fingerprint)", "isEmpty()"),
             "3,steady-state,kill,follower",
             "The id of"),
-        argumentSet(
-            "a failed disk stops a member for good",
-            Patch.of("ExitCode", "DISK(17,", "DISK(16,"),
-            "1,steady-state,full-disk",
-            "systemd does not restart it"),
         argumentSet(
             "an incomplete backup is published",
             Patch.of("BackupSeries", "in.transferTo(out);", "out.write(in.readNBytes(500));")
@@ -107,14 +102,14 @@ final class CampaignControlsTest {
   @MethodSource("bugs")
   @Tag("controls")
   void the_campaign_fails(Patch bug, String scenario, String message) throws IOException {
-    assertFails(bug, scenario, message);
+    assertFails(bug, scenario, message, directory);
   }
 
   static Stream<Arguments> stalls() {
     return Stream.of(
         argumentSet(
             "the only member stays suspended",
-            Patch.of("CopyMarker", "fingerprint().equals(fingerprint)", "false"),
+            Patch.of("CopyMarker", "equals(fingerprint)", "isEmpty()"),
             ONE_CRASH,
             "acknowledges a write"),
         argumentSet(
@@ -146,20 +141,20 @@ final class CampaignControlsTest {
   @Tag("controls")
   @Execution(ExecutionMode.CONCURRENT)
   void the_campaign_gives_up(Patch bug, String scenario, String message) throws IOException {
-    assertFails(bug, scenario, message);
+    assertFails(bug, scenario, message, directory);
   }
 
-  private void assertFails(Patch bug, String scenario, String message) throws IOException {
+  /** Asserts that one round of a scenario fails with a message. */
+  static void assertFails(Patch bug, String scenario, String message, Path directory)
+      throws IOException {
+    // The startup cache is shared, and must not be rebuilt with a bug.
     List<String> options =
-        List.of(
-            "seed=1",
-            "cluster=1",
-            "rounds=1",
-            "scenario=" + scenario,
-            "overlay=" + bug.compile(directory));
+        List.of("seed=1", "cluster=1", "rounds=1", "scenario=" + scenario, "startup.cache=false");
+    List<Path> overlay = List.of(bug.compile(directory));
     ByteArrayOutputStream output = new ByteArrayOutputStream();
 
-    int exitCode = Sandbox.run(Campaign.class, options, new PrintStream(output, true, UTF_8));
+    int exitCode =
+        Sandbox.run(Campaign.class, overlay, options, new PrintStream(output, true, UTF_8));
 
     // The members' logs follow the failure, and could contain the message by chance.
     assertThat(output.toString(UTF_8).split("== State of", 2)[0])

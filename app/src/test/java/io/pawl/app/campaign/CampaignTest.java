@@ -29,7 +29,7 @@ final class CampaignTest {
   @MethodSource("runs")
   void clusters_lose_nothing_and_recover_from_every_fault_without_an_operator(List<String> options)
       throws IOException {
-    assertThat(Sandbox.run(Campaign.class, options, System.out))
+    assertThat(Sandbox.run(Campaign.class, /* overlay= */ List.of(), options, System.out))
         .as("The exit code of the campaign, whose output has the details")
         .isZero();
   }

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.campaign;
 
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.function.BinaryOperator;
 
@@ -11,15 +9,8 @@ import java.util.function.BinaryOperator;
  * What to run. The campaign starts no round after either limit has been reached.
  *
  * @param firstCluster the number of the cluster to start at, for a replay
- * @param overlay a directory of classes that replace those of the members, to plant a bug
  */
-record Options(
-    long seed,
-    Scenario scenario,
-    int firstCluster,
-    Duration duration,
-    int maxRounds,
-    Optional<Path> overlay) {
+record Options(long seed, Scenario scenario, int firstCluster, Duration duration, int maxRounds) {
   /** The prefix of the system properties that hold the options. */
   static final String PREFIX = "pawl.";
 
@@ -31,8 +22,7 @@ record Options(
         Scenario.parse(option.apply("scenario", "")),
         Integer.parseInt(option.apply("cluster", "1")),
         Duration.ofMinutes(Long.parseLong(option.apply("minutes", hasRounds ? "1440" : "5"))),
-        Integer.parseInt(option.apply("rounds", Integer.toString(Integer.MAX_VALUE))),
-        Optional.ofNullable(properties.getProperty(PREFIX + "overlay")).map(Path::of));
+        Integer.parseInt(option.apply("rounds", Integer.toString(Integer.MAX_VALUE))));
   }
 
   /** Returns the command that repeats the first rounds of one cluster. */

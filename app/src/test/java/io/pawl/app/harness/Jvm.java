@@ -84,8 +84,13 @@ public final class Jvm {
     if (USES_CACHE && overlay.isEmpty()) {
       return CACHE.get().pawl(options);
     }
+    return withOverlay(Pawl.class, options, overlay);
+  }
+
+  /** Returns the command that runs a main class, with classes that replace those under test. */
+  public static List<String> withOverlay(Class<?> main, List<String> options, List<Path> overlay) {
     return command(
-        Pawl.class,
+        main,
         options,
         Stream.concat(overlay.stream().map(Path::toString), CLASS_PATH.stream()).toList());
   }

@@ -45,11 +45,6 @@ public final class Testbed implements AutoCloseable {
     machines.forEach(machine -> machine.node().join = List.of(cluster.node(0).httpAddress()));
   }
 
-  /** Replaces some classes of every member, from its next start. */
-  public void overlay(Path classes) {
-    machines.forEach(machine -> machine.node().overlay = List.of(classes));
-  }
-
   /** Starts the first member, and initializes an empty cluster. */
   public void initialize() {
     grow().node().initializeIfNeeded();
