@@ -8,6 +8,7 @@ import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.adapters.ratis.snapshot.SnapshotDirectory;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.AppliedEntry;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.LogCipher;
 import io.pawl.ports.log.LogError;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The files that Ratis keeps for a member, while that is not running. */
 public record OfflineLog(Path directory, ClusterId cluster) implements LogFiles {
@@ -108,6 +110,11 @@ public record OfflineLog(Path directory, ClusterId cluster) implements LogFiles 
     } catch (IOException e) {
       throw failure("read the log", e);
     }
+  }
+
+  @Override
+  public void verifyRebuild(Function<Path, AppliedEntry> verifySnapshot, LogCipher cipher) {
+    files().verifyRebuild(verifySnapshot, cipher);
   }
 
   @Override

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import static java.util.Objects.requireNonNull;
+
 import io.pawl.adapters.ratis.disk.AuthenticatedHistory;
 import io.pawl.adapters.ratis.disk.LogAuthenticator;
 import io.pawl.adapters.ratis.disk.LogInspection;
@@ -30,6 +32,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.slf4j.Logger;
@@ -74,6 +78,22 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
    */
   boolean canRebuildStore() {
     return firstIndex <= snapshotIndex + 1 && log().exists();
+  }
+
+  /** Implements {@link LogFiles#verifyRebuild}. */
+  void verifyRebuild(Function<Path, AppliedEntry> verifySnapshot, LogCipher cipher) {
+    try {
+      AtomicReference<AppliedEntry> start = new AtomicReference<>(AppliedEntry.NONE);
+      Optional<Path> snapshot = new SnapshotDirectory(directory).newest();
+      if (snapshot.isPresent()) {
+        SnapshotDirectory.read(snapshot.get(), file -> start.set(verify(file, verifySnapshot)));
+      }
+      LogAuthenticator authenticator = new LogAuthenticator(log(), cipher);
+      LogInspection.of(log(), snapshotIndex, authenticator::open).requireComplete(snapshotIndex);
+      authenticator.requireSameHistory(requireNonNull(start.get()));
+    } catch (IOException e) {
+      throw LogError.LOG_FAILED.fault(e, "Cannot read %s.", directory);
+    }
   }
 
   private StoredLog log() {
@@ -150,10 +170,7 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
       LogInspection inspection = LogInspection.of(log(), held, authenticator::open);
       inspection.requireComplete(snapshotIndex);
       AuthenticatedHistory history = authenticator.finish();
-      if (history.contradicts(applier.lastApplied())) {
-        throw LogError.LOG_ENTRY_ALTERED.fault(
-            "The log and the state at entry %s are from different histories.", held);
-      }
+      authenticator.requireSameHistory(applier.lastApplied());
       prepareVote();
       prepareConfiguration(history, held);
       if (inspection.first() > snapshotIndex + 1) {
@@ -215,12 +232,12 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
     Path snapshot = new SnapshotDirectory(directory).newest().orElseThrow();
     return Optional.of(
         CompletableFuture.supplyAsync(
-            () -> verify(snapshot, applier),
+            () -> verify(snapshot, applier::verifySnapshot),
             task -> new Thread(task, "pawl-snapshot-check").start()));
   }
 
-  private static AppliedEntry verify(Path snapshot, Applier applier) {
-    AppliedEntry last = applier.verifySnapshot(snapshot);
+  private static AppliedEntry verify(Path snapshot, Function<Path, AppliedEntry> verifySnapshot) {
+    AppliedEntry last = verifySnapshot.apply(snapshot);
     SnapshotDirectory.requireNamedAfter(snapshot, last.position());
     return last;
   }

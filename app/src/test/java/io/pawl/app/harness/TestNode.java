@@ -170,10 +170,15 @@ public final class TestNode implements AutoCloseable {
     Deadline.await(() -> data + " has finished its repair", this::hasOnlyCurrentFiles);
   }
 
+  /** Waits until the cluster next confirms the member, which then deletes any leftover upload. */
+  public void awaitConfirmation() throws IOException {
+    Path leftover = Files.createFile(data.resolve("pawl.internal/source"));
+    Deadline.await(() -> data + " is confirmed", () -> Files.notExists(leftover));
+  }
+
   private boolean hasOnlyCurrentFiles() {
     try {
-      return MoreFiles.listFiles(data.resolve("pawl.internal/created")).size() == 1
-          && Files.notExists(memberDirectory().resolve("corrupt-store"));
+      return MoreFiles.listFiles(data.resolve("pawl.internal/created")).size() == 1;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -3,8 +3,10 @@ package io.pawl.ports.log;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.AppliedEntry;
 import java.nio.file.Path;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The log and the snapshots of a member that is not running. The methods throw {@code LOG_FAILED}
@@ -46,6 +48,16 @@ public interface LogFiles {
    * @throws Fault {@code KEK_MISMATCH}, or a fault that names the damage
    */
   boolean verifyStart(Consumer<Path> verifySnapshot, LogCipher cipher);
+
+  /**
+   * Authenticates everything that a rebuild of the store needs, without changing anything: the
+   * latest snapshot, and the log up to the last entry that is known to have been synced.
+   *
+   * @param verifySnapshot has the contract of {@link Snapshots#verifySnapshot}. It is called before
+   *     the cipher is used, so it can supply the cipher's keys
+   * @throws Fault that names the damage, or a failure of the KEK
+   */
+  void verifyRebuild(Function<Path, AppliedEntry> verifySnapshot, LogCipher cipher);
 
   /**
    * Authenticates the log, and applies the entries that the store is missing, committed or not.

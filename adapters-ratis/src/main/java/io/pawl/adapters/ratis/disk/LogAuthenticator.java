@@ -2,6 +2,7 @@
 package io.pawl.adapters.ratis.disk;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.LogCipher;
 import io.pawl.ports.log.LogError;
@@ -35,6 +36,15 @@ public final class LogAuthenticator {
     Optional<Bytes> content = entry.open(log.group(), cipher);
     history.append(entry);
     return content;
+  }
+
+  /** Throws {@code LOG_ENTRY_ALTERED} if a state is from another history than the entries. */
+  public void requireSameHistory(AppliedEntry state) {
+    if (history.contradicts(state)) {
+      throw LogError.LOG_ENTRY_ALTERED.fault(
+          "The log and the state at entry %s are from different histories.",
+          state.position().index());
+    }
   }
 
   /**

@@ -3,7 +3,6 @@ package io.pawl.app.node;
 
 import com.google.common.base.Throwables;
 import io.pawl.app.node.directory.DataDirectory;
-import io.pawl.app.node.directory.MemberFiles;
 import io.pawl.app.node.lifecycle.Damage;
 import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.app.node.lifecycle.Platform;
@@ -78,12 +77,8 @@ final class LocalPlatform implements Platform {
 
   @Override
   public void cleanUp(MemberIdentity accepted) {
-    MemberFiles files = directory.filesOf(accepted);
     directory.deleteOtherMembers(accepted);
     directory.deleteSource();
-    if (files.hasQuarantinedStore() && runningMember.orElseThrow().log().readBarrier().join()) {
-      files.deleteQuarantinedStore();
-    }
   }
 
   @Override

@@ -2,6 +2,7 @@
 package io.pawl.app.node;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.node.directory.MemberFiles;
 import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.app.replica.keys.KeyGenerator;
 import io.pawl.app.replica.keys.RaftCipher;
@@ -9,14 +10,21 @@ import io.pawl.app.replica.keys.UnwrappedKeys;
 import io.pawl.app.replica.snapshot.SnapshotFile;
 import io.pawl.app.replica.store.EncryptedStore;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.kek.KekError;
 import io.pawl.ports.store.StoreError;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 
 /**
- * Opens the store of a member that is about to run. A store that does not open is discarded only
- * once the KEK has decrypted what it would be rebuilt from, so a wrong KEK changes nothing.
+ * Opens the store of a member that is about to run. A store that does not open is quarantined only
+ * once the KEK has decrypted what it would be rebuilt from, so a wrong KEK changes nothing. It is
+ * deleted only once the snapshot and the log are known to hold all of its data.
  */
 record MemberStore(NodeResources node, MemberIdentity member) {
 
@@ -26,6 +34,12 @@ record MemberStore(NodeResources node, MemberIdentity member) {
    * @throws Fault {@code STORE_CORRUPTED} if the store must be rebuilt
    */
   EncryptedStore open() {
+    MemberFiles files = node.directory().filesOf(member);
+    if (files.hasQuarantinedStore()) {
+      // Delete it before the rebuild, because the disk may not have room for two stores.
+      verifyRebuild();
+      files.deleteQuarantinedStore();
+    }
     try {
       return node.openStore(member);
     } catch (Fault fault) {
@@ -38,6 +52,33 @@ record MemberStore(NodeResources node, MemberIdentity member) {
       }
       throw fault;
     }
+  }
+
+  /** Throws unless the snapshot and the log are authentic and complete. */
+  private void verifyRebuild() {
+    AtomicReference<KeyRing> ring = new AtomicReference<>();
+    Function<Path, AppliedEntry> verifySnapshot =
+        file -> {
+          SnapshotFile snapshot = verify(file).requireOf(member.clusterId());
+          ring.set(snapshot.ring());
+          return snapshot.lastApplied();
+        };
+    try (UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(member.clusterId()))) {
+      // An entry under a retired key is left for the rebuild to reject. It must have been planted
+      // by
+      // someone who could just as well have deleted the store.
+      RaftCipher cipher =
+          new RaftCipher(
+              node.catalog(),
+              keys,
+              () -> Optional.ofNullable(ring.get()),
+              /* isRetired= */ id -> false);
+      node.directory().logOf(member).verifyRebuild(verifySnapshot, cipher);
+    }
+  }
+
+  private SnapshotFile verify(Path snapshot) {
+    return SnapshotFile.verify(snapshot, node.kek()::unwrap).requireSupportedBy(node.catalog());
   }
 
   /**
@@ -53,8 +94,7 @@ record MemberStore(NodeResources node, MemberIdentity member) {
       return node.directory()
           .logOf(member)
           .verifyStart(
-              file ->
-                  SnapshotFile.verify(file, node.kek()::unwrap).requireSupportedBy(node.catalog()),
+              this::verify,
               RaftCipher.of(node.catalog(), keys, node.catalog().state(OrderedBytes.EMPTY)));
     }
   }

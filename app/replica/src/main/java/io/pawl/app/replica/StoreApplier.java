@@ -237,11 +237,8 @@ public final class StoreApplier implements Applier {
   }
 
   private SnapshotFile verified(Path file) {
-    SnapshotFile snapshot = SnapshotFile.verify(file, snapshotKeys).requireSupportedBy(catalog);
-    if (!snapshot.cluster().equals(cluster)) {
-      throw LogError.SNAPSHOT_FOREIGN.fault(
-          "%s belongs to cluster %s, not %s.", file, snapshot.cluster(), cluster);
-    }
+    SnapshotFile snapshot =
+        SnapshotFile.verify(file, snapshotKeys).requireSupportedBy(catalog).requireOf(cluster);
     // Reject a retired key: a header carries its own key, and can be copied from an old snapshot.
     if (KeyTable.isRetired(stored, snapshot.key())) {
       throw LogError.SNAPSHOT_MALFORMED.fault(

@@ -175,18 +175,18 @@ final class BitRotTest {
 
   /** One bit turns a hexadecimal letter into its capital. */
   @Test
-  void a_member_whose_cluster_id_has_changed_case_still_finishes_a_repair() throws IOException {
+  void a_member_whose_cluster_id_has_changed_case_is_still_confirmed() throws IOException {
     try (TestCluster cluster = start(1)) {
       var unused = write(cluster, 0, "k");
       cluster.node(0).awaitAccepted();
       String id = cluster.node(0).clusterId().toString();
       cluster.stop(0);
       cluster.node(0).editManifest(json -> json.replace(id, Ascii.toUpperCase(id)));
-      Files.createDirectory(cluster.node(0).memberDirectory().resolve("corrupt-store"));
 
       cluster.start(0);
 
-      cluster.node(0).awaitSettled();
+      cluster.node(0).awaitReady();
+      cluster.node(0).awaitConfirmation();
     }
   }
 

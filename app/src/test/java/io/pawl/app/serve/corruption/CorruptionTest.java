@@ -110,8 +110,7 @@ final class CorruptionTest {
     assertServesEverything(leader);
     assertThat(cluster.member(leader).status().id()).isEqualTo(id);
     assertThat(cluster.member(leader).status().term().orElseThrow()).isGreaterThan(term);
-    Path quarantined = cluster.node(leader).memberDirectory().resolve("corrupt-store");
-    await(() -> "the corrupt store is deleted", () -> !Files.exists(quarantined));
+    assertThat(cluster.node(leader).memberDirectory().resolve("corrupt-store")).doesNotExist();
   }
 
   @Test
@@ -265,12 +264,13 @@ final class CorruptionTest {
       assertThat(read(0).anyMatch(status -> status == 503)).isTrue();
 
       await(
-          () -> "the member is repaired and confirmed",
+          () -> "the member is repaired",
           () -> {
             String reason = cluster.member(0).notReadyReason();
             assertThat(reason).doesNotContain("restore a backup");
-            return reason.isEmpty() && !Files.exists(files.resolve("corrupt-store"));
+            return reason.isEmpty();
           });
+      cluster.node(0).awaitConfirmation();
     }
   }
 

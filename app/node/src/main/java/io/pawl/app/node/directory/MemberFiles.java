@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  * log/              the Raft log, votes and snapshots
  * store-ENGINE/     the storage engine's files, with two siblings while they are being rewritten
- * corrupt-store/    the previous store, while it is being rebuilt
+ * corrupt-store/    the previous store, until the snapshot and the log have been verified
  * </pre>
  *
  * <p>The store can be rebuilt from the latest snapshot and the log. This is how a node replaces a

@@ -59,6 +59,7 @@ public final class SnapshotFile {
   private final StreamingCipher cipher;
   private ClusterVersion clusterVersion = ClusterVersion.INITIAL;
   private AppliedEntry lastApplied = AppliedEntry.NONE;
+  private Optional<Bytes> encodedRing = Optional.empty();
 
   private SnapshotFile(Path file, SnapshotHeader header, StreamingCipher cipher) {
     this.file = file;
@@ -86,6 +87,8 @@ public final class SnapshotFile {
             snapshot.clusterVersion = State.readClusterVersion(row);
           } else if (key.equals(State.APPLIED)) {
             snapshot.lastApplied = State.readLastApplied(row);
+          } else if (key.equals(KeyRingCodec.KEY)) {
+            snapshot.encodedRing = Optional.of(row);
           }
         },
         progress);
@@ -99,6 +102,19 @@ public final class SnapshotFile {
    */
   public SnapshotFile requireSupportedBy(Catalog catalog) {
     clusterVersion.requireSupported(file.toString(), catalog.supportedVersion());
+    return this;
+  }
+
+  /**
+   * Returns this snapshot, if it belongs to a cluster.
+   *
+   * @throws Fault {@code SNAPSHOT_FOREIGN}
+   */
+  public SnapshotFile requireOf(ClusterId expected) {
+    if (!cluster().equals(expected)) {
+      throw LogError.SNAPSHOT_FOREIGN.fault(
+          "%s belongs to cluster %s, not %s.", file, cluster(), expected);
+    }
     return this;
   }
 
@@ -126,6 +142,10 @@ public final class SnapshotFile {
 
   public AppliedEntry lastApplied() {
     return lastApplied;
+  }
+
+  public KeyRing ring() {
+    return requireRing(encodedRing);
   }
 
   /** The raft key that the snapshot is encrypted under. */
