@@ -5,7 +5,9 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.CoreRefusal;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
@@ -24,9 +26,12 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.writer.Registration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** A change to the key ring. {@link RegistryCodec} describes the encoding. */
 public sealed interface KeyChange extends Command {
@@ -119,13 +124,39 @@ public sealed interface KeyChange extends Command {
 
     /**
      * Activates these keys in a backup of another cluster. The backup may lack the latest epochs of
-     * its own keys, so those become decrypt-only.
+     * its own keys, so those become decrypt-only. If the ring lacks room, up to two of them that
+     * encrypt nothing are retired.
+     *
+     * @throws Fault {@code KEY_RING_FULL} if too few keys are unused
      */
     public void activateInBackup(Transaction tx, ClusterId origin) {
-      RingKey storageKey = new RingKey(storage, Purpose.STORAGE, createdAt, tx.newRevision());
-      RingKey raftKey = new RingKey(raft, Purpose.RAFT, createdAt, tx.newRevision());
-      KeyRing ring = KeyTable.ring(tx).orElseThrow();
-      KeyTable.put(tx, ring.restoredFrom(origin).rotatedTo(storageKey).rotatedTo(raftKey));
+      List<RingKey> inherited = KeyTable.ring(tx).orElseThrow().restoredFrom(origin).keys();
+      List<RingKey> keys = new ArrayList<>(inherited);
+      keys.add(new RingKey(storage, Purpose.STORAGE, createdAt, tx.newRevision()));
+      keys.add(new RingKey(raft, Purpose.RAFT, createdAt, tx.newRevision()));
+      int excess = Math.max(0, keys.size() - KeyRing.MAX_KEYS);
+      List<RingKey> unused = unusedKeys(tx, inherited).limit(excess).toList();
+      if (unused.size() < excess) {
+        throw CoreError.KEY_RING_FULL.fault(
+            "Every storage key still encrypts data, so a new cluster has no room for its own keys."
+                + " Run `pawl init` on an empty node, and then `pawl restore --force` with a backup.");
+      }
+      for (RingKey retired : unused) {
+        keys.remove(retired);
+        KeyTable.markRetired(tx, retired.id());
+      }
+      keys.sort(Comparator.comparing(RingKey::id));
+      KeyTable.put(tx, new KeyRing(storage.id(), raft.id(), keys));
+    }
+
+    /**
+     * The keys that encrypt no stored data, oldest first. They include every raft key, because a
+     * new cluster starts with an empty log.
+     */
+    private static Stream<RingKey> unusedKeys(State state, List<RingKey> keys) {
+      return keys.stream()
+          .filter(key -> KeyTable.ciphertextsUnder(state, key.id()) == 0)
+          .sorted(Comparator.comparingLong(RingKey::revision));
     }
   }
 
