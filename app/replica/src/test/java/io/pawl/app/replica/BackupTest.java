@@ -13,6 +13,7 @@ import io.pawl.app.replica.snapshot.SnapshotFile;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
@@ -24,10 +25,14 @@ import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.seal.Sealer;
+import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.testkit.InMemoryKek;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -140,6 +145,29 @@ final class BackupTest {
       assertThatThrownBy(() -> reader.reseal(new BoundEnvelope("a note", envelope, STAGED), sealer))
           .hasMessageContaining("A version of a note in the backup is damaged");
     }
+  }
+
+  /** With a key service, unwrapping a full ring can take so long that the restore is abandoned. */
+  @Test
+  void a_running_cluster_unwraps_only_the_keys_that_it_needs() throws IOException {
+    List<DekId> unwrapped = new ArrayList<>();
+    Kek kek =
+        new InMemoryKek(1) {
+          @Override
+          public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
+            unwrapped.add(binding.id());
+            return super.unwrap(binding, wrapped);
+          }
+        };
+    Bytes backup = Bytes.wrap(Files.readAllBytes(directory.resolve("backup")));
+
+    try (BackupReader reader =
+        new BackupReader(backup, new UnwrappedKeys(kek, new Keystore(RESTORED)))) {
+      reader.read(backup, /* isLast= */ true, (key, row) -> {});
+    }
+
+    assertThat(unwrapped)
+        .containsExactly(KeyTable.ring(original.readableState()).orElseThrow().activeRaft());
   }
 
   private State restore(boolean keepCredentials, Command... amendments) {

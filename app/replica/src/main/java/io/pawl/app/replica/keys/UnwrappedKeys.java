@@ -87,7 +87,7 @@ public final class UnwrappedKeys implements AutoCloseable {
    *
    * @throws Fault if the KEK is unavailable, or is not the one that wrapped it
    */
-  void load(RingKey key) {
+  public void load(RingKey key) {
     if (!keystore.contains(key.id())) {
       try (SecretBytes dek = unwrap(key)) {
         keystore.add(binding(key), dek);

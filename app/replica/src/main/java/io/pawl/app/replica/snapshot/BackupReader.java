@@ -4,7 +4,9 @@ package io.pawl.app.replica.snapshot;
 import io.pawl.app.replica.keys.UnwrappedKeys;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
+import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.seal.Sealer;
@@ -14,6 +16,7 @@ import io.pawl.ports.support.StreamingCipher;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
@@ -24,12 +27,14 @@ public final class BackupReader implements AutoCloseable {
   private static final String NAME = "the backup";
   private static final Bytes END = Bytes.wrap(new byte[Integer.BYTES]);
 
-  /** The size of a log entry, which no row can exceed. */
-  private static final int MAX_ROW_BYTES = 4 << 20;
+  /** The largest row that a command may write, with its key and both lengths. */
+  private static final int MAX_ROW_BYTES =
+      WriteLimits.MAX_KEY_BYTES + WriteLimits.MAX_ROW_BYTES + 2 * Integer.BYTES;
 
   private final UnwrappedKeys keys;
   private final StreamingCipher.Decrypter decrypter;
   private int headerLength;
+  private Optional<KeyRing> ring = Optional.empty();
 
   /** The plaintext after the last complete row. */
   private Bytes rest = Bytes.EMPTY;
@@ -47,7 +52,7 @@ public final class BackupReader implements AutoCloseable {
     keys = new UnwrappedKeys(member.kek(), new Keystore(header.cluster()));
   }
 
-  /** Passes the rows that a part completes to the visitor, in order. May block on the KEK. */
+  /** Passes the rows that a part completes to the visitor, in order. */
   public void read(Bytes part, boolean isLast, BiConsumer<Bytes, Bytes> visitor) {
     ByteBuffer in;
     try {
@@ -61,7 +66,7 @@ public final class BackupReader implements AutoCloseable {
       Bytes key = readField(in);
       Bytes row = readField(in);
       if (key.equals(KeyRingCodec.KEY)) {
-        keys.load(KeyRingCodec.decode(row).orElseThrow());
+        ring = Optional.of(KeyRingCodec.decode(row).orElseThrow());
       }
       visitor.accept(key, row);
     }
@@ -95,9 +100,11 @@ public final class BackupReader implements AutoCloseable {
 
   /**
    * Decrypts an envelope with the backup's own keys, whose row precedes all envelopes, and encrypts
-   * it again.
+   * it again. May block on the KEK: a key is unwrapped when it is first needed, because a ring may
+   * hold thousands that encrypt nothing.
    */
   public Bytes reseal(BoundEnvelope envelope, Sealer sealer) {
+    ring.flatMap(it -> it.find(envelope.key())).ifPresent(keys::load);
     byte[] plaintext = {};
     try {
       plaintext = envelope.open(keys.keystore());

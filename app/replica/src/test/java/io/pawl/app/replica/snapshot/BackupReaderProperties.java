@@ -8,6 +8,7 @@ import io.pawl.app.replica.StoreApplier;
 import io.pawl.app.replica.TestStates;
 import io.pawl.app.replica.keys.UnwrappedKeys;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.testkit.InMemoryKek;
@@ -22,6 +23,7 @@ import java.util.TreeMap;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /** A backup that arrives in parts yields the same rows as its file, or is rejected. */
@@ -78,9 +80,19 @@ final class BackupReaderProperties {
     }
   }
 
+  /** A full key ring is such a row, if the KEK produces long ciphertexts. */
   @Example
+  @Tag("faults")
+  void the_largest_row_that_a_command_may_write_is_read() throws IOException {
+    Bytes largest = backUpWithRowOf(WriteLimits.MAX_ROW_BYTES, new InMemoryStore());
+
+    assertThat(read(largest, 1 << 20)).containsKey(Bytes.utf8("large"));
+  }
+
+  @Example
+  @Tag("faults")
   void a_row_is_not_buffered_without_limit() throws IOException {
-    Bytes crafted = backUpWithRowOf(6 << 20, new InMemoryStore());
+    Bytes crafted = backUpWithRowOf(WriteLimits.MAX_ROW_BYTES + (2 << 20), new InMemoryStore());
 
     assertThatThrownBy(() -> read(crafted, 1 << 20)).hasMessageContaining("SNAPSHOT_MALFORMED");
   }
