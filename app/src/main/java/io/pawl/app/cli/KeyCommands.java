@@ -14,6 +14,7 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -123,14 +124,17 @@ final class KeyCommands {
   @Command(
       name = "retire",
       description = {
-        "Destroy a key that is no longer needed.",
-        "Every member then compacts its log, so that no snapshot contains the key. Earlier backups"
+        "Destroy keys that are no longer needed.",
+        "Every member then compacts its log, so that no snapshot contains the keys. Earlier backups"
             + " still do. This command is idempotent."
       },
       footer = "pawl keys retire 1926352102")
   static final class Retire extends ClusterCommand {
-    @Parameters(paramLabel = "KEY_ID", description = "Key to retire, as shown by `pawl keys list`.")
-    private long id;
+    @Parameters(
+        paramLabel = "KEY_ID",
+        arity = "1..*",
+        description = "Keys to retire, as shown by `pawl keys list`.")
+    private List<Long> ids = new ArrayList<>();
 
     private record Retired(long id, List<String> members) {
       @Override
@@ -141,8 +145,9 @@ final class KeyCommands {
 
     @Override
     protected Stream<Retired> run(PawlClient pawl, Console console) {
-      pawl.retireKey(parseArgument(() -> new DekId(id)));
-      return Stream.of(new Retired(id, pawl.cluster().compact().members()));
+      parseArgument(() -> ids.stream().map(DekId::new).toList()).forEach(pawl::retireKey);
+      List<String> members = pawl.cluster().compact().members();
+      return ids.stream().map(id -> new Retired(id, members));
     }
   }
 
