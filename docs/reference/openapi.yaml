@@ -1369,6 +1369,7 @@ components:
         disk: {$ref: '#/components/schemas/DiskSpace'}
         rows: {$ref: '#/components/schemas/RowCount'}
         writes_refused: {type: string, description: 'Present while any member is known to be short of disk space or memory. Says which, and what to do.'}
+        key_ring_warning: {type: string, description: Present while the key ring is more than half full. Says what to do.}
         origin: {$ref: '#/components/schemas/Origin'}
     Backups:
       type: object

@@ -71,6 +71,11 @@ groups:
         for: 1h
         labels: {severity: warning}
         annotations: {summary: "The {{ $labels.purpose }} key is older than the rotation period. Check the leader's log."}
+      - alert: PawlKeyRingFillingUp
+        expr: max(pawl_key_ring_keys > 0.5 * pawl_key_ring_limit)
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "The key ring holds {{ $value }} keys, and rotation stops when it is full. Retire old keys with `pawl keys retire`."}
       - alert: PawlKeyEpochsLow
         expr: min by (purpose) (pawl_key_epochs_left) < 256
         for: 5m

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -86,6 +87,7 @@ final class MemberCommands {
         @Nullable String kekId,
         @Nullable Long certificateDays,
         @Nullable String writesRefused,
+        @Nullable String keyRingWarning,
         @Nullable String detail) {
 
       static Member of(MemberApi.Member member) {
@@ -113,6 +115,7 @@ final class MemberCommands {
                 .map(expiry -> Duration.between(Instant.now(), expiry).toDays())
                 .orElse(null),
             member.writesRefused().orElse(null),
+            member.keyRingWarning().orElse(null),
             member
                 .detail()
                 .or(member::waiting)
@@ -187,15 +190,17 @@ final class MemberCommands {
                     + ": Its certificate or its CA's expires within a week, or has expired. Renew it.");
           }
         }
-        members.stream()
-            .map(Member::writesRefused)
-            .filter(Objects::nonNull)
-            .findFirst()
-            .ifPresent(lines::add);
+        firstReported(Member::writesRefused).ifPresent(lines::add);
+        firstReported(Member::keyRingWarning).ifPresent(lines::add);
         if (!quorum) {
           lines.add("The cluster has no quorum. Newest log: " + String.join(", ", newest) + ".");
         }
         return lines.toString();
+      }
+
+      /** Picks one report of a condition that concerns the whole cluster. */
+      private Optional<String> firstReported(Function<Member, @Nullable String> condition) {
+        return members.stream().map(condition).filter(Objects::nonNull).findFirst();
       }
     }
 

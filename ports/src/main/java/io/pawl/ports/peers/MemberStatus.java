@@ -22,6 +22,7 @@ import java.util.Optional;
  *     it
  * @param rows empty if the member is suspended
  * @param writesRefused present while any member is known to be short of disk space or memory
+ * @param keyRingWarning present while the key ring is more than half full
  * @param origin present if the cluster was recovered from another one without losing a write
  * @param backups empty if none are scheduled
  */
@@ -41,6 +42,7 @@ public record MemberStatus(
     DiskSpace disk,
     Optional<RowCount> rows,
     Optional<String> writesRefused,
+    Optional<String> keyRingWarning,
     Optional<Origin> origin,
     Optional<Backups> backups) {
 

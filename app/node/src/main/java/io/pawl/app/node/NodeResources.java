@@ -97,6 +97,7 @@ record NodeResources(
         /* revision= */ 0,
         /* rows= */ Optional.empty(),
         /* writesRefused= */ Optional.empty(),
+        /* keyRingWarning= */ Optional.empty(),
         directory.version().get(),
         Optional.of(member.reason()));
   }
@@ -109,6 +110,7 @@ record NodeResources(
       long revision,
       Optional<RowCount> rows,
       Optional<String> writesRefused,
+      Optional<String> keyRingWarning,
       ClusterVersion clusterVersion,
       Optional<String> notReadyReason) {
     Optional<String> clockProblem = clock.problem().map(Fault::detail);
@@ -131,6 +133,7 @@ record NodeResources(
         settings.diskSpace(),
         rows,
         writesRefused,
+        keyRingWarning,
         member.origin(),
         backups.map(ScheduledBackups::status));
   }

@@ -21,8 +21,10 @@ import io.pawl.app.replica.snapshot.SnapshotFile;
 import io.pawl.app.replica.store.CachedStore;
 import io.pawl.app.replica.store.EncryptedStore;
 import io.pawl.app.replica.store.MonitoredStore;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Restorer;
 import io.pawl.domain.machine.State;
@@ -208,6 +210,7 @@ final class RunningMember implements AutoCloseable {
         replica.applier().revision(),
         Optional.of(rows()),
         capacity.writesRefused(),
+        keyRingWarning(),
         replica.applier().clusterVersion(),
         replica
             .keys()
@@ -217,6 +220,17 @@ final class RunningMember implements AutoCloseable {
             .or(monitored::problem)
             .or(() -> removal)
             .or(() -> joining));
+  }
+
+  /** Warns at the same size as the alert, which leaves six weeks at the fastest schedule. */
+  private Optional<String> keyRingWarning() {
+    int size = replica.keys().ringSize();
+    if (size <= KeyRing.MAX_KEYS / 2) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "The key ring holds %s of at most %s keys, and rotation stops when it is full. %s"
+            .formatted(size, KeyRing.MAX_KEYS, CoreError.KEY_RING_FULL.remedy()));
   }
 
   /** Until a node has learned that it was added, it would join again after its removal. */

@@ -72,6 +72,7 @@ public final class MemberApi {
    * @param clusterVersion the cluster version that it has applied
    * @param waiting why the member is not ready; an empty string if it is
    * @param writesRefused present while any member is known to be short of disk space or memory
+   * @param keyRingWarning present while the key ring is more than half full
    */
   public record Member(
       String name,
@@ -100,6 +101,7 @@ public final class MemberApi {
       Optional<DiskSpace> disk,
       Optional<RowCount> rows,
       Optional<String> writesRefused,
+      Optional<String> keyRingWarning,
       Optional<MemberStatus.Origin> origin,
       Optional<MemberStatus.Backups> backups) {
 
@@ -131,6 +133,7 @@ public final class MemberApi {
           Optional.of(status.disk()),
           status.rows(),
           status.writesRefused(),
+          status.keyRingWarning(),
           status.origin(),
           status.backups());
     }
@@ -143,6 +146,7 @@ public final class MemberApi {
           member.address(),
           "down",
           Optional.of("Unreachable."),
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
@@ -193,6 +197,7 @@ public final class MemberApi {
           disk.orElseThrow(),
           rows,
           writesRefused,
+          keyRingWarning,
           origin,
           backups);
     }

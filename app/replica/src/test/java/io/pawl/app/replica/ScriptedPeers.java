@@ -66,6 +66,7 @@ public final class ScriptedPeers implements Peers {
           Optional.of(rows),
           Optional.empty(),
           Optional.empty(),
+          Optional.empty(),
           Optional.empty());
     }
   }

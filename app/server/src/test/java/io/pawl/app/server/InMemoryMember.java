@@ -169,6 +169,7 @@ public final class InMemoryMember {
         Optional.of(rows),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 

@@ -184,6 +184,7 @@ public final class SimulatedNode {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 

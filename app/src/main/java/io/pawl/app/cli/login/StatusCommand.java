@@ -5,6 +5,7 @@ import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.VaultApiClient.Data;
+import io.pawl.app.protocol.MemberApi;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -26,8 +27,9 @@ public final class StatusCommand extends ClusterCommand {
       List<String> policies,
       List<String> identityPolicies,
       Optional<Instant> expires,
-      Optional<String> writesRefused) {
-    static Status of(Data self, Optional<String> writesRefused) {
+      Optional<String> writesRefused,
+      Optional<String> keyRingWarning) {
+    static Status of(Data self, Optional<MemberApi.Member> member) {
       return new Status(
           self.string("display_name"),
           self.string("id").isEmpty() ? Optional.empty() : Optional.of(self.string("accessor")),
@@ -36,7 +38,8 @@ public final class StatusCommand extends ClusterCommand {
           Optional.of(self.string("expire_time"))
               .filter(time -> !time.isEmpty())
               .map(time -> Instant.parse(time).truncatedTo(ChronoUnit.SECONDS)),
-          writesRefused);
+          member.flatMap(MemberApi.Member::writesRefused),
+          member.flatMap(MemberApi.Member::keyRingWarning));
     }
 
     @Override
@@ -48,13 +51,14 @@ public final class StatusCommand extends ClusterCommand {
           Cluster:   %s
           User:      %s
           Policies:  %s
-          Token:     %s\
+          Token:     %s%s\
           """
           .formatted(
               writesRefused.map(reason -> "serving reads. " + reason).orElse("serving"),
               displayName,
               String.join(", ", all),
-              tokenId.map(id -> id + ", " + expiry).orElse("none"));
+              tokenId.map(id -> id + ", " + expiry).orElse("none"),
+              keyRingWarning.map(warning -> "\nWarning:   " + warning).orElse(""));
     }
   }
 
@@ -67,7 +71,6 @@ public final class StatusCommand extends ClusterCommand {
     // A second request would spend another use of the token, which may have none left.
     boolean hasLimitedUses = self.number("num_uses") != 0;
     return Stream.of(
-        Status.of(
-            self, hasLimitedUses ? Optional.empty() : pawl.cluster().status().writesRefused()));
+        Status.of(self, hasLimitedUses ? Optional.empty() : Optional.of(pawl.cluster().status())));
   }
 }

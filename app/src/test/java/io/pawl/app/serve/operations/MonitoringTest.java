@@ -111,6 +111,7 @@ final class MonitoringTest {
     prometheus.rules().forEach(rule -> awaitSilent(rule.name()));
 
     lowerHeapThreshold();
+    lowerKeyRingThreshold();
     missRotation();
     loseToken();
     expect(() -> cluster.memberCa().issue("n1"), "PawlCertificateInvalid");
@@ -184,6 +185,13 @@ final class MonitoringTest {
     prometheus.awaitMatch(prometheus.rule(HEAP_ALERT).query().replace("> 0.95", "> 0"));
     prometheus.awaitMatch(prometheus.rule(HEAP_ALERT).query().replace("> 0.9 ", "> 0 "));
     fired.add(HEAP_ALERT);
+  }
+
+  /** Thousands of rotations would take minutes. The lower threshold is just above two keys. */
+  private void lowerKeyRingThreshold() {
+    String alert = "PawlKeyRingFillingUp";
+    prometheus.awaitMatch(prometheus.rule(alert).query().replace("> 0.5 ", "> 0.0005 "));
+    fired.add(alert);
   }
 
   private void missRotation() {

@@ -181,6 +181,7 @@ final class SimulatedNode implements Platform {
         new DiskSpace(0, 0),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         member.origin(),
         Optional.empty());
   }

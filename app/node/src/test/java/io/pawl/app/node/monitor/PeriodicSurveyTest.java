@@ -106,6 +106,7 @@ class PeriodicSurveyTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     return new Report(member, Optional.of(status));
   }

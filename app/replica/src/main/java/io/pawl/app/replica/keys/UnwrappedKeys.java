@@ -23,7 +23,7 @@ public final class UnwrappedKeys implements AutoCloseable {
   private final Kek kek;
   private final Keystore keystore;
 
-  private List<RingKey> unwrapped = List.of();
+  private volatile List<RingKey> unwrapped = List.of();
   private volatile Optional<Fault> problem = Optional.empty();
 
   public UnwrappedKeys(Kek kek, Keystore keystore) {
@@ -41,6 +41,11 @@ public final class UnwrappedKeys implements AutoCloseable {
    */
   public Optional<Fault> problem() {
     return problem;
+  }
+
+  /** The size of the ring that was last unwrapped. Does not block. */
+  public int ringSize() {
+    return unwrapped.size();
   }
 
   /** Unwraps the keys that are new or were rewrapped. A failure becomes the {@link #problem}. */

@@ -36,6 +36,12 @@ public record KeyMetrics(State state, WriterSessions sessions) {
       samples.addAll(samples(ring.active(purpose)));
     }
     samples.add(encryptions(Map.of("purpose", "transit"), sessions.sharedEncryptions()));
+    samples.add(new Gauge("pawl_key_ring_keys", "Keys in the key ring.", ring.keys().size()));
+    samples.add(
+        new Gauge(
+            "pawl_key_ring_limit",
+            "The number of keys at which rotation stops.",
+            KeyRing.MAX_KEYS));
     samples.add(
         new Gauge(
             "pawl_key_rotation_period_seconds",
