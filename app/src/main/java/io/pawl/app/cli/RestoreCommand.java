@@ -15,7 +15,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -43,7 +45,7 @@ final class RestoreCommand extends ClusterCommand {
       names = "--save",
       paramLabel = "FILE",
       description = "New file for the current state. Default: before-restore-TIME.backup.")
-  private Path save = Path.of("before-restore-%s.backup".formatted(Instant.now().getEpochSecond()));
+  private Path save = newSaveFile();
 
   @Option(
       names = "--keep-tokens",
@@ -63,15 +65,15 @@ final class RestoreCommand extends ClusterCommand {
           "Destroy the transit key versions that cannot be kept. Without it, the restore names them and stops.")
   private boolean destroyKeys;
 
-  private record Restored(String cluster, String saved, String token) {
+  private record Restored(String cluster, String saved, String undo, String token) {
     @Override
     public String toString() {
       return """
           Restored cluster %s.
-          To undo it, restore %s.
+          %s
           Operator token (shown only once): %s\
           """
-          .formatted(cluster, saved, token);
+          .formatted(cluster, undoAdvice(undo), token);
     }
   }
 
@@ -119,13 +121,42 @@ final class RestoreCommand extends ClusterCommand {
     console.warn(TRANSIT_WARNING);
     try {
       String token = MemberCommands.createOperatorTokenAfterRestore(pawl, console);
-      return Stream.of(new Restored(current.cluster().toString(), save.toString(), token));
+      return Stream.of(
+          new Restored(current.cluster().toString(), save.toString(), undoCommand(), token));
     } catch (Fault e) {
       console.warn(
-          "The backup was restored. To undo it, restore %s. Once the following error is resolved, run `pawl token create app:operator --operator`."
-              .formatted(save));
+          "The backup was restored. Once the error below is resolved, run `pawl token create app:operator --operator`.");
+      undoAdvice(undoCommand()).lines().forEach(console::warn);
       throw e;
     }
+  }
+
+  private static Path newSaveFile() {
+    return Path.of("before-restore-%s.backup".formatted(Instant.now().toEpochMilli()));
+  }
+
+  /**
+   * The command that restores the saved state. It keeps the tokens, which were all valid when
+   * writes were frozen, and saves to the same directory, because the current one may be read-only.
+   */
+  private String undoCommand() {
+    Path saved = save.toAbsolutePath();
+    List<String> arguments =
+        new ArrayList<>(List.of("restore", saved.toString(), "--yes", "--keep-tokens"));
+    if (destroyKeys) {
+      arguments.add("--destroy-keys"); // The same transit keys conflict in both directions.
+    }
+    arguments.add("--save=" + saved.resolveSibling(newSaveFile()));
+    return commandLine(arguments);
+  }
+
+  private static String undoAdvice(String command) {
+    return """
+        To undo it, run: %s
+        An undo does not revert the denials or the transit key versions that this restore brought back. \
+        Afterwards, readmit those principals, and disable or delete those versions again.\
+        """
+        .formatted(command);
   }
 
   private Set<RestoreOption> options() {

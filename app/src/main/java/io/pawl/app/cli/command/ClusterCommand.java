@@ -2,13 +2,16 @@
 package io.pawl.app.cli.command;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Strings;
 import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.PawlClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +20,8 @@ import picocli.CommandLine.Option;
 
 /** Base class for commands that connect to a cluster. */
 public abstract class ClusterCommand extends PawlCommand {
+  private static final Set<String> CONNECTION_OPTIONS =
+      Set.of("--addr", "--timeout", "--insecure", "--tls-cert", "--tls-key", "--tls-ca");
 
   @Option(
       names = "--addr",
@@ -61,6 +66,17 @@ public abstract class ClusterCommand extends PawlCommand {
 
   /** Rejects arguments that picocli cannot check, before any connection setting is read. */
   protected void checkUsage() {}
+
+  /** Formats a command for a POSIX shell, with the connection options that this one was given. */
+  protected final String commandLine(List<String> arguments) {
+    return Stream.concat(arguments.stream(), passedOptions(CONNECTION_OPTIONS).stream())
+        .map(ClusterCommand::quote)
+        .collect(joining(" ", "pawl ", ""));
+  }
+
+  private static String quote(String word) {
+    return word.matches("[\\w./:,=-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
 
   /** Creates a client for the cluster, which the caller must close. */
   protected final PawlClient connect(Optional<String> token) {

@@ -8,6 +8,9 @@ import com.google.common.net.HostAndPort;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.kek.KekSource;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -15,6 +18,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.IExitCodeGenerator;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -75,6 +79,22 @@ public abstract class PawlCommand {
         throw usageError("Expected %s, but found FIELD=VALUE.".formatted(parameter.paramLabel()));
       }
     }
+  }
+
+  /** Returns those of these options that the user has passed, as arguments for another command. */
+  protected final List<String> passedOptions(Set<String> names) {
+    return spec.commandLine().getParseResult().matchedOptions().stream()
+        .filter(option -> names.contains(option.longestName()))
+        .map(PawlCommand::asArgument)
+        .toList();
+  }
+
+  /** Makes a path absolute, so that the argument works in any directory. */
+  private static String asArgument(OptionSpec option) {
+    Object value = option.getValue();
+    return option.longestName()
+        + "="
+        + (value instanceof Path file ? file.toAbsolutePath() : value);
   }
 
   /** Runs a parser, converting an {@link IllegalArgumentException} into a usage error. */

@@ -9,6 +9,7 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.ObjectArrays;
 import io.pawl.app.api.KeyApi;
 import io.pawl.app.cli.Output;
+import io.pawl.app.cli.Shell;
 import io.pawl.app.client.PawlClient;
 import io.pawl.app.client.RestoreListener;
 import io.pawl.app.harness.GoldenFiles;
@@ -27,6 +28,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,6 +108,39 @@ final class LiveRestoreTest {
       assertThat(restored.err()).contains("needs a new backup");
       assertThat(pawl.transitCipher("transit", "k").decrypt(ciphertext)).containsExactly(7);
     }
+  }
+
+  @Test
+  @Tag("faults")
+  void the_printed_command_undoes_a_restore() throws IOException {
+    try (TestCluster cluster = new TestCluster(directory, Kind.IN_PROCESS, "mvstore");
+        PawlClient pawl = cluster.client(0)) {
+      TestHttpClient http = cluster.member(0);
+      var unused = encryptInNewMount(pawl, http);
+      Path backup = backUpAndChange(pawl);
+      String token = http.createToken("app").token();
+      String ciphertext = encryptInNewMount(pawl, http);
+      Shell shell = new Shell(Files.createDirectory(directory.resolve("elsewhere")), Map.of());
+      String restored = restore(http, backup, "Dana's $HOME", "--yes", "--destroy-keys").out();
+
+      String undone = shell.run(undoCommandIn(restored));
+
+      assertThat(restored).contains("does not revert", "transit key versions", "denials");
+      assertThat(http.get(VALUE).body()).isEqualTo("later");
+      assertThat(http.send("GET", "/v1/revision", "", "X-Vault-Token", token).statusCode())
+          .isEqualTo(200);
+      assertThat(pawl.transitCipher("transit", "k").decrypt(ciphertext)).containsExactly(7);
+
+      shell.run(undoCommandIn(undone));
+
+      assertThat(http.get(VALUE).body()).isEqualTo("backed up");
+    }
+  }
+
+  private static String undoCommandIn(String output) {
+    Matcher advice = Pattern.compile("To undo it, run: (.*)").matcher(output);
+    assertThat(advice.find()).as(output).isTrue();
+    return advice.group(1);
   }
 
   private static String encryptInNewMount(PawlClient pawl, TestHttpClient http) {
