@@ -32,7 +32,7 @@ public enum StoreError implements Sentinel {
       Kind.NO_SPACE,
       "A member is low on disk space.",
       "Free up disk space on that member, or delete values with their history and then run"
-          + " `pawl snapshot` on each member."),
+          + " `pawl snapshot` on each member. If the snapshot does not fit, delete more values and try again."),
   ROW_LIMIT_REACHED(
       Kind.NO_SPACE,
       "A member's heap is too small for more rows.",

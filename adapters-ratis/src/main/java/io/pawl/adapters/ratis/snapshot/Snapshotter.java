@@ -143,7 +143,7 @@ public final class Snapshotter implements AutoCloseable {
     SingleFileSnapshotInfo latest = directory.getLatestSnapshot();
     if (latest == null || latest.getIndex() <= reportedIndex()) {
       if (isDueAt(appliedIndex) && applier.lastApplied().position().index() > 0) {
-        var unused = startIfIdle();
+        startUnlessRecentlyFailed();
       }
     } else if (latest.getIndex() <= appliedIndex && mayPurge(latest)) {
       report(latest);
@@ -181,7 +181,8 @@ public final class Snapshotter implements AutoCloseable {
 
   /**
    * Returns a snapshot of every entry that has been applied so far. If an older one is in progress,
-   * another follows it. Shortly after a failure, returns that failure instead.
+   * another follows it. A recent failure does not delay it, because the operator may just have
+   * freed space.
    */
   public synchronized CompletableFuture<LogPosition> take() {
     long index = applier.lastApplied().position().index();
@@ -265,9 +266,15 @@ public final class Snapshotter implements AutoCloseable {
     }
   }
 
-  /** Starts a snapshot, unless one is in progress or the last one failed recently. */
+  private synchronized void startUnlessRecentlyFailed() {
+    if (System.nanoTime() - notBefore >= 0) {
+      var unused = startIfIdle();
+    }
+  }
+
+  /** Starts a snapshot, unless one is in progress. */
   private synchronized CompletableFuture<LogPosition> startIfIdle() {
-    if (running.isDone() && System.nanoTime() - notBefore >= 0) {
+    if (running.isDone()) {
       // A failure is recorded before the future completes, so that no snapshot starts in between.
       running =
           CompletableFuture.supplyAsync(this::write, executor)

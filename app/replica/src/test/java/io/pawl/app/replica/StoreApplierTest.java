@@ -213,7 +213,7 @@ final class StoreApplierTest {
             TestStates.CATALOG, CLUSTER, source, KEK::unwrap, Long.MAX_VALUE, version -> {});
 
     assertThatThrownBy(() -> reserving.writeSnapshot(directory.resolve("again")))
-        .hasRootCauseMessage("The disk is nearly full.");
+        .hasMessageStartingWith("DISK_SPACE_LOW");
   }
 
   @Test

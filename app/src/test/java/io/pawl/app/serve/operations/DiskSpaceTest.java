@@ -2,9 +2,9 @@
 package io.pawl.app.serve.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import static org.junit.jupiter.api.condition.OS.LINUX;
 
+import io.pawl.app.cli.Output;
+import io.pawl.app.harness.SmallDisk;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
@@ -14,12 +14,10 @@ import io.pawl.ports.peers.RowCount;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -159,12 +157,10 @@ final class DiskSpaceTest {
   @ParameterizedTest
   @ValueSource(strings = {"rocksdb", "mvstore"})
   @Tag("faults")
-  @EnabledOnOs(value = LINUX, disabledReason = "Needs tmpfs")
-  void a_real_disk_recovers_after_purging_and_a_snapshot(String engine) throws Exception {
-    Path disk = Files.createDirectory(directory.resolve("disk"));
-    assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=400m", "none", disk.toString()));
-    try (TestNode node = new TestNode(directory)) {
-      node.data = disk.resolve("data");
+  void a_real_disk_recovers_after_purging_and_a_snapshot(String engine) throws IOException {
+    try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), 400);
+        TestNode node = new TestNode(directory)) {
+      node.data = disk.root().resolve("data");
       node.engine = engine;
       TestHttpClient http = node.start().http();
       int stored = 0;
@@ -177,16 +173,34 @@ final class DiskSpaceTest {
       }
       assertThat(http.send("POST", "/v1/snapshot", "").statusCode()).isEqualTo(200);
       Deadline.await(() -> "writes resume", () -> http.put("a", "x").statusCode() == 204);
-    } finally {
-      assertThat(run("umount", "--lazy", disk.toString())).isTrue();
     }
   }
 
-  private static boolean run(String... command) throws InterruptedException {
-    try {
-      return new ProcessBuilder(command).start().waitFor() == 0;
-    } catch (IOException notInstalled) {
-      return false;
+  @Test
+  @Tag("faults")
+  void a_snapshot_that_does_not_fit_advises_purging_more_and_then_succeeds() throws IOException {
+    try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), 200);
+        TestNode node = new TestNode(directory)) {
+      node.data = disk.root().resolve("data");
+      node.limits = new Limits(1000, 32 << 20);
+      TestHttpClient http = node.start().http();
+      int values = 20;
+      for (int i = 0; i < values; i++) {
+        assertThat(http.put("v/" + i, "x".repeat(1 << 20)).statusCode()).isEqualTo(204);
+      }
+      disk.fillLeaving(28);
+      String[] snapshot = {"snapshot", "--addr=" + http.url(), Output.UNTIL_DEADLINE};
+
+      assertThat(Output.of(snapshot).err()).contains("DISK_SPACE_LOW", "delete more");
+
+      for (int i = 0; i < values; i++) {
+        String purge = "/v1/values/v/" + i + "?history=true";
+        // The member may have measured its free space before it deleted the partial snapshot.
+        Deadline.await(() -> http.send("DELETE", purge, "").statusCode() == 204);
+      }
+      Output retried = Output.of(snapshot);
+      assertThat(retried.code()).as(retried.err()).isZero();
+      Deadline.await(() -> "writes resume", () -> http.put("a", "x").statusCode() == 204);
     }
   }
 

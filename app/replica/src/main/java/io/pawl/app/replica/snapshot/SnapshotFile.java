@@ -285,7 +285,8 @@ public final class SnapshotFile {
     @Override
     public void write(byte[] bytes, int from, int length) throws IOException {
       if (file.getUsableSpace() < reservedBytes) {
-        throw new IOException("The disk is nearly full.");
+        throw StoreError.DISK_SPACE_LOW.fault(
+            "%s does not fit, because %s bytes must stay free.", file, reservedBytes);
       }
       out.write(bytes, from, length);
     }
