@@ -3,15 +3,20 @@ package io.pawl.app.serve.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.PlantedNames;
 import io.pawl.app.harness.Release;
 import io.pawl.app.harness.TestNode;
 import io.pawl.app.replica.FileDamage;
 import io.pawl.app.replica.TestDirectories;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -56,6 +61,36 @@ final class PreviousStoreTest {
 
       run(node, Release.previous(), names);
       assertThat(node.output()).containsOnlyOnce(REBUILD);
+    }
+  }
+
+  /** Follows the procedure in the upgrade guide. */
+  @Test
+  void an_earlier_backup_rolls_back_a_raised_cluster_version() throws IOException {
+    Path backup = directory.resolve("backup");
+    try (TestNode node = new TestNode(directory);
+        PawlClient pawl = node.http().pawlClient()) {
+      node.jvmOptions = PreviousReleaseTest.JVM_OPTIONS;
+      node.release = Release.previous();
+      PlantedNames names = PlantedNames.plant(node.start().http());
+      Optional<Integer> version = node.http().status().clusterVersion();
+      var unusedBackup = pawl.cluster().backup(backup);
+      node.stop();
+      node.release = Release.current();
+      node.start();
+      var unusedUpgrade = pawl.cluster().upgrade();
+      assertThat(node.http().status().clusterVersion()).isNotEqualTo(version);
+      node.stop();
+
+      Files.move(node.data, directory.resolve("upgraded"));
+      node.release = Release.previous();
+      node.launch();
+      Deadline.await(node.http()::isUp);
+      var unusedCluster = pawl.cluster().init(backup, /* keepTokens= */ true);
+
+      node.awaitReady();
+      names.assertInEffect(node.http());
+      assertThat(node.http().status().clusterVersion()).isEqualTo(version);
     }
   }
 
