@@ -152,8 +152,8 @@ final class ServeCommand extends PawlCommand {
       names = "--members-ca",
       paramLabel = "FILE",
       description =
-          "CA certificate for authenticating other members (PEM). This CA must not issue client"
-              + " certificates. Default: $PAWL_MEMBERS_CA.")
+          "CA that signs the members' certificates itself, not a root above it (PEM). It must not"
+              + " issue client certificates. Default: $PAWL_MEMBERS_CA.")
   private @Nullable Path membersCa;
 
   @Option(

@@ -114,7 +114,8 @@ public final class NodeBuilder {
 
   /**
    * Enables mutual TLS, with PEM files that are reloaded when they change. Anyone with a
-   * certificate from this CA can join the cluster.
+   * certificate from this CA can join the cluster. The CA must sign the members' certificates
+   * itself, not through an intermediate CA.
    */
   public NodeBuilder tls(Path certificate, Path key, Path membersCa) {
     this.tls = new TlsFiles(certificate, key, List.of(membersCa));

@@ -2,6 +2,7 @@
 package io.pawl.app.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,7 +18,9 @@ import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,6 +64,24 @@ final class PeerAccessTest {
                       new MemberApi.PromiseRequest(cluster, "n1"))
                   ::join)
           .hasMessageContaining("member certificate of n1");
+    }
+  }
+
+  @Test
+  void a_ca_under_the_member_ca_does_not_issue_members() throws IOException {
+    TestCa ca = new TestCa(home, "members");
+    TlsFiles own = ca.issueForServer("n0");
+    TestCa clients = ca.intermediate("clients", Duration.ofDays(1));
+    TlsFiles files = clients.issueForServer("n1").withAuthorities(ca.file());
+    Files.writeString(files.certificate(), Files.readString(clients.file()), APPEND);
+    HttpPeers client = new HttpPeers(Credentials.of(files).context());
+    HttpPeers member = new HttpPeers(Credentials.of(ca.issueForServer("n2")).context());
+    try (Nodes nodes = new Nodes(home, 2)) {
+      nodes.start(0, nodes.builder(0).tls(own.certificate(), own.key(), ca.file()));
+      String address = nodes.http(0);
+      Deadline.await(() -> member.objectionToNewCluster(address, List.of()).join().isEmpty());
+
+      assertThat(client.objectionToNewCluster(address, List.of()).join()).isNotEmpty();
     }
   }
 

@@ -4,6 +4,7 @@ package io.pawl.app.serve.http;
 import static io.pawl.app.serve.http.ClientHello.TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA;
 import static io.pawl.app.serve.http.ClientHello.TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256;
 import static io.pawl.app.serve.http.ClientHello.TLS_RSA_WITH_AES_128_GCM_SHA256;
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,6 +26,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -264,6 +266,22 @@ final class MutualTlsTest {
                       .send(request, BodyHandlers.discarding()))
           .isInstanceOf(IOException.class);
     }
+  }
+
+  @Test
+  void no_port_accepts_a_certificate_from_a_ca_under_the_member_ca() throws IOException {
+    TestCa subordinate = memberCa.intermediate("subordinate", Duration.ofDays(1));
+    TlsFiles files = subordinate.issue("n2").withAuthorities(memberCa.file());
+    Files.writeString(files.certificate(), Files.readString(subordinate.file()), APPEND);
+
+    assertThat(List.of(node.listen, node.httpAddress()))
+        .allSatisfy(
+            address -> {
+              HttpRequest request =
+                  HttpRequest.newBuilder(URI.create("https://" + address)).build();
+              assertThatThrownBy(() -> http2(files).send(request, BodyHandlers.discarding()))
+                  .isInstanceOf(IOException.class);
+            });
   }
 
   @Test

@@ -6,7 +6,6 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.writer.NodeName;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.time.Instant;
 import java.util.Arrays;
@@ -42,8 +41,8 @@ public final class Credentials {
   /** Returns credentials that trust the same CAs, but present another certificate. */
   Credentials presenting(Reloader<TlsIdentity> other) {
     return new Credentials(
-        () -> other.current().trusting(identity.get().authorities()),
-        () -> other.loaded().trusting(loaded.get().authorities()));
+        () -> other.current().trusting(identity.get().trust()),
+        () -> other.loaded().trusting(loaded.get().trust()));
   }
 
   /**
@@ -81,8 +80,8 @@ public final class Credentials {
   }
 
   /** Returns a trust manager with the rules of {@link #context}, for another TLS implementation. */
-  public static TrustManager trustManager(TlsIdentity identity) throws GeneralSecurityException {
-    return new StrictTrustManager(StrictTrustManager.authorities(identity.authorities()));
+  public static TrustManager trustManager(TlsIdentity identity) {
+    return new StrictTrustManager(identity.trust());
   }
 
   /**

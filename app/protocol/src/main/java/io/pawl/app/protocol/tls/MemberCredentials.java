@@ -8,7 +8,6 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.writer.NodeName;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -147,7 +146,7 @@ public final class MemberCredentials {
   /** Catches an easy mistake: on a client, {@code --tls-ca} does name the public CA. */
   private static void checkUntrusted(Collection<X509Certificate> publicChain, TlsIdentity trust) {
     if (authorityKeys(trust).stream()
-        .anyMatch(key -> publicChain.stream().anyMatch(it -> isSignedBy(it, key)))) {
+        .anyMatch(key -> publicChain.stream().anyMatch(it -> TrustedCas.isSignedBy(it, key)))) {
       throw CERTIFICATE_UNUSABLE.fault(
           "The CA of --public-cert, or of one that this process loaded earlier, is in --tls-ca or"
               + " --members-ca, so it could issue an operator's or a member's certificate. Use"
@@ -155,19 +154,10 @@ public final class MemberCredentials {
     }
   }
 
-  /** Unlike path validation, this also recognizes an expired certificate. */
-  private static boolean isSignedBy(X509Certificate certificate, PublicKey key) {
-    try {
-      certificate.verify(key);
-      return true;
-    } catch (GeneralSecurityException e) {
-      return false;
-    }
-  }
-
   private Content read(Optional<Content> inUse) {
     TlsIdentity clients = TlsIdentity.read(files);
-    TlsIdentity members = clients.trusting(TlsIdentity.certificates(membersCa));
+    TlsIdentity members =
+        clients.trusting(TrustedCas.ofMembers(TlsIdentity.certificates(membersCa)));
     if (!members.name().equals(name)) {
       throw CERTIFICATE_UNUSABLE.fault(
           "%s was issued to %s, but this node is %s.",
@@ -190,7 +180,8 @@ public final class MemberCredentials {
         throw CERTIFICATE_UNUSABLE.fault("%s: %s", files.certificate(), reason.get());
       }
     }
-    TlsIdentity everyone = clients.trusting(concat(clients.authorities(), members.authorities()));
+    TlsIdentity everyone =
+        clients.trusting(new TrustedCas(clients.authorities(), members.authorities()));
     checkUntrusted(presented, everyone);
     return new Content(members, clients, everyone, defects);
   }
@@ -201,7 +192,10 @@ public final class MemberCredentials {
         .flatMap(
             host ->
                 Handshakes.withItself(identity, host).stream()
-                    .map(reason -> format.formatted(host, reason) + " Reissue it."))
+                    .map(
+                        reason ->
+                            format.formatted(host, reason)
+                                + " Reissue it, or correct --members-ca on every node."))
         .toList();
   }
 

@@ -35,7 +35,7 @@ public final class PeerTrust {
    */
   public void check(SSLEngine engine) throws SSLException {
     TlsIdentity latest = loaded.get();
-    if (latest.authorities().equals(verifier.authorities())) {
+    if (latest.trust().equals(verifier.trust())) {
       return;
     }
     Optional<X509Certificate[]> chain = chainOf(engine.getSession());
@@ -57,13 +57,13 @@ public final class PeerTrust {
     }
   }
 
-  static boolean isIssuedBy(TlsIdentity trust, X509Certificate[] chain, boolean isServer) {
+  static boolean isIssuedBy(TlsIdentity identity, X509Certificate[] chain, boolean isServer) {
     try {
-      X509TrustManager authorities = StrictTrustManager.authorities(trust.authorities());
+      X509TrustManager validator = StrictTrustManager.pathValidator(identity.trust(), chain[0]);
       if (isServer) {
-        authorities.checkServerTrusted(chain, ANY_KEY_EXCHANGE);
+        validator.checkServerTrusted(chain, ANY_KEY_EXCHANGE);
       } else {
-        authorities.checkClientTrusted(chain, ANY_KEY_EXCHANGE);
+        validator.checkClientTrusted(chain, ANY_KEY_EXCHANGE);
       }
       return true;
     } catch (GeneralSecurityException e) {

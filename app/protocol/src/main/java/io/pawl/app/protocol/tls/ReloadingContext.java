@@ -50,7 +50,7 @@ final class ReloadingContext extends SSLContextSpi {
     TlsIdentity latest = credentials.current();
     SSLContext last = context;
     if (last == null || !latest.equals(identity)) {
-      last = createContext(latest, latest.authorities());
+      last = createContext(latest, latest.trust());
       context = last;
       identity = latest;
     }
@@ -59,16 +59,15 @@ final class ReloadingContext extends SSLContextSpi {
 
   /** Returns a context without a client certificate. */
   static SSLContext trusting(List<X509Certificate> authorities) {
-    return createContext(null, authorities);
+    return createContext(null, TrustedCas.of(authorities));
   }
 
-  private static SSLContext createContext(
-      @Nullable TlsIdentity identity, List<X509Certificate> authorities) {
+  private static SSLContext createContext(@Nullable TlsIdentity identity, TrustedCas trust) {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(
           identity == null ? null : keyManagers(identity),
-          new TrustManager[] {new StrictTrustManager(StrictTrustManager.authorities(authorities))},
+          new TrustManager[] {new StrictTrustManager(trust)},
           null);
       context.getServerSessionContext().setSessionTimeout(SESSION_TIMEOUT_SECONDS);
       context.getClientSessionContext().setSessionTimeout(SESSION_TIMEOUT_SECONDS);

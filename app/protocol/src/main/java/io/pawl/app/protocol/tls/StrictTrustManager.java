@@ -30,22 +30,27 @@ final class StrictTrustManager extends X509ExtendedTrustManager {
   /** See {@link X509Certificate#getSubjectAlternativeNames}. */
   private static final Integer DNS_NAME = 2;
 
-  private final X509ExtendedTrustManager delegate;
+  private final TrustedCas trust;
 
-  StrictTrustManager(X509ExtendedTrustManager delegate) {
-    this.delegate = delegate;
+  StrictTrustManager(TrustedCas trust) {
+    this.trust = trust;
   }
 
-  /** Returns a trust manager that checks only the path to one of these CAs. */
-  static X509ExtendedTrustManager authorities(List<X509Certificate> authorities)
-      throws GeneralSecurityException {
-    KeyStore trusted = emptyStore();
-    for (X509Certificate authority : authorities) {
-      trusted.setCertificateEntry("ca-" + trusted.size(), authority);
+  /** Returns a trust manager that checks only the path from a peer's certificate to its CA. */
+  static X509ExtendedTrustManager pathValidator(TrustedCas trust, X509Certificate leaf)
+      throws CertificateException {
+    List<X509Certificate> anchors = trust.anchorsFor(leaf);
+    try {
+      KeyStore trusted = emptyStore();
+      for (X509Certificate anchor : anchors) {
+        trusted.setCertificateEntry("ca-" + trusted.size(), anchor);
+      }
+      TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+      factory.init(trusted);
+      return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
+    } catch (GeneralSecurityException e) {
+      throw new CertificateException("Cannot load the trusted CAs.", e);
     }
-    TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-    factory.init(trusted);
-    return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
   }
 
   /** Uses JKS because PKCS#12 encryption is slow, and pointless for an in-memory store. */
@@ -62,6 +67,7 @@ final class StrictTrustManager extends X509ExtendedTrustManager {
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
       throws CertificateException {
+    X509ExtendedTrustManager delegate = pathValidator(trust, chain[0]);
     checkPath(() -> delegate.checkClientTrusted(chain, authType));
     if (TlsIdentity.commonName(chain[0]).isEmpty()) {
       throw new CertificateException("The certificate must have exactly one common name (CN).");
@@ -71,6 +77,7 @@ final class StrictTrustManager extends X509ExtendedTrustManager {
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
       throws CertificateException {
+    X509ExtendedTrustManager delegate = pathValidator(trust, chain[0]);
     checkPath(() -> delegate.checkServerTrusted(chain, authType));
     if (!isIpAddress(engine.getPeerHost()) && !hasDnsName(chain[0])) {
       // The JDK would fall back to the common name.
@@ -131,6 +138,6 @@ final class StrictTrustManager extends X509ExtendedTrustManager {
 
   @Override
   public X509Certificate[] getAcceptedIssuers() {
-    return delegate.getAcceptedIssuers();
+    return trust.all().stream().distinct().toArray(X509Certificate[]::new);
   }
 }

@@ -44,8 +44,7 @@ import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
 
 /** An immutable snapshot of the TLS files: certificate chain, private key and trusted CAs. */
-public record TlsIdentity(
-    List<X509Certificate> chain, PrivateKey key, List<X509Certificate> authorities) {
+public record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust) {
   private static final byte[] PROBE = "pawl".getBytes(StandardCharsets.US_ASCII);
 
   /** Does not match encrypted keys, which have PEM headers or a different label. */
@@ -80,7 +79,13 @@ public record TlsIdentity(
     return new TlsIdentity(
         chain,
         key,
-        files.authorities().stream().flatMap(file -> certificates(file).stream()).toList());
+        TrustedCas.of(
+            files.authorities().stream().flatMap(file -> certificates(file).stream()).toList()));
+  }
+
+  /** Returns the certificates of all trusted CAs. */
+  public List<X509Certificate> authorities() {
+    return trust.all();
   }
 
   /** The member or principal, for an identity from {@link #read}. */
@@ -89,7 +94,7 @@ public record TlsIdentity(
   }
 
   /** Returns a copy that trusts the given CAs instead. */
-  TlsIdentity trusting(List<X509Certificate> cas) {
+  TlsIdentity trusting(TrustedCas cas) {
     return new TlsIdentity(chain, key, cas);
   }
 
@@ -230,7 +235,7 @@ public record TlsIdentity(
   /** Returns when the first CA expires. A renewed CA lasts as long as its latest certificate. */
   Instant caExpiry() {
     Map<X500Principal, Instant> expiries = new HashMap<>();
-    for (X509Certificate ca : authorities) {
+    for (X509Certificate ca : authorities()) {
       expiries.merge(ca.getSubjectX500Principal(), notAfter(ca), Comparators::max);
     }
     return Collections.min(expiries.values());
@@ -249,7 +254,7 @@ public record TlsIdentity(
   /** The issuing CA's certificates. During a renewal, there may be both an old and a new one. */
   private Stream<X509Certificate> issuers() {
     X500Principal issuer = chain.get(chain.size() - 1).getIssuerX500Principal();
-    return authorities.stream().filter(ca -> ca.getSubjectX500Principal().equals(issuer));
+    return authorities().stream().filter(ca -> ca.getSubjectX500Principal().equals(issuer));
   }
 
   static Optional<String> firstViolation(Stream<X509Certificate> certificates, Instant now) {

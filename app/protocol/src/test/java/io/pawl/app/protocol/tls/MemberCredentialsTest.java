@@ -80,9 +80,10 @@ final class MemberCredentialsTest {
   }
 
   @Test
-  void an_intermediate_ca_and_any_type_of_key_will_do() throws IOException {
+  void a_listed_intermediate_ca_and_any_type_of_key_will_do() throws IOException {
     Node node = new Node(directory);
     TestCa issuer = node.members.intermediate("issuer", TestCa.YEAR);
+    Files.copy(issuer.file(), node.members.file(), REPLACE_EXISTING);
     for (var keys : List.of(TestCa.sharedKeys("RSA", 2048), TestCa.keys("EdDSA", 255))) {
       node.install(issuer.issueForServer("n1", keys));
       Files.writeString(node.files.certificate(), Files.readString(issuer.file()), APPEND);

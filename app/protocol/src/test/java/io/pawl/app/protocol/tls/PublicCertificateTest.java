@@ -69,7 +69,9 @@ final class PublicCertificateTest {
     Files.copy(next, clients.file(), REPLACE_EXISTING);
 
     await(() -> tls.warning().isPresent());
-    await(() -> port.current().equals(before.trusting(TlsIdentity.certificates(next))));
+    await(
+        () ->
+            port.current().equals(before.trusting(TrustedCas.of(TlsIdentity.certificates(next)))));
   }
 
   @Test

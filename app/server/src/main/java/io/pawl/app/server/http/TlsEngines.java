@@ -15,7 +15,6 @@ import io.netty.util.ReferenceCountUtil;
 import io.pawl.app.protocol.tls.Credentials;
 import io.pawl.app.protocol.tls.PeerTrust;
 import io.pawl.app.protocol.tls.TlsIdentity;
-import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
@@ -120,12 +119,12 @@ final class TlsEngines implements AutoCloseable {
   private void renewContext() {
     try {
       replaceContext(newContext());
-    } catch (GeneralSecurityException | SSLException e) {
+    } catch (SSLException e) {
       fallBack("cannot be configured: " + Throwables.getRootCause(e));
     }
   }
 
-  private SslContext newContext() throws GeneralSecurityException, SSLException {
+  private SslContext newContext() throws SSLException {
     SSLParameters allowed = jdk.getDefaultSSLParameters();
     SslContext context =
         SslContextBuilder.forServer(identity.key(), identity.chain())
