@@ -463,6 +463,10 @@ paths:
           x-selects-route: true
           description: Remove the grants on exactly this prefix, which may be empty.
           schema: {type: string}
+        - name: new
+          in: query
+          description: Deny a person or an application that the cluster does not know yet. It needs its qualified name.
+          schema: {type: boolean}
         - $ref: '#/components/parameters/Mount'
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:
@@ -1477,7 +1481,8 @@ components:
       required: [keep_tokens, deny]
       properties:
         keep_tokens: {type: boolean}
-        deny: {type: array, items: {type: string}}
+        deny: {type: array, items: {type: string}, description: Principals to deny. Each must exist in the backup.}
+        deny_new: {type: array, items: {type: string}, description: Qualified names to deny even if the backup does not know them.}
     InitResponse:
       type: object
       required: [cluster]

@@ -322,6 +322,12 @@ final class MemberCommands {
             "Suspend a principal, as `pawl deny` does, before the cluster serves. Repeatable.")
     private List<String> denied = new ArrayList<>();
 
+    @Option(
+        names = "--deny-new",
+        paramLabel = "PRINCIPAL",
+        description = "Like --deny, for a person or an application that the backup does not know.")
+    private List<String> deniedNew = new ArrayList<>();
+
     /** Sends no token: it would belong to another cluster, and the new one would reject it. */
     @Override
     protected boolean usesToken() {
@@ -331,13 +337,13 @@ final class MemberCommands {
     @Override
     protected Stream<? extends Record> run(PawlClient pawl, Console console) throws IOException {
       if (backup == null) {
-        if (keepTokens || !denied.isEmpty()) {
-          throw usageError((keepTokens ? "--keep-tokens" : "--deny") + " requires --from.");
+        if (keepTokens || !denied.isEmpty() || !deniedNew.isEmpty()) {
+          throw usageError("Each of --keep-tokens, --deny and --deny-new requires --from.");
         }
         ClusterApi.InitResponse created = pawl.cluster().init();
         return Stream.of(Initialized.of(created, createOperatorToken(pawl).token(), pawl));
       }
-      ClusterApi.InitResponse restored = pawl.cluster().init(backup, keepTokens, denied);
+      ClusterApi.InitResponse restored = pawl.cluster().init(backup, keepTokens, denied, deniedNew);
       console.warn(
           "Permissions are as of the backup. Repeat any later `pawl deny` and rule changes. "
               + RestoreCommand.tokenWarning(keepTokens));
@@ -345,7 +351,9 @@ final class MemberCommands {
       print(
           console, Initialized.of(restored, createOperatorTokenAfterRestore(pawl, console), pawl));
       // Repeating a denial changes nothing, and reports whom it names and what it misses.
-      return denied.stream().map(pawl.access()::deny).toList().stream()
+      List<AccessApi.Changed> denials =
+          Stream.concat(denied.stream(), deniedNew.stream()).map(pawl.access()::deny).toList();
+      return denials.stream()
           .flatMap(
               denial -> PrincipalCommands.PrincipalCommand.report(denial, "is denied", console));
     }

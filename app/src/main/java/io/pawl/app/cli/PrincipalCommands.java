@@ -149,10 +149,16 @@ final class PrincipalCommands {
       description = {
         "Lock a person, an application or a role out.",
         "Its logins, tokens and certificates stop working immediately, even on open connections, and even if it is an operator."
-            + " If credentials that it created still work, or if a new name is within one typo of another, this lists them, and exits with code 11."
+            + " If credentials that it created still work, this lists them, and exits with code 11."
       },
       footer = "pawl deny oidc-dana")
   static final class Deny extends PrincipalCommand {
+    @Option(
+        names = "--new",
+        description =
+            "Deny a certificate or a person that the cluster does not know yet. Without this option, an unknown name is an error.")
+    private boolean isNew;
+
     // Pawl 2.0 had these two. They are parsed only so that the error can show the new form.
     @Parameters(index = "1", arity = "0..1", paramLabel = "PREFIX", hidden = true)
     private @Nullable String prefix;
@@ -169,13 +175,15 @@ final class PrincipalCommands {
       }
       if (force) {
         throw usageError(
-            "--force no longer exists. Name a certificate as app:NAME, and a person who has never signed in as auth/METHOD/sub:SUBJECT.");
+            "--force no longer exists. Pass --new, and name a certificate as app:NAME, and a person who has never signed in as auth/METHOD/sub:SUBJECT.");
       }
     }
 
     @Override
     protected Stream<? extends Record> run(PawlClient pawl, Console console) {
-      return report(pawl.access().deny(principal), "is denied", console);
+      AccessApi.Changed denial =
+          isNew ? pawl.access().denyNew(principal) : pawl.access().deny(principal);
+      return report(denial, "is denied", console);
     }
   }
 

@@ -242,7 +242,7 @@ This describes a certificate with its name.
           .write("auth/token/create", Map.of("policies", "default", "display_name", "nightly"));
     }
 
-    Output denial = pawl("deny", "app:nightly");
+    Output denial = pawl("deny", "--new", "app:nightly");
     pawl("readmit", "nightly");
 
     assertThat(denial.out())

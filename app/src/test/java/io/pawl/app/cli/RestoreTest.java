@@ -56,7 +56,8 @@ final class RestoreTest {
       pawl.put("secret/app/db", "s3cret");
       AccessApi.CreateTokenResponse token =
           pawl.access().createToken("fired", true, Optional.empty());
-      configureLogins(pawl.vaultApi());
+      configureLogins(pawl.vaultApi(), "oidc");
+      configureLogins(pawl.vaultApi(), "corp");
       assertThat(signInAsErin(original)).isEqualTo(200);
       var unused = pawl.cluster().backup(backup);
       pawl.access().revokeToken(token.id());
@@ -64,11 +65,11 @@ final class RestoreTest {
     }
   }
 
-  private static void configureLogins(VaultApiClient vault) {
-    vault.write("sys/auth/oidc", Map.of("type", "jwt"));
-    vault.write("auth/oidc/config", Map.of("jwt_validation_pubkeys", ISSUER.pem()));
+  private static void configureLogins(VaultApiClient vault, String method) {
+    vault.write("sys/auth/" + method, Map.of("type", "jwt"));
+    vault.write("auth/" + method + "/config", Map.of("jwt_validation_pubkeys", ISSUER.pem()));
     vault.write(
-        "auth/oidc/role/people",
+        "auth/" + method + "/role/people",
         Map.of("user_claim", "name", "bound_audiences", "pawl", "groups_claim", "groups"));
   }
 
@@ -136,17 +137,19 @@ final class RestoreTest {
     String address = "--addr=" + node.http().url();
 
     Output refused = Output.of("init", "--from=" + backup, "--deny=oidc-dana", address);
+    Output mistyped = Output.of("init", "--from=" + backup, "--deny=app:fierd", address);
     Output restored =
         Output.of(
             "init",
             "--from=" + backup,
             "--keep-tokens",
             "--deny=fired",
-            "--deny=app:fierd",
-            "--deny=app:operator",
+            "--deny-new=app:fierd",
+            "--deny-new=app:operator",
             address);
 
     assertThat(refused.err()).contains("PRINCIPAL_UNKNOWN");
+    assertThat(mistyped.err()).contains("PRINCIPAL_UNKNOWN", "--deny-new");
     assertThat(restored.out()).contains("application app:fired is denied");
     assertThat(restored.err())
         .contains("Did you mean the application app:fired?", "the token permits nothing");
@@ -154,16 +157,18 @@ final class RestoreTest {
   }
 
   @Test
-  void a_restore_does_not_serve_a_person_whose_display_name_was_denied_as_a_subject() {
+  void a_restore_does_not_serve_a_person_who_was_denied_under_the_wrong_subject_or_method() {
     String from = "--from=" + backup;
     String address = "--addr=" + node.http().url();
     String mistake = "--deny=auth/oidc/sub:oidc-erin";
 
     Output refused = Output.of("init", from, mistake, address);
-    Output restored = Output.of("init", from, mistake, "--deny=auth/oidc/sub:1", address);
+    Output incomplete = Output.of("init", from, "--deny-new=auth/corp/sub:1", address);
+    Output restored = Output.of("init", from, "--deny=auth/oidc/sub:1", address);
 
     assertThat(refused.err())
-        .contains("PRINCIPAL_AMBIGUOUS", "the person oidc-erin (auth/oidc/sub:1)");
+        .contains("PRINCIPAL_UNKNOWN", "the person oidc-erin (auth/oidc/sub:1)");
+    assertThat(incomplete.err()).contains("PRINCIPAL_AMBIGUOUS", "auth/oidc/sub:1");
     assertThat(restored.out()).as(restored.err()).contains("oidc-erin (auth/oidc/sub:1) is denied");
     assertThat(signInAsErin(node)).isEqualTo(403);
   }

@@ -2,6 +2,7 @@
 package io.pawl.app.api;
 
 import java.util.List;
+import java.util.Optional;
 
 /** The JSON bodies for upgrades, initialization, backups and restores. See {@link Api}. */
 public final class ClusterApi {
@@ -16,9 +17,11 @@ public final class ClusterApi {
   /**
    * Initializes a cluster from the backup that was uploaded.
    *
-   * @param deny the principals to suspend before it serves
+   * @param deny the principals to suspend before it serves, which must exist in the backup
+   * @param denyNew further ones, which need not
    */
-  public record InitRequest(boolean keepTokens, List<String> deny) {}
+  public record InitRequest(
+      boolean keepTokens, List<String> deny, Optional<List<String>> denyNew) {}
 
   /** Begins to restore a backup of this length, in bytes, on a running cluster. */
   public record RestoreRequest(long length, boolean keepTokens) {}

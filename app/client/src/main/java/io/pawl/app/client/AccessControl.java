@@ -98,6 +98,15 @@ public final class AccessControl {
     return change(Call.of("DELETE", Call.path(RULES, principal)));
   }
 
+  /**
+   * Like {@link #deny}, for a person or an application that the cluster may not know yet. It needs
+   * its qualified name.
+   */
+  @CanIgnoreReturnValue
+  public AccessApi.Changed denyNew(String principal) {
+    return change(Call.of("DELETE", Call.path(RULES, principal) + "?new=true"));
+  }
+
   private AccessApi.Changed change(Call call) {
     return transport.read(AccessApi.Changed.class, call);
   }

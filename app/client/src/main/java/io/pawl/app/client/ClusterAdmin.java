@@ -14,6 +14,7 @@ import io.pawl.ports.peers.ClusterError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Manages the cluster itself: its members, writers, initialization, recovery and backups. */
@@ -127,16 +128,25 @@ public final class ClusterAdmin {
    *     since. If false, this client must not authenticate with one of them
    */
   public ClusterApi.InitResponse init(Path backup, boolean keepTokens) throws IOException {
-    return init(backup, keepTokens, List.of());
+    return init(backup, keepTokens, List.of(), List.of());
   }
 
-  /** Like {@link #init(Path, boolean)}, but suspends some principals before the cluster serves. */
-  public ClusterApi.InitResponse init(Path backup, boolean keepTokens, List<String> denied)
+  /**
+   * Like {@link #init(Path, boolean)}, but suspends some principals before the cluster serves.
+   *
+   * @param denied principals that must exist in the backup
+   * @param deniedNew qualified names of principals that need not
+   */
+  public ClusterApi.InitResponse init(
+      Path backup, boolean keepTokens, List<String> denied, List<String> deniedNew)
       throws IOException {
     new BackupTransfer(transport).upload(backup, BACKUP, (bytes, totalBytes) -> {});
-    return denied.isEmpty()
-        ? initialize("backup&keep_tokens=" + keepTokens)
-        : initialize(Call.of("POST", BACKUP, new ClusterApi.InitRequest(keepTokens, denied)));
+    if (denied.isEmpty() && deniedNew.isEmpty()) {
+      return initialize("backup&keep_tokens=" + keepTokens);
+    }
+    Optional<List<String>> denyNew = Optional.of(deniedNew).filter(names -> !names.isEmpty());
+    return initialize(
+        Call.of("POST", BACKUP, new ClusterApi.InitRequest(keepTokens, denied, denyNew)));
   }
 
   /** What {@link #restore} does only on request. */

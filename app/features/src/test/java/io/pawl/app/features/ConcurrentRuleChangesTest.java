@@ -88,7 +88,7 @@ final class ConcurrentRuleChangesTest {
 
       after(
               0,
-              () -> operator.send("DELETE", "access/app:billing", "").expect(200),
+              () -> operator.send("DELETE", "access/app:billing?new=true", "").expect(200),
               () -> client.send("PUT", "values/db", "second"))
           .expect(403);
     }

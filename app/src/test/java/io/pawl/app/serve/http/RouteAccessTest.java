@@ -135,7 +135,7 @@ final class RouteAccessTest {
     tokens.put(Sender.INVALID_TOKEN, "pawl_invalid");
     operator.access().revokeToken(revoked.id());
     operator.access().deny(Sender.DENIED_OPERATOR.principal);
-    operator.access().deny("app:" + Sender.DENIED_TOKEN.principal);
+    operator.access().denyNew("app:" + Sender.DENIED_TOKEN.principal);
     operator.access().allow("app:" + Sender.OWNER.principal, Level.WRITE, "secret/app/");
     operator.access().allow("app:" + Sender.OWNER_TOKEN.principal, Level.WRITE, "secret/app/");
     Stream.of(

@@ -68,7 +68,8 @@ final class DiskSpaceTest {
           .isLessThanOrEqualTo(last + 1);
 
       assertThat(http.send("DELETE", "/v1/values/a?history=true", "").statusCode()).isEqualTo(204);
-      assertThat(http.send("DELETE", "/v1/access/app:eve", "").statusCode()).isEqualTo(200);
+      assertThat(http.send("DELETE", "/v1/access/app:eve?new=true", "").statusCode())
+          .isEqualTo(200);
       assertThat(http.send("POST", "/v1/snapshot", "").statusCode()).isEqualTo(200);
       assertThat(http.get("/v1/values/b").body()).isEqualTo("two");
     }

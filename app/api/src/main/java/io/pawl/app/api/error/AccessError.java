@@ -17,7 +17,7 @@ public enum AccessError implements Sentinel {
   PRINCIPAL_UNKNOWN(
       Kind.NOT_FOUND,
       "There is no such person, application, role or group.",
-      "See `pawl access list`. Name a person who has never signed in as auth/METHOD/sub:SUBJECT, and a new application or certificate as app:NAME."),
+      "See `pawl access list`. Name a person who has never signed in as auth/METHOD/sub:SUBJECT, and a new application or certificate as app:NAME. To deny either, use `pawl deny --new` (?new=true in the API), or --deny-new with `pawl init`."),
   PRINCIPAL_AMBIGUOUS(
       Kind.CONFLICT,
       "The name may mean several principals.",

@@ -40,7 +40,7 @@ final class AccessViewTest extends ConsoleTest {
     post("auth/ci/github/role/deploy", Map.of("user_claim", "sub", "bound_subject", MARKUP));
     post("sys/auth/kubernetes", Map.of("type", "kubernetes"));
     operator.access().allow("app:reports", Level.READ, "secret/reports/");
-    operator.access().deny("app:mallory");
+    operator.access().denyNew("app:mallory");
   }
 
   @Test

@@ -54,7 +54,7 @@ export function principalsTab(session, { search = "" }) {
   const empty = placeholder(
     "search",
     "Nobody found",
-    "A person is listed after their first login. To deny one before that, run `pawl deny auth/METHOD/sub:SUBJECT`.",
+    "A person is listed after their first login. To deny one before that, run `pawl deny --new auth/METHOD/sub:SUBJECT`.",
   );
   const onSearch = (text) => navigate(href("access", { tab: "principals", search: text }));
   return card(

@@ -154,6 +154,11 @@ final class Company {
     return operator.send("DELETE", "access/" + name, "");
   }
 
+  @CanIgnoreReturnValue
+  Reply denyNew(String name) {
+    return deny(name + "?new=true");
+  }
+
   Reply readmit(String name) {
     return operator.post("access/" + name + "?restore=true");
   }

@@ -100,7 +100,7 @@ final class GrantsTest {
     AtomicInteger edits = new AtomicInteger();
     api.against(
             () -> company.allow("app:web", "read", edits.incrementAndGet() + "/"),
-            () -> company.deny("app:web"))
+            () -> company.denyNew("app:web"))
         .expect(200);
     web.get("auth/token/lookup-self").expect(403);
 
@@ -167,7 +167,7 @@ final class GrantsTest {
 
   @Test
   void editing_its_policy_does_not_readmit_a_principal() {
-    company.deny("app:nightly").expect(200);
+    company.denyNew("app:nightly").expect(200);
     String path = "sys/policy/principal:nightly";
     String advice = "`pawl readmit app:nightly`";
 

@@ -45,44 +45,60 @@ final class NamesTest {
     operator.post("sys/auth/approle", "type", "approle").expect(204);
     operator.post("auth/approle/role/web").expect(204);
 
-    company.deny("app:sso-frank").expect(409, "auth/sso/sub:1");
+    company.allow("app:sso-frank", "read", "").expect(409, "auth/sso/sub:1");
     company.allow("auth/sso/sub:frank", "read", "").expect(409, "auth/sso/sub:1");
-    company.deny("app:approle/web").expect(409, "role auth/approle/web");
-    company.deny("auth/soo/sub:1").expect(404, "auth/sso/sub:1");
-    company.deny("auth/approle/sub:1").expect(404, "signs people in");
-
-    company.deny("auth/sso/sub:2").expect(200, "new person");
-    company.login("2", "eric").expect(403);
+    company.allow("app:approle/web", "read", "").expect(409, "role auth/approle/web");
+    company.denyNew("auth/soo/sub:1").expect(404, "auth/sso/sub:1");
+    company.denyNew("auth/approle/sub:1").expect(404, "signs people in");
+    company.denyNew("auth/approle/webs").expect(404, "role auth/approle/web");
   }
 
   @Test
-  void the_denial_of_a_mistyped_name_reports_who_keeps_their_access() {
-    company.signIn("f-ida", "ida");
+  void the_denial_of_an_unknown_principal_changes_nothing_however_often_it_is_repeated() {
+    company.signIn("1001", "ida");
+    createToken("billing1").expect(200);
+    String before = operator.get("access").body();
+
+    for (String name :
+        List.of(
+            "app:billing2",
+            "app:biling1",
+            "app:Billing1",
+            "app:ida",
+            "auth/sso/sub:1002",
+            "auth/sso/sub:1001%20",
+            "auth/sso/sub:ida",
+            "auth/sso/sub:ida@example.com")) {
+      company.deny(name).expect(404, "PRINCIPAL_UNKNOWN", "--new");
+      company.deny(name).expect(404, "PRINCIPAL_UNKNOWN");
+      company.deny(name + "?new=false").expect(404, "PRINCIPAL_UNKNOWN");
+    }
+
+    assertThat(operator.get("access").body()).isEqualTo(before);
+  }
+
+  @Test
+  void a_new_principal_is_denied_on_request_even_if_it_resembles_another() {
     createToken("billing").expect(200);
 
-    assertThat(uncovered("app:biling")).contains("application app:billing", "readmit app:biling");
-    assertThat(uncovered("app:ida")).contains("person sso-ida");
-    assertThat(uncovered("auth/sso/sub:f-iad")).contains("person sso-ida");
+    for (String name : List.of("auth/sso/sub:2", "app:Billing")) {
+      company.denyNew(name).expect(200, "is a new");
+      company.denyNew(name).expect(200, "is a new");
+    }
 
-    assertThat(company.deny("app:newcomer").expect(200).body()).doesNotContain("uncovered");
-    assertThat(company.deny("app:biling").expect(200, "Did you mean").body())
-        .as("a repetition, which confirms the name")
-        .doesNotContain("uncovered");
+    company.login("2", "eric").expect(403);
+    company.api.withCertificate("Billing").get("auth/token/lookup-self").expect(403, "pawl deny");
   }
 
   @Test
-  void denied_lookalikes_do_not_hide_the_principal_that_was_meant() {
-    for (char letter = 'a'; letter < 'm'; letter++) {
-      company.deny("app:worker-" + letter).expect(200);
-    }
-    company.allow("app:worker-y", "read", "").expect(200);
+  void a_new_principal_needs_a_complete_qualified_name() {
+    Client dana = company.signIn("1", "dana");
 
-    assertThat(uncovered("app:worker-z")).contains("app:worker-y").doesNotContain("app:worker-a");
-  }
+    company.denyNew("dana").expect(400, "app:dana");
+    company.denyNew("app:").expect(400);
+    assertThat(company.denyNew("auth/sso/sub:").status()).isIn(400, 404);
 
-  private String uncovered(String name) {
-    String body = company.deny(name).expect(200, "\"uncovered\":[").body();
-    return body.replaceFirst("(?s).*\"uncovered\":\\[(.*?)].*", "$1");
+    Company.assertReads(dana, 200);
   }
 
   @Test
@@ -99,13 +115,13 @@ final class NamesTest {
             "auth/sso/sub:2,3",
             "auth/sso/sub:1,2",
             "auth/sso/sub:2,auth/sso/sub:3")) {
-      company.deny(list).expect(404, "looks like a list");
+      company.denyNew(list).expect(404, "looks like a list");
       company.allow(list, "read", "").expect(404, "looks like a list");
     }
 
     company.signIn("cn=eric", "eric");
-    company.deny("auth/sso/sub:cn=eric,dc=example").expect(200, "new person");
-    company.deny("app:Doe,%20Jane").expect(200, "new application");
+    company.denyNew("auth/sso/sub:cn=eric,dc=example").expect(200, "new person");
+    company.denyNew("app:Doe,%20Jane").expect(200, "new application");
     company.signIn("1,app:", "dana");
     company.deny("auth/sso/sub:1,app:").expect(200, "sso-dana");
   }
@@ -182,18 +198,9 @@ final class NamesTest {
   void a_display_name_cannot_block_the_denial_of_a_subject() {
     company.signIn("1", "frank");
 
-    company.deny("auth/sso/sub:frank").expect(200, "logins of the person sso-frank");
+    company.denyNew("auth/sso/sub:frank").expect(200, "Did you mean the person sso-frank");
 
     company.login("frank", "other").expect(403);
-  }
-
-  @Test
-  void a_denial_reports_whom_it_missed_even_if_the_subject_is_stored_as_a_digest() {
-    company.signIn("1", "José Silva");
-
-    for (String typed : List.of("Jos%C3%A9%20Silva", "sso-Jos%C3%A9%20Silva", "1%20", "1%0D")) {
-      company.deny("auth/sso/sub:" + typed).expect(200, "logins of the person", "(auth/sso/sub:1)");
-    }
   }
 
   @Test
@@ -222,13 +229,5 @@ final class NamesTest {
     company.api.putPolicy("principal:sso-dana", Rule.of("a", Capability.READ));
 
     company.deny("sso-dana").expect(409, "app:sso-dana", "auth/METHOD/sub:SUBJECT");
-  }
-
-  @Test
-  void repeating_a_mistyped_denial_repeats_the_notice() {
-    createToken("billing").expect(200);
-
-    company.deny("app:biling").expect(200, "Did you mean the application app:billing?");
-    company.deny("app:biling").expect(200, "Did you mean the application app:billing?");
   }
 }

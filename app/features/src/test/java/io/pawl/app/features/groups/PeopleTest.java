@@ -49,7 +49,8 @@ final class PeopleTest {
     Client dana = company.signIn("1", "dana");
 
     api.against(() -> company.deny(DANA), () -> dana.send("PUT", "values/db", "x")).expect(403);
-    api.against(() -> company.deny("auth/sso/sub:2"), () -> company.login("2", "eric")).expect(403);
+    api.against(() -> company.denyNew("auth/sso/sub:2"), () -> company.login("2", "eric"))
+        .expect(403);
   }
 
   @Test
@@ -235,7 +236,7 @@ final class PeopleTest {
     alice.send("DELETE", "tokens/" + first.text("id"), "").expect(200);
 
     company.deny("alice").expect(200, second.text("id"));
-    company.deny("app:first").expect(200, second.text("id"));
+    company.denyNew("app:first").expect(200, second.text("id"));
   }
 
   @Test
@@ -290,7 +291,7 @@ final class PeopleTest {
     old.signIn("2", "sso-former name");
     old.deny("sso-former%20name")
         .expect(200, "\"uncovered\"", "of sso-former name (auth/sso/people)");
-    old.deny("app:ci").expect(200, Company.accessorOf(ci));
+    old.denyNew("app:ci").expect(200, Company.accessorOf(ci));
     old.deny("alice").expect(200, "does not record who created");
     assertReads(old.api.withToken(dana), 200);
   }

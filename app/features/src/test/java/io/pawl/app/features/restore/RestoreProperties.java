@@ -107,7 +107,8 @@ final class RestoreProperties {
     }
 
     private void deny(String principal) {
-      if (api.operator.send("DELETE", "access/app:" + principal, "").status() == 200) {
+      if (api.operator.send("DELETE", "access/app:" + principal + "?new=true", "").status()
+          == 200) {
         denied.add(principal);
       }
     }

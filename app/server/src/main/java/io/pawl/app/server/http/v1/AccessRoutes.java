@@ -94,9 +94,12 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
   private Operation<Response> deny(Call call) {
     // Reject unknown parameters, so that a misspelled ?prefix does not revoke everything.
     checkArgument(
-        call.parameterNames().isEmpty(),
-        "A denial takes no query parameters. Instead of ?force, name a certificate as app:NAME. To remove a grant, pass ?prefix.");
-    return access.deny(principal(call)).map(AccessRoutes::changed);
+        call.parameterNames().stream().allMatch("new"::equals),
+        "A denial takes only ?new=true, with a qualified name such as app:NAME. To remove a grant, pass ?prefix.");
+    String name = principal(call);
+    Operation<AccessService.Changed> denial =
+        call.isTrue("new") ? access.denyNew(name) : access.deny(name);
+    return denial.map(AccessRoutes::changed);
   }
 
   public static String principal(Call call) {

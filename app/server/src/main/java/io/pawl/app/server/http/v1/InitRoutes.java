@@ -19,7 +19,9 @@ public record InitRoutes(InitService init) {
     routes.post("/v1/cluster?from=new", call -> init.initialize().map(InitRoutes::started));
     routes.post(
         "/v1/cluster?from=backup",
-        call -> init.restore(call.isTrue("keep_tokens"), List.of()).map(InitRoutes::started));
+        call ->
+            init.restore(call.isTrue("keep_tokens"), List.of(), List.of())
+                .map(InitRoutes::started));
     routes.post(
         "/v1/cluster?from=data",
         call -> init.recover(call.isTrue("force")).map(InitRoutes::started));
@@ -33,7 +35,9 @@ public record InitRoutes(InitService init) {
         "/v1/cluster/backup",
         call -> {
           ClusterApi.InitRequest request = call.json(ClusterApi.InitRequest.class);
-          return init.restore(request.keepTokens(), request.deny()).map(InitRoutes::started);
+          return init.restore(
+                  request.keepTokens(), request.deny(), request.denyNew().orElse(List.of()))
+              .map(InitRoutes::started);
         });
   }
 

@@ -5,7 +5,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.stream.Collectors.toSet;
 
-import com.google.common.collect.Maps;
 import io.pawl.app.api.AccessApi.Kind;
 import io.pawl.app.api.error.AccessError;
 import io.pawl.app.server.pipeline.Context;
@@ -22,11 +21,9 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -84,13 +81,24 @@ public final class AccessService {
         context.time().earliest());
   }
 
-  /** Locks a principal out. It keeps its grants and its credentials, but they permit nothing. */
+  /**
+   * Locks an existing principal out. It keeps its grants and its credentials, but they permit
+   * nothing.
+   */
   public Operation<Changed> deny(String name) {
+    return denying(name, resolver -> resolver.resolveExisting(name));
+  }
+
+  /** Like {@link #deny}, for a person or an application that the cluster may not know yet. */
+  public Operation<Changed> denyNew(String name) {
+    return denying(name, resolver -> resolver.resolveNew(name));
+  }
+
+  private static Operation<Changed> denying(
+      String name, Function<NameResolver, NamedPrincipal> resolve) {
     AtomicInteger attempts = new AtomicInteger();
-    AtomicBoolean isNew = new AtomicBoolean();
     Planner denial =
         (principal, context) -> {
-          isNew.set(!Principals.of(context).exists(principal));
           boolean isGuarded = attempts.getAndIncrement() < GUARDED_DENIALS;
           return denial(principal, isGuarded ? context.state() : context.unguardedState(), context);
         };
@@ -98,8 +106,8 @@ public final class AccessService {
             "access.deny",
             Permission.OPERATOR,
             context ->
-                edit(name, resolver -> resolver.resolveToDeny(name), denial, context)
-                    .thenCompose(denied -> withGaps(name, denied, isNew.get(), context)))
+                edit(name, resolve, denial, context)
+                    .thenCompose(denied -> withGaps(name, denied, context)))
         .withResources(name)
         .evenIfAuditFails();
   }
@@ -107,37 +115,49 @@ public final class AccessService {
   /**
    * The commands that deny principals in a backup. Scans the backup.
    *
-   * <p>The names must include every other account that may be a named person's. Reporting those
+   * <p>The names must include every other account with a named person's subject. Reporting those
    * afterward would be too late: the cluster serves by then, and may know them only from tokens
    * that it drops.
+   *
+   * @param names of principals that must exist in the backup
+   * @param newNames of principals that need not
    */
-  public static List<Command> denialsIn(State backup, List<String> names, Context.Read context) {
-    NameResolver resolver =
-        new NameResolver(new Principals(backup, context.operatorCertificates()));
-    Map<String, NamedPrincipal> denied = Maps.toMap(names, name -> resolveInBackup(name, resolver));
-    Set<String> covered = denied.values().stream().map(NamedPrincipal::name).collect(toSet());
-    denied.forEach(
-        (name, principal) -> {
-          List<NamedPrincipal> missed =
-              resolver
-                  .possibleAccountsOf(principal, name)
-                  .filter(it -> !covered.contains(it.name()))
-                  .filter(it -> !PolicyTable.isSuspended(backup, it.name()))
-                  .toList();
-          if (!missed.isEmpty()) {
-            throw AccessError.PRINCIPAL_AMBIGUOUS.fault(
-                "In the backup, %s may also mean %s, who could still sign in. Add a --deny for each, and later readmit any who is somebody else.",
-                name, NameResolver.join(missed));
-          }
-        });
-    return denied.values().stream().map(it -> denial(it, backup, context).command()).toList();
+  public static List<Command> denialsIn(
+      State backup, List<String> names, List<String> newNames, Context.Read context) {
+    Principals principals = new Principals(backup, context.operatorCertificates());
+    NameResolver resolver = new NameResolver(principals);
+    List<NamedPrincipal> denied =
+        Stream.concat(
+                names.stream().map(name -> resolveInBackup(name, resolver)),
+                newNames.stream().map(resolver::resolveNew))
+            .distinct()
+            .toList();
+    Set<String> covered = denied.stream().map(NamedPrincipal::name).collect(toSet());
+    for (NamedPrincipal principal : denied) {
+      List<NamedPrincipal> missed =
+          principals
+              .all()
+              .filter(principal::hasSameSubjectAs)
+              .filter(it -> !covered.contains(it.name()))
+              .filter(it -> !PolicyTable.isSuspended(backup, it.name()))
+              .distinct()
+              .toList();
+      if (!missed.isEmpty()) {
+        throw AccessError.PRINCIPAL_AMBIGUOUS.fault(
+            "In the backup, %s may also mean %s, who could still sign in. Add a --deny for each, and later readmit any who is somebody else.",
+            principal.qualifiedName(), NameResolver.join(missed));
+      }
+    }
+    return denied.stream().map(it -> denial(it, backup, context).command()).toList();
   }
 
   /** Refuses a display name, because it may have changed hands since the backup. */
   private static NamedPrincipal resolveInBackup(String name, NameResolver resolver) {
     Optional<NamedPrincipal> qualified = NamedPrincipal.parse(name);
     try {
-      return qualified.isPresent() ? resolver.resolveToDeny(name) : resolver.resolveConfirmed(name);
+      return qualified.isPresent()
+          ? resolver.resolveExisting(name)
+          : resolver.resolveConfirmed(name);
     } catch (Fault unresolved) {
       String advice =
           qualified.filter(it -> it.kind() == Kind.ROLE).isPresent()
@@ -176,35 +196,26 @@ public final class AccessService {
         named.name());
   }
 
-  /**
-   * The barrier lets the search see every token that was created before the denial.
-   *
-   * @param isNew whether the denial introduced the principal, so that its name may be a typo.
-   *     Repeating the denial therefore confirms the name
-   */
+  /** The barrier lets the search see every token that was created before the denial. */
   private static CompletableFuture<Changed> withGaps(
-      String name, Changed denial, boolean isNew, Context.Write context) {
+      String name, Changed denial, Context.Write context) {
     return context
         .barrier()
-        .thenCompose(current -> context.blocking(() -> findGaps(name, denial, isNew, context)));
+        .thenCompose(current -> context.blocking(() -> findGaps(name, denial, context)));
   }
 
-  private static Changed findGaps(
-      String name, Changed denial, boolean isNew, Context.Read context) {
+  private static Changed findGaps(String name, Changed denial, Context.Read context) {
     NamedPrincipal denied = denial.principal();
     Principals principals = Principals.of(context);
     long now = context.time().earliest();
     DenialGaps gaps = new DenialGaps(name, denied, principals.state(), now);
     List<String> warnings = new ArrayList<>(denial.warnings());
     warnings.addAll(gaps.warnings(principals.isOperatorCertificate(denied)));
-    NameResolver resolver = new NameResolver(principals);
     return new Changed(
         denial.write(),
         denied,
         principals.tokens(denied, now).count(),
-        gaps.uncovered(
-            resolver.possibleAccountsOf(denied, name),
-            isNew ? resolver.possiblyMeantBy(denied) : Stream.empty()),
+        gaps.uncovered(principals.all().filter(denied::hasSameSubjectAs).distinct()),
         warnings);
   }
 

@@ -31,18 +31,10 @@ record DenialGaps(String given, NamedPrincipal denied, State state, long now) {
    * grants.
    *
    * @param accounts the people who may be the same human
-   * @param lookalikes the principals whom the operator may have meant instead
    */
-  List<String> uncovered(Stream<NamedPrincipal> accounts, Stream<NamedPrincipal> lookalikes) {
+  List<String> uncovered(Stream<NamedPrincipal> accounts) {
     Stream<String> logins =
         accounts.filter(this::isAdmitted).map(person -> "logins of the " + person);
-    Stream<String> similar =
-        lookalikes
-            .filter(this::isAdmitted)
-            .map(
-                other ->
-                    "those of the %s. If you meant that name, deny it and readmit %s. If not, repeat the denial to confirm it."
-                        .formatted(other, denied.qualifiedName()));
     Stream<String> others =
         state.slices().implementing(CredentialOwner.class).stream()
             .flatMap(slice -> slice.createdBy(state, this::isAmong, now));
@@ -51,8 +43,7 @@ record DenialGaps(String given, NamedPrincipal denied, State state, long now) {
                 token ->
                     isAmong(token.spec().creators()) || hasItsName(token) || hasItsGrants(token))
             .map(DenialGaps::describe);
-    List<String> found =
-        Streams.concat(logins, tokens, others, similar).limit(MAX_LISTED + 1).toList();
+    List<String> found = Streams.concat(logins, tokens, others).limit(MAX_LISTED + 1).toList();
     return found.size() <= MAX_LISTED
         ? found
         : Stream.concat(found.stream().limit(MAX_LISTED), Stream.of("and more")).toList();

@@ -40,12 +40,15 @@ record NameResolver(Principals principals) {
 
   /** Like {@link #resolve}, but refuses a new principal. */
   NamedPrincipal resolveExisting(String given) {
-    NamedPrincipal found = resolve(given);
-    if (!principals.exists(found)) {
+    return parse(given).map(this::requireExisting).orElseGet(() -> resolveShort(given));
+  }
+
+  private NamedPrincipal requireExisting(NamedPrincipal named) {
+    if (!principals.exists(named)) {
       throw AccessError.PRINCIPAL_UNKNOWN.fault(
-          "There is no %s.%s", found, suggestion(lookalikes(found)));
+          "There is no %s.%s", named, suggestion(lookalikes(named)));
     }
-    return found;
+    return principals.labeled(named);
   }
 
   /** Like {@link #resolve}, but refuses a person's display name, which they may have chosen. */
@@ -60,44 +63,21 @@ record NameResolver(Principals principals) {
   }
 
   /**
-   * Like {@link #resolve}, but accepts a new subject that is somebody's display name. Otherwise,
-   * choosing that name would prevent the denial.
+   * Resolves a qualified name that the operator has declared to be new. It may exist already, so
+   * that a retry succeeds. It may also resemble another name, or somebody could prevent a denial by
+   * choosing their display name.
    */
-  NamedPrincipal resolveToDeny(String given) {
-    return parse(given)
-        .filter(named -> named.kind() == Kind.PERSON && hasMethodForPeople(named))
-        .map(principals::labeled)
-        .orElseGet(() -> resolve(given));
-  }
-
-  /**
-   * The people who may be the same human: those with that subject at any login method and, if the
-   * subject has never signed in, those for whose name it may have been mistaken.
-   *
-   * @param given the name as it was typed, because a principal has only a digest of some subjects
-   */
-  Stream<NamedPrincipal> possibleAccountsOf(NamedPrincipal person, String given) {
-    if (person.kind() != Kind.PERSON) {
-      return Stream.empty();
+  NamedPrincipal resolveNew(String given) {
+    Optional<NamedPrincipal> qualified = parse(given);
+    checkArgument(
+        qualified.isPresent(),
+        "A new principal needs its qualified name: app:%s for an application or a certificate, or auth/METHOD/sub:SUBJECT for a person.",
+        given);
+    NamedPrincipal named = qualified.orElseThrow();
+    if (!principals.exists(named)) {
+      requireIntroducible(named);
     }
-    boolean isUnseen = principals.lastLogin(person).isEmpty();
-    String typed = NamedPrincipal.parse(given).isPresent() ? subjectOf(given) : chosenPart(person);
-    return principals
-        .all()
-        .filter(it -> it.kind() == Kind.PERSON)
-        .filter(
-            it ->
-                it.localName().equals(person.localName())
-                    || (isUnseen && isTwin(person, typed, it)))
-        .distinct();
-  }
-
-  /** The people, applications and roles for whose names a new one may be a typo. */
-  Stream<NamedPrincipal> possiblyMeantBy(NamedPrincipal added) {
-    return principals
-        .all()
-        .filter(it -> it.kind() != Kind.GROUP && looksLike(added, it))
-        .distinct();
+    return principals.labeled(named);
   }
 
   /** Resolves the name of an application, which is new unless it exists or resembles something. */
@@ -168,6 +148,13 @@ record NameResolver(Principals principals) {
     if (principals.exists(named)) {
       return principals.labeled(named);
     }
+    requireIntroducible(named);
+    requireDistinct(named);
+    return named;
+  }
+
+  /** Only a person or a certificate can have a name before the cluster knows of it. */
+  private void requireIntroducible(NamedPrincipal named) {
     boolean mayBeNew =
         switch (named.kind()) {
           case PERSON -> hasMethodForPeople(named);
@@ -181,8 +168,6 @@ record NameResolver(Principals principals) {
               : "There is no %s.".formatted(named);
       throw AccessError.PRINCIPAL_UNKNOWN.fault(problem + suggestion(lookalikes(named)));
     }
-    requireDistinct(named);
-    return named;
   }
 
   /** A name in the wrong case is never resolved, but does make the right one ambiguous. */
@@ -224,7 +209,7 @@ record NameResolver(Principals principals) {
 
   /** Refuses a new principal that is almost certainly a mistake, even with a qualified name. */
   private void requireDistinct(NamedPrincipal added) {
-    List<NamedPrincipal> twins = search(existing -> isTwin(added, chosenPart(added), existing));
+    List<NamedPrincipal> twins = search(existing -> isTwin(added, existing));
     if (!twins.isEmpty()) {
       throw AccessError.PRINCIPAL_AMBIGUOUS.fault(
           "There is no %s, and a new one would be mistaken for %s.", added, join(twins));
@@ -232,7 +217,7 @@ record NameResolver(Principals principals) {
   }
 
   /** An application may share a group's name or a user name, but not a name as listings show it. */
-  private static boolean isTwin(NamedPrincipal added, String chosen, NamedPrincipal existing) {
+  private static boolean isTwin(NamedPrincipal added, NamedPrincipal existing) {
     Stream<String> taken;
     if (added.kind() == Kind.PERSON) {
       taken =
@@ -242,7 +227,7 @@ record NameResolver(Principals principals) {
     } else {
       taken = existing.kind() == Kind.GROUP ? Stream.empty() : existing.shortNames().limit(1);
     }
-    return taken.anyMatch(name -> Spelling.isVariant(name, chosen));
+    return taken.anyMatch(name -> Spelling.isVariant(name, chosenPart(added)));
   }
 
   private List<NamedPrincipal> lookalikes(NamedPrincipal missing) {

@@ -58,6 +58,13 @@ public record NamedPrincipal(Kind kind, String name, Optional<String> label) {
         .orElseGet(() -> shortNames().anyMatch(text::equalsIgnoreCase));
   }
 
+  /** Whether both are people with one subject, at any login methods. */
+  boolean hasSameSubjectAs(NamedPrincipal other) {
+    return kind == Kind.PERSON
+        && other.kind == Kind.PERSON
+        && localName().equals(other.localName());
+  }
+
   /** The names that may mean others too, such as {@code oidc-dana} and {@code dana}. */
   Stream<String> shortNames() {
     return switch (kind) {

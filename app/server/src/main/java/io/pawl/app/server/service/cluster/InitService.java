@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.server.service.cluster;
 
+import com.google.common.collect.Streams;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.app.node.frontend.Initializer;
 import io.pawl.app.protocol.error.RequestError;
@@ -46,11 +47,21 @@ public final class InitService {
         });
   }
 
-  /** Starts a cluster from the uploaded backup, in which these principals are suspended. */
-  public Operation<ClusterId> restore(boolean keepTokens, List<String> denied) {
-    return operation("cluster.restore", context -> restoreUpload(context, keepTokens, denied))
+  /**
+   * Starts a cluster from the uploaded backup, in which these principals are suspended.
+   *
+   * @param denied must exist in the backup
+   * @param deniedNew need not exist in the backup
+   */
+  public Operation<ClusterId> restore(
+      boolean keepTokens, List<String> denied, List<String> deniedNew) {
+    return operation(
+            "cluster.restore", context -> restoreUpload(context, keepTokens, denied, deniedNew))
         .withResources(
-            Stream.concat(Stream.of(keepTokens ? "with tokens" : "without tokens"), denied.stream())
+            Streams.concat(
+                    Stream.of(keepTokens ? "with tokens" : "without tokens"),
+                    denied.stream(),
+                    deniedNew.stream())
                 .toList());
   }
 
@@ -64,13 +75,13 @@ public final class InitService {
 
   /** Restores the caller's own upload, unless that backup denies the caller. */
   private synchronized ClusterId restoreUpload(
-      Context.Local context, boolean keepTokens, List<String> denied) {
+      Context.Local context, boolean keepTokens, List<String> denied, List<String> deniedNew) {
     requireUploader(context.principal());
     return node.restore(
         keepTokens,
         backup -> {
           context.authorize(backup);
-          return AccessService.denialsIn(backup, denied, context);
+          return AccessService.denialsIn(backup, denied, deniedNew, context);
         });
   }
 

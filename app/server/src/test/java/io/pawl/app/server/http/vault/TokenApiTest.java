@@ -330,7 +330,7 @@ final class TokenApiTest {
   }
 
   @Test
-  void an_unknown_name_is_denied_only_if_it_is_qualified() {
+  void an_unknown_name_is_denied_only_if_it_is_declared_new() {
     api.putPolicy("principal:billing", Rule.of("secret/*", Capability.READ));
     Client unknown = api.withCertificate("biling");
 
@@ -341,7 +341,7 @@ final class TokenApiTest {
     operator.send("DELETE", "access/app:biling?prefx=a", "").expect(400);
     assertValid(unknown);
 
-    operator.send("DELETE", "access/app:biling", "").expect(200);
+    operator.send("DELETE", "access/app:biling?new=true", "").expect(200);
     unknown.get(LOOKUP_SELF).expect(403, "pawl deny");
   }
 
