@@ -1257,7 +1257,7 @@ components:
         person: {type: string, description: 'The display name of the principal, if it is a person.'}
         kind: {type: string, enum: [person, application, role, group]}
         tokens: {type: integer, format: int64, description: The number of valid tokens that the change affects.}
-        uncovered: {type: array, items: {type: string}, description: 'After a denial, the credentials that the principal created or that have a name like its own, and that still work.'}
+        uncovered: {type: array, items: {type: string}, description: 'After a denial, the credentials that the principal created or that have its name, and that still work.'}
         warnings: {type: array, items: {type: string}}
     Grant:
       type: object

@@ -50,7 +50,7 @@ final class PrincipalCommands {
                   principal.startsWith(TokenMount.PATH) ? "" : ", and " + others);
       return uncovered.isEmpty()
           ? summary
-          : "%s\nThese credentials, which it created or which have its grants or a name like its own, still work:\n  %s\nRevoke those that it may hold, or deny their principals."
+          : "%s\nThese credentials, which it created or which have its grants or its name, still work:\n  %s\nRevoke those that it may hold, or deny their principals."
               .formatted(summary, String.join("\n  ", uncovered));
     }
 
@@ -149,7 +149,7 @@ final class PrincipalCommands {
       description = {
         "Lock a person, an application or a role out.",
         "Its logins, tokens and certificates stop working immediately, even on open connections, and even if it is an operator."
-            + " If credentials that it created still work, this lists them, and exits with code 11."
+            + " If credentials that it created still work, or if another principal has the same short name, this lists them, and exits with code 11."
       },
       footer = "pawl deny oidc-dana")
   static final class Deny extends PrincipalCommand {

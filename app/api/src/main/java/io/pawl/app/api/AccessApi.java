@@ -113,8 +113,8 @@ public final class AccessApi {
    * @param person its display name, if it is a person
    * @param kind empty only from a member that runs Pawl 2.0, which may not have resolved the name
    * @param tokens the number of valid tokens that the change affects
-   * @param uncovered after a denial, the credentials that the principal created or that have a name
-   *     like its own, and that still work
+   * @param uncovered after a denial, the credentials that the principal created or that have its
+   *     name, and that still work
    */
   public record Changed(
       long revision,

@@ -216,6 +216,30 @@ final class NamesTest {
   }
 
   @Test
+  void a_denial_reports_the_admitted_principals_with_the_same_short_name() {
+    company.enable("corp");
+    company.signIn("1", "dana");
+    company.login("corp", "people", "2", "Dana").expect(200);
+    company.allow("app:dana", "read", "").expect(200);
+    company.allow("app:dana2", "read", "").expect(200);
+
+    assertThat(company.deny("sso-dana").text("uncovered"))
+        .contains("app:dana", "auth/corp/sub:2")
+        .doesNotContain("dana2");
+    assertThat(company.deny("app:dana").text("uncovered"))
+        .contains("auth/corp/sub:2")
+        .doesNotContain("auth/sso/sub:1");
+    assertThat(company.deny("corp-Dana").expect(200).field("uncovered")).isNull();
+  }
+
+  @Test
+  void a_denial_reports_an_operator_certificate_with_the_same_short_name() {
+    company.signIn("1", "ops");
+
+    company.deny("sso-ops").expect(200, "certificates and tokens of the application app:ops");
+  }
+
+  @Test
   void a_denial_by_name_reports_the_tokens_of_that_name_s_former_owner() {
     company.signIn("1", "lee");
     company.signIn("1", "renamed");

@@ -215,7 +215,7 @@ public final class AccessService {
         denial.write(),
         denied,
         principals.tokens(denied, now).count(),
-        gaps.uncovered(principals.all().filter(denied::hasSameSubjectAs).distinct()),
+        gaps.uncovered(principals.all()),
         warnings);
   }
 

@@ -30,11 +30,15 @@ record DenialGaps(String given, NamedPrincipal denied, State state, long now) {
    * Describes the working credentials that the principal created, or that have its name or its
    * grants.
    *
-   * @param accounts the people who may be the same human
+   * @param principals all that exist, possibly more than once
    */
-  List<String> uncovered(Stream<NamedPrincipal> accounts) {
-    Stream<String> logins =
-        accounts.filter(this::isAdmitted).map(person -> "logins of the " + person);
+  List<String> uncovered(Stream<NamedPrincipal> principals) {
+    Stream<String> namesakes =
+        principals
+            .filter(this::isNamesake)
+            .filter(this::isAdmitted)
+            .map(DenialGaps::credentialsOf)
+            .distinct();
     Stream<String> others =
         state.slices().implementing(CredentialOwner.class).stream()
             .flatMap(slice -> slice.createdBy(state, this::isAmong, now));
@@ -43,10 +47,25 @@ record DenialGaps(String given, NamedPrincipal denied, State state, long now) {
                 token ->
                     isAmong(token.spec().creators()) || hasItsName(token) || hasItsGrants(token))
             .map(DenialGaps::describe);
-    List<String> found = Streams.concat(logins, tokens, others).limit(MAX_LISTED + 1).toList();
+    List<String> found = Streams.concat(namesakes, tokens, others).limit(MAX_LISTED + 1).toList();
     return found.size() <= MAX_LISTED
         ? found
         : Stream.concat(found.stream().limit(MAX_LISTED), Stream.of("and more")).toList();
+  }
+
+  /**
+   * A group has no credentials, and a delegated token is reported as a token, if it still works.
+   */
+  private boolean isNamesake(NamedPrincipal other) {
+    return other.kind() != AccessApi.Kind.GROUP
+        && !other.isDelegatedToken()
+        && (denied.hasSameSubjectAs(other) || denied.sharesShortNameWith(other));
+  }
+
+  private static String credentialsOf(NamedPrincipal principal) {
+    return principal.kind() == AccessApi.Kind.APPLICATION
+        ? "any certificates and tokens of the " + principal
+        : "logins of the " + principal;
   }
 
   private boolean isAdmitted(NamedPrincipal principal) {

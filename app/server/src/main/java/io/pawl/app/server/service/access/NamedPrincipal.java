@@ -65,6 +65,11 @@ public record NamedPrincipal(Kind kind, String name, Optional<String> label) {
         && localName().equals(other.localName());
   }
 
+  /** Whether they have a short name in common, in any case. */
+  boolean sharesShortNameWith(NamedPrincipal other) {
+    return shortNames().anyMatch(name -> other.shortNames().anyMatch(name::equalsIgnoreCase));
+  }
+
   /** The names that may mean others too, such as {@code oidc-dana} and {@code dana}. */
   Stream<String> shortNames() {
     return switch (kind) {
