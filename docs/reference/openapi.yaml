@@ -1279,7 +1279,6 @@ components:
         kind: {type: string, enum: [person, application, role, group]}
         display_name: {type: string}
         denied: {type: boolean}
-        denied_role: {type: string, description: "The role of a person's last login, if it is denied."}
         grants: {type: array, items: {$ref: '#/components/schemas/Grant'}, description: Each prefix starts with its mount.}
         other_rules: {type: array, items: {$ref: '#/components/schemas/PathRule'}}
         policies: {type: array, items: {type: string}, description: 'Those of its valid tokens, and of its certificate or its next login.'}

@@ -83,13 +83,7 @@ final class AccessCommands extends PawlCommand {
                     principal.groups().stream().map(group -> "group " + group),
                     principal.policies().stream().map(policy -> "policy " + policy))
                 .collect(joining("; "));
-        if (principal.denied()) {
-          return "DENIED. Otherwise: " + access;
-        }
-        return principal
-            .deniedRole()
-            .map(role -> "DENIED through %s. Otherwise: %s".formatted(role, access))
-            .orElse(access);
+        return principal.denied() ? "DENIED. Otherwise: " + access : access;
       }
     }
 

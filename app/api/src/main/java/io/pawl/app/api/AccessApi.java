@@ -138,7 +138,6 @@ public final class AccessApi {
    * A principal and its access.
    *
    * @param id its qualified name
-   * @param deniedRole the role of a person's last login, if it is denied
    * @param otherRules those of its own policy that were written by hand, or have outlived a mount
    * @param policies those of its valid tokens, and of its certificate or its next login
    * @param groups those of a person's last login
@@ -150,7 +149,6 @@ public final class AccessApi {
       Kind kind,
       Optional<String> displayName,
       boolean denied,
-      Optional<String> deniedRole,
       List<Grant> grants,
       List<PathRule> otherRules,
       List<String> policies,

@@ -68,15 +68,15 @@ function nameOf(principal) {
   return principal.display_name ?? principal.id;
 }
 
-function accessOf({ denied, denied_role: role, grants, other_rules: rules, groups, policies }) {
+function accessOf({ denied, grants, other_rules: rules, groups, policies }) {
   const access = badges([
     ...grants.map(({ level, prefix }) => `${level} ${prefix}`),
     ...rules.map(({ path, capabilities }) => `${capabilities.join(", ")} ${path}`),
     ...groups.map((group) => `group ${group}`),
     ...policies.map((policy) => `policy ${policy}`),
   ]);
-  if (denied || role) {
-    access.prepend(badge(denied ? "denied" : `denied through ${role}`, "bad"));
+  if (denied) {
+    access.prepend(badge("denied", "bad"));
   }
   return access;
 }

@@ -240,7 +240,9 @@ final class AccessProperties {
           name,
           () -> company.allow(name, level, prefix),
           (change, before, after) -> {
-            assertThat(after).isEqualTo(Sets.union(before, Set.copyOf(granted)));
+            boolean isRoleDenied = change.principal().startsWith(PERSON) && denied.contains(ROLE);
+            assertThat(after)
+                .isEqualTo(isRoleDenied ? Set.of() : Sets.union(before, Set.copyOf(granted)));
             assertThat(name).isIn(change.principal(), "app:web");
           });
     }

@@ -80,6 +80,31 @@ final class GrantsTest {
   }
 
   @Test
+  void a_person_does_not_count_as_denied_because_one_of_their_roles_is() {
+    operator
+        .post(
+            "auth/sso/role/other",
+            "user_claim",
+            "name",
+            "bound_audiences",
+            "pawl",
+            "groups_claim",
+            "groups")
+        .expect(204);
+    Client dana = api.withToken(company.login("sso", "other", "1", "dana"));
+    company.signIn("1", "dana");
+    company.deny("auth/sso/people").expect(200);
+
+    assertThat(operator.get("access/dana").body()).doesNotContain("auth/sso/people");
+    company.allow("auth/sso/sub:1", "read", "db").expect(200);
+
+    Company.assertReads(dana, 200);
+    operator
+        .get("access/dana?path=secret/data/db")
+        .expect(200, "assumes the role auth/sso/people", "The answer differs");
+  }
+
+  @Test
   void a_denial_keeps_the_grants_but_not_one_that_is_removed_concurrently() {
     company.allow("app:web", "write", "a/").expect(200);
     company.allow("web", "write", "b/").expect(200);

@@ -144,7 +144,7 @@ final class NamesTest {
 
     company.deny("sso/people").expect(200, "\"kind\":\"role\"", "\"tokens\":1");
     Company.assertReads(dana, 403);
-    company.readmit("auth/sso/sub:1").expect(404, "`pawl readmit auth/sso/people`");
+    company.readmit("auth/sso/sub:1").expect(404, "is not denied");
   }
 
   @Test

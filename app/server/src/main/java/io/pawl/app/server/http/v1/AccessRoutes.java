@@ -155,7 +155,6 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
         entry.principal().kind(),
         entry.principal().label(),
         entry.isDenied(),
-        entry.deniedRole(),
         Lists.transform(entry.grants(), grant -> new AccessApi.Grant(grant.level(), grant.path())),
         Lists.transform(entry.otherRules(), AccessRoutes::rule),
         names(entry.policies()),

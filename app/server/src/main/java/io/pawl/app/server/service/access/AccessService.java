@@ -241,21 +241,14 @@ public final class AccessService {
             .tokens(principal, context.time().earliest())
             .filter(token -> token.identity().principals().stream().noneMatch(staysDenied))
             .count();
-    Optional<String> warning =
-        principals
-            .deniedRole(principal)
-            .map(
-                role ->
-                    "Their role is denied, so they cannot use it until `pawl readmit %s`."
-                        .formatted(role));
     Optional<Fault> refusal =
         rules.contains(Policy.DENY_ALL)
             ? Optional.empty()
             : Optional.of(
                 AccessError.RULE_UNKNOWN.fault(
-                    "The %s is not denied. %s", principal, warning.orElse("Nothing has changed.")));
+                    "The %s is not denied. Nothing has changed.", principal));
     List<Rule> kept = withoutDenial(rules);
-    List<String> warnings = new ArrayList<>(warning.stream().toList());
+    List<String> warnings = new ArrayList<>();
     if (!kept.isEmpty()) {
       warnings.add(
           "The grants that it had when it was denied work again, even after a restore. Review them with `pawl access list %s`."

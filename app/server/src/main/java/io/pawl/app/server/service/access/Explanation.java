@@ -79,9 +79,6 @@ public record Explanation(
         token
             .map(it -> "This describes its token %s.".formatted(it.accessor()))
             .orElseGet(() -> basis(principal, principals, now)));
-    principals
-        .deniedRole(principal)
-        .ifPresent(role -> notes.add("The role %s is denied.".formatted(role)));
 
     Set<Capability> answer = capabilities(identity, path, state);
     List<String> others = new ArrayList<>();
@@ -138,8 +135,9 @@ public record Explanation(
                 .lastLogin(principal)
                 .map(
                     login ->
-                        "This assumes the role and the groups of their last login, at %s."
-                            .formatted(Instant.ofEpochSecond(login.at() / 1000)))
+                        "This assumes the role %s and the groups of their last login, at %s."
+                            .formatted(
+                                login.role().principal(), Instant.ofEpochSecond(login.at() / 1000)))
                 .orElse(
                     "No login of theirs is on record, so this omits what a role or a group would add.");
       }

@@ -107,14 +107,13 @@ final class GrantPlanner {
   }
 
   private Optional<Fault> denial() {
-    return (rules.contains(Policy.DENY_ALL)
-            ? Optional.of(grantee.qualifiedName())
-            : principals.deniedRole(grantee))
-        .map(
-            denied ->
-                AccessError.GRANT_CONFLICT.fault(
-                    "%s is denied, so no grant would count. First run `pawl readmit %s`.",
-                    denied, denied));
+    if (!rules.contains(Policy.DENY_ALL)) {
+      return Optional.empty();
+    }
+    String name = grantee.qualifiedName();
+    return Optional.of(
+        AccessError.GRANT_CONFLICT.fault(
+            "%s is denied, so no grant would count. First run `pawl readmit %s`.", name, name));
   }
 
   private Optional<Fault> conflict(GrantEffect effect, List<Rule> added) {

@@ -35,7 +35,6 @@ public final class PrincipalListing {
   /**
    * A principal and its access.
    *
-   * @param deniedRole the role of a person's last login, if it is denied
    * @param otherRules those of its own policy that were written by hand, or have outlived a mount
    * @param policies those of its valid tokens, and of its certificate or its next login
    * @param groups those of a person's last login
@@ -44,7 +43,6 @@ public final class PrincipalListing {
   public record Entry(
       NamedPrincipal principal,
       boolean isDenied,
-      Optional<String> deniedRole,
       List<Grant> grants,
       List<Rule> otherRules,
       Set<PolicyName> policies,
@@ -136,7 +134,6 @@ public final class PrincipalListing {
     return new Entry(
         principal,
         rules.contains(Policy.DENY_ALL),
-        principals.deniedRole(principal),
         grants,
         Grant.without(grants, AccessService.withoutDenial(rules)),
         policies,

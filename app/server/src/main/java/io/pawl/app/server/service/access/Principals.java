@@ -133,13 +133,6 @@ final class Principals {
         .or(() -> PersonTable.get(state, person.name()));
   }
 
-  /** The role of a person's last login, if it is denied. */
-  Optional<String> deniedRole(NamedPrincipal principal) {
-    return lastLogin(principal)
-        .map(login -> login.role().principal())
-        .filter(role -> PolicyTable.isSuspended(state, role));
-  }
-
   /** The valid tokens that act for a principal. Those of a role include its people's. */
   Stream<Token> tokens(NamedPrincipal principal, long now) {
     if (principal.kind() == Kind.GROUP || !TokenTable.hasAny(state, principal.name())) {
