@@ -105,6 +105,29 @@ final class GrantsTest {
   }
 
   @Test
+  void a_grant_warns_of_each_deny_rule_that_it_outranks() {
+    api.putPolicy(
+        "staff",
+        Rule.of("secret/data/+/private/*", Capability.DENY),
+        Rule.of("secret/data/hr/*", Capability.DENY));
+    operator.send("PUT", "values/team/private/key", "s3cret").expect(204);
+    Client dana = company.signIn("1", "dana");
+    String name = "auth/sso/sub:1";
+    String warning = "overrides the rule for secret/data/+/private/* in staff";
+
+    company
+        .allow(name, "read", "team/")
+        .expect(200, warning, "`pawl disallow auth/sso/sub:1 secret/team/`");
+    company.allow(name, "read", "team/").expect(200, warning);
+    dana.get("values/team/private/key").expect(200);
+    company.disallow(name, "team/").expect(200);
+    dana.get("values/team/private/key").expect(403);
+
+    company.allow(name, "read", "hr/pay/").expect(200, "overrides the rule for secret/data/hr/*");
+    assertThat(company.allow(name, "read", "team/public/").expect(200).field("warnings")).isNull();
+  }
+
+  @Test
   void a_denial_keeps_the_grants_but_not_one_that_is_removed_concurrently() {
     company.allow("app:web", "write", "a/").expect(200);
     company.allow("web", "write", "b/").expect(200);

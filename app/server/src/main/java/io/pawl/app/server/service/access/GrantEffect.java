@@ -48,6 +48,25 @@ record GrantEffect(Grant grant, boolean hasOwnPolicy, Acl before, Acl after) {
         : Stream.empty();
   }
 
+  /** The deny rules that match a part of the grant, but do not count because it outranks them. */
+  Stream<Acl.Match> outrankedDenyRules() {
+    if (!hasOwnPolicy) {
+      return Stream.empty();
+    }
+    return grant.rules().stream()
+        .flatMap(rule -> probes(rule).filter(probe -> isPermittedThrough(rule, probe)))
+        .flatMap(probe -> after.matches(probe.path(), probe.capability()))
+        .filter(match -> match.rule().capabilities().contains(Capability.DENY));
+  }
+
+  private boolean isPermittedThrough(Rule rule, Probe probe) {
+    return probe
+        .decidedBy(after)
+        .filter(match -> match.rule().pattern().equals(rule.pattern()))
+        .filter(match -> match.grants(probe.capability()))
+        .isPresent();
+  }
+
   /** The rules that permit anything under the prefix afterward. */
   Stream<Acl.Match> permitting() {
     return deciding(after, grant.widest(), probe -> probe.isPermittedBy(after));

@@ -96,6 +96,12 @@ final class GrantPlanner {
         .distinct()
         .limit(MAX_WARNINGS)
         .forEach(warnings::add);
+    effects(grant, added)
+        .flatMap(GrantEffect::outrankedDenyRules)
+        .map(match -> outranking(grant, match))
+        .distinct()
+        .limit(MAX_WARNINGS)
+        .forEach(warnings::add);
     Optional<Fault> refusal =
         denial()
             .or(
@@ -104,6 +110,11 @@ final class GrantPlanner {
                         .flatMap(effect -> conflict(effect, added).stream())
                         .findFirst());
     return new PolicyEdit(grantee, added, tokens, warnings, refusal);
+  }
+
+  private String outranking(Grant grant, Acl.Match denyRule) {
+    return "The grant overrides %s, and permits what that rule denies. If that is not intended, run `pawl disallow %s %s`."
+        .formatted(describe(denyRule), grantee.qualifiedName(), grant.path());
   }
 
   private Optional<Fault> denial() {
