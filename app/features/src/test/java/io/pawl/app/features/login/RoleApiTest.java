@@ -244,6 +244,48 @@ final class RoleApiTest {
     client.get("auth/token/lookup-self").expect(403);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    // the period at login, the setting that changes, its value, the status of the next renewal
+    "1h, token_policies, b, 400",
+    "1h, token_no_default_policy, true, 400",
+    "1h, token_period, 10m, 400",
+    "1h, token_period, 0, 400",
+    "1h, token_explicit_max_ttl, 1h, 400",
+    "0, token_ttl, 10m, 400",
+    "0, token_max_ttl, 1h, 400",
+    "1h, token_policies, 'a,b', 200",
+    "1h, token_period, 70m, 200",
+    "0, token_max_ttl, 9h, 200",
+    "0, secret_id_ttl, 1m, 200"
+  })
+  void a_renewal_gives_no_more_than_the_role_now_allows(
+      String period, String setting, String value, int status) {
+    operator
+        .post(WEB, "token_policies", "a", "token_ttl", "1h", "token_max_ttl", "80m")
+        .expect(204);
+    operator.post(WEB, "token_period", period).expect(204);
+    Client client = api.withToken(logIn());
+    api.advance(Duration.ofMinutes(30));
+
+    operator.post(WEB, setting, value).expect(204);
+
+    client.post(RENEW_SELF).expect(status);
+    client.get("auth/token/lookup-self").expect(200);
+    api.advance(Duration.ofMinutes(31));
+    client.get("auth/token/lookup-self").expect(status == 200 ? 200 : 403);
+  }
+
+  @Test
+  void a_renewal_is_refused_if_the_role_is_narrowed_while_it_is_in_flight() {
+    operator.post(WEB, "token_policies", "a", "token_period", "1h").expect(204);
+    Client client = api.withToken(logIn());
+
+    api.beforeNextProposal(() -> operator.post(WEB, "token_policies", "b").expect(204));
+
+    client.post(RENEW_SELF).expect(400, "Log in again");
+  }
+
   @Test
   void a_role_is_a_principal_that_can_be_explained_and_suspended() {
     api.putPolicy("reader", Rule.of("secret/data/web/*", Capability.READ));

@@ -4,7 +4,9 @@ package io.pawl.app.features.login.state;
 import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountData;
+import io.pawl.app.server.state.mount.MountTable;
 import io.pawl.app.server.state.policy.Identity;
+import io.pawl.app.server.state.token.Lifetime;
 import io.pawl.app.server.state.token.RoleOwner;
 import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.domain.machine.Schema;
@@ -38,6 +40,12 @@ public final class LoginSlice implements Slice, Rules.Owner, RoleOwner, MountDat
   @Override
   public Optional<Identity> identityOf(State state, TokenSpec.Login login) {
     return role(state, login).map(role -> role.identity(login));
+  }
+
+  @Override
+  public Optional<Lifetime> lifetimeOf(State state, TokenSpec.Login login) {
+    return MountTable.get(state, login.mountPath())
+        .flatMap(mount -> role(state, login).map(role -> role.tokens().lifetime(mount.settings())));
   }
 
   @Override

@@ -13,13 +13,11 @@ import io.pawl.app.server.state.policy.Capability;
 import io.pawl.app.server.state.policy.Identity;
 import io.pawl.app.server.state.policy.Permission;
 import io.pawl.app.server.state.policy.PolicyName;
-import io.pawl.app.server.state.token.RoleOwner;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.system.Entropy;
 import java.time.Duration;
@@ -317,10 +315,8 @@ public record TokenService(Entropy entropy) {
 
   private static CompletableFuture<Lease> renew(
       Token token, long increment, Context.Write context) {
-    checkArgument(
-        token.spec().login().map(login -> hasRole(login, context.state())).orElse(true),
-        "The role that issued this token has been deleted, so the token cannot be renewed.");
     long now = context.now();
+    RenewalCheck.requireAllowedByRole(token, now, increment, context.state());
     Token renewed = token.renewed(now, increment);
     long requested = token.spec().lifetime().extension(increment);
     Warnings warnings =
@@ -329,10 +325,6 @@ public record TokenService(Entropy entropy) {
     return context
         .proposeOrFail(new TokenChange.Renew(token.digest(), now, increment))
         .thenApply(done -> Lease.of(renewed, now, context).with(warnings));
-  }
-
-  private static boolean hasRole(TokenSpec.Login login, State state) {
-    return RoleOwner.find(state, login).isPresent();
   }
 
   static CompletableFuture<Token> findValid(TokenRef ref, Context.Read context) {

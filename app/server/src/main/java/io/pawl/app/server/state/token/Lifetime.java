@@ -77,7 +77,7 @@ public record Lifetime(long ttl, long maxTtl, long explicitMaxTtl, long period, 
   }
 
   /** When a token expires after it has been created or renewed, or {@link #NEVER}. */
-  long expiry(long createdAt, long now, long increment) {
+  public long expiry(long createdAt, long now, long increment) {
     if (ttl == 0) {
       return NEVER;
     }

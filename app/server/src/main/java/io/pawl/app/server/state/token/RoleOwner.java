@@ -14,6 +14,9 @@ public interface RoleOwner {
   /** Whom the tokens of a role act for, or empty if it has no such role. */
   Optional<Identity> identityOf(State state, TokenSpec.Login role);
 
+  /** The lifetime that a role gives to new tokens, or empty if it has no such role. */
+  Optional<Lifetime> lifetimeOf(State state, TokenSpec.Login role);
+
   /** The roles of a login method. Scans the store. */
   Stream<TokenSpec.Login> rolesOf(State state, Mount method);
 
@@ -41,6 +44,13 @@ public interface RoleOwner {
   static boolean hasDelegate(State state, long mountId) {
     return state.slices().implementing(RoleOwner.class).stream()
         .anyMatch(slice -> slice.isDelegated(state, mountId));
+  }
+
+  /** Asks every slice for the lifetime of a role's new tokens. */
+  static Optional<Lifetime> findLifetime(State state, TokenSpec.Login role) {
+    return state.slices().implementing(RoleOwner.class).stream()
+        .flatMap(slice -> slice.lifetimeOf(state, role).stream())
+        .findFirst();
   }
 
   /** Asks every slice for a role. */

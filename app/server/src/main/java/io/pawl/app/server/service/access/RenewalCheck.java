@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.server.service.access;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import io.pawl.app.server.state.policy.Identity;
+import io.pawl.app.server.state.token.Lifetime;
+import io.pawl.app.server.state.token.RoleOwner;
+import io.pawl.app.server.state.token.Token;
+import io.pawl.app.server.state.token.TokenSpec;
+import io.pawl.domain.machine.State;
+import java.util.Optional;
+
+/**
+ * Keeps renewals from prolonging access that a role no longer gives. A token's policies and
+ * lifetime are fixed at login, so such a renewal is refused, and the client logs in again.
+ */
+final class RenewalCheck {
+  private RenewalCheck() {}
+
+  /**
+   * Checks a renewal against the current settings of the token's role, if it has one.
+   *
+   * @param state must be guarded, so that the renewal cannot overtake a change to the role
+   */
+  static void requireAllowedByRole(Token token, long now, long increment, State state) {
+    if (token.spec().login().isEmpty()) {
+      return;
+    }
+    TokenSpec.Login role = token.spec().login().get();
+    Optional<Identity> identity = RoleOwner.find(state, role);
+    Optional<Lifetime> lifetime = RoleOwner.findLifetime(state, role);
+    checkArgument(
+        identity.isPresent() && lifetime.isPresent(),
+        "The role that issued this token has been deleted, so the token cannot be renewed.");
+    checkArgument(
+        identity.get().policies().containsAll(token.identity().policies()),
+        "The role %s no longer grants all of this token's policies, so the token cannot be renewed. Log in again.",
+        role.principal());
+    long requested = token.spec().lifetime().expiry(token.createdAt(), now, increment);
+    long allowed = lifetime.get().expiry(token.createdAt(), now, increment);
+    checkArgument(
+        requested <= allowed,
+        "Renewing this token would exceed the TTL that the role %s now allows. Log in again.",
+        role.principal());
+  }
+}
