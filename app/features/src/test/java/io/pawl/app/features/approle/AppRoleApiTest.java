@@ -166,11 +166,32 @@ final class AppRoleApiTest {
         .containsEntry("secret_id_num_uses", 4L);
 
     operator.post(path + "/destroy", reference).expect(204);
-    operator.post(path + "/destroy", reference).expect(204);
+    operator.post(path + "/destroy", reference).expect(field.equals("secret_id") ? 200 : 404);
 
     operator.post(path + "/lookup", reference).expect(field.equals("secret_id") ? 204 : 404);
     logIn(secretId).expect(400, INVALID);
     logIn(other).expect(200);
+  }
+
+  @Test
+  void a_request_that_misses_a_secret_id_says_so() {
+    String other = "auth/approle/role/other";
+    operator.post(other).expect(204);
+    Reply created = operator.post(SECRET_ID);
+    String secretId = created.text("data.secret_id");
+    String accessor = created.text("data.secret_id_accessor");
+
+    operator
+        .post(other + "/secret-id-accessor/destroy", "secret_id_accessor", accessor)
+        .expect(404, "Nothing was destroyed");
+    operator
+        .post(other + "/secret-id/destroy", "secret_id", secretId)
+        .expect(200, "Nothing was destroyed");
+    operator
+        .post("auth/token/revoke-accessor", "accessor", accessor)
+        .expect(200, "nothing was revoked", "secret-id-accessor/destroy");
+
+    logIn(secretId).expect(200);
   }
 
   @Test

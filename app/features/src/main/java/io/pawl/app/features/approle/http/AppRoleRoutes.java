@@ -156,7 +156,20 @@ public record AppRoleRoutes(AppRoleService appRoles) implements RoleRoutes.Forma
   }
 
   private Operation<Response> destroy(Call call) {
-    return VaultResponse.noContent(appRoles.destroySecretId(call.mount(), name(call), ref(call)));
+    return appRoles
+        .destroySecretId(call.mount(), name(call), ref(call))
+        .map(destroyed -> destroyed.isPresent() ? Response.of(204) : notDestroyed(call));
+  }
+
+  /** As in Vault, only an unknown accessor is an error. An unknown secret ID gets a warning. */
+  private static Response notDestroyed(Call call) {
+    String message =
+        "Nothing was destroyed, because the role %s has no such secret ID. Check whether another role issued it."
+            .formatted(name(call).value());
+    if (hasAccessor(call)) {
+      throw LoginError.SECRET_ID_UNKNOWN.fault("%s", message);
+    }
+    return VaultResponse.warnings(List.of(message));
   }
 
   private static SecretIdRef ref(Call call) {

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 /** {@code /v1/auth/token/}, and the login with a client certificate. */
 public record TokenRoutes(TokenService tokens) {
   private static final String PATH = "/v1/auth/token/";
+  private static final String NOT_REVOKED =
+      "No token has this accessor, so nothing was revoked. If it is that of a secret ID, send it as secret_id_accessor to auth/METHOD/role/NAME/secret-id-accessor/destroy.";
 
   private record Lookup(
       String id,
@@ -197,6 +199,15 @@ public record TokenRoutes(TokenService tokens) {
 
   private Operation<Response> revoke(Call call) {
     TokenRef ref = Fields.read(call, fields -> subject(call, fields)).ref();
+    if (ref instanceof TokenRef.ByAccessor) {
+      return tokens
+          .revoke(ref)
+          .map(
+              revoked ->
+                  revoked.isPresent()
+                      ? Response.of(204)
+                      : VaultResponse.warnings(List.of(NOT_REVOKED)));
+    }
     Operation<Response> revocation = VaultResponse.noContent(tokens.revoke(ref));
     return ref instanceof TokenRef.Self ? revocation.evenIfThrottled() : revocation;
   }
