@@ -93,7 +93,8 @@ final class GuidesTest {
     Guide.of(
             "docs/how-to/offboarding.md",
             "A lost operator key",
-            "A denied operator during disaster recovery")
+            "A denied operator during disaster recovery",
+            "A lost CA key")
         .run(shell());
   }
 

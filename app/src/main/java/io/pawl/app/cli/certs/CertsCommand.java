@@ -82,8 +82,9 @@ public final class CertsCommand extends PawlCommand {
       description = {
         "Generate the CAs and certificates of a cluster.",
         "Members and clients get separate CAs, so a client certificate cannot be used to join the"
-            + " cluster. Existing files are kept, so you can add names later. Keep the directory off"
-            + " the members: only file permissions protect the CAs' keys."
+            + " cluster. Existing files are kept, so you can add names later. Keep the directory"
+            + " offline, and give each member and operator only their own key: only file permissions"
+            + " protect the CAs' keys."
       },
       footer = "pawl certs generate ./certs --members n1,n2,n3 --operator admin --writer billing")
   static final class Generate extends Issuing {
