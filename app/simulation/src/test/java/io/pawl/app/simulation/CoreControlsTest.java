@@ -56,10 +56,7 @@ final class CoreControlsTest {
             "have different rows"),
         argumentSet(
             "a member rejects its own snapshot",
-            Patch.of(
-                "StoreApplier",
-                "!snapshot.cluster().equals(cluster)",
-                "snapshot.cluster() != cluster"),
+            Patch.of("SnapshotFile", "!cluster().equals(expected)", "cluster() != expected"),
             "cannot start"),
         argumentSet(
             "a call never completes",
