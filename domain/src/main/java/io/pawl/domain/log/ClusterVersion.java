@@ -34,8 +34,11 @@ public record ClusterVersion(int value) {
   /** The version of Pawl 3.0. */
   public static final ClusterVersion V4 = new ClusterVersion(4);
 
+  /** The version of Pawl 4.0, which adds transactions. */
+  public static final ClusterVersion V5 = new ClusterVersion(5);
+
   /** The highest version of the core. A member supports that of its catalog. */
-  public static final ClusterVersion SUPPORTED = V4;
+  public static final ClusterVersion SUPPORTED = V5;
 
   public ClusterVersion {
     checkArgument(value >= 1 && value <= 0xffff, "Invalid cluster version %s.", value);
