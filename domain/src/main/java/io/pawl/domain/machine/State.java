@@ -108,6 +108,11 @@ public sealed class State implements OrderedBytes permits Transaction {
   }
 
   @Override
+  public void scanRange(Bytes from, Bytes to, BiPredicate<Bytes, Bytes> visitor) {
+    rows.scanRange(from, to, visitor);
+  }
+
+  @Override
   public Optional<Bytes> get(Bytes key) {
     return rows.get(key);
   }

@@ -17,8 +17,9 @@ import java.util.function.Function;
  * The only way to change the state. The {@link StateMachine} creates one for each command, and
  * discards it if the command is refused.
  *
- * <p>Point reads see all earlier writes. Scans miss those of the current log entry, so a decision
- * must not depend on a scan: it would vary with the way that proposals are batched.
+ * <p>Point reads and {@link #scanRange} see all earlier writes. Other scans miss those of the
+ * current log entry, so a decision must not depend on them: it would vary with the way that
+ * proposals are batched.
  *
  * <p>From cluster version 4, a write beyond the {@link WriteLimits} refuses the command. It also
  * throws, so that the command ends before it can exhaust the heap.

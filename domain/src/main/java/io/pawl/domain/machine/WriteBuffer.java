@@ -7,10 +7,12 @@ import io.pawl.domain.wire.Bytes;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
-/** Uncommitted writes on top of other rows. Point reads see them, and scans do not. */
+/** Uncommitted writes on top of other rows. Every read but {@link #scan} sees them. */
 final class WriteBuffer implements OrderedBytes {
   private final OrderedBytes base;
   private final Map<Bytes, Optional<Bytes>> writes = new LinkedHashMap<>();
@@ -57,5 +59,46 @@ final class WriteBuffer implements OrderedBytes {
   @Override
   public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
     base.scan(from, visitor);
+  }
+
+  @Override
+  public void scanRange(Bytes from, Bytes to, BiPredicate<Bytes, Bytes> visitor) {
+    Merge merge = new Merge(visitor);
+    writes.forEach(
+        (key, row) -> {
+          if (row.isPresent() && key.compareTo(from) >= 0 && key.compareTo(to) < 0) {
+            merge.unvisited.put(key, row.get());
+          }
+        });
+    base.scanRange(
+        from,
+        to,
+        (key, row) ->
+            merge.visitWritesBefore(key) && (writes.containsKey(key) || merge.visit(key, row)));
+    var unused = merge.visitWritesBefore(to);
+  }
+
+  /** Interleaves written rows with those of a scan. Its methods return whether to continue. */
+  private static final class Merge {
+    final NavigableMap<Bytes, Bytes> unvisited = new TreeMap<>();
+    private final BiPredicate<Bytes, Bytes> visitor;
+    private boolean wantsMore = true;
+
+    Merge(BiPredicate<Bytes, Bytes> visitor) {
+      this.visitor = visitor;
+    }
+
+    boolean visit(Bytes key, Bytes row) {
+      wantsMore = visitor.test(key, row);
+      return wantsMore;
+    }
+
+    boolean visitWritesBefore(Bytes key) {
+      while (wantsMore && unvisited.lowerKey(key) != null) {
+        Map.Entry<Bytes, Bytes> first = unvisited.pollFirstEntry();
+        wantsMore = visitor.test(first.getKey(), first.getValue());
+      }
+      return wantsMore;
+    }
   }
 }

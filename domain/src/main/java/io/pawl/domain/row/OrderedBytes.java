@@ -30,4 +30,12 @@ public interface OrderedBytes {
    * different {@link Table}s from different snapshots.
    */
   void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor);
+
+  /**
+   * Like {@link #scan}, but ends before the key {@code to}. In a command's transaction, it also
+   * sees the writes of the current log entry, so a decision may depend on it.
+   */
+  default void scanRange(Bytes from, Bytes to, BiPredicate<Bytes, Bytes> visitor) {
+    scan(from, (key, row) -> key.compareTo(to) < 0 && visitor.test(key, row));
+  }
 }

@@ -327,6 +327,13 @@ public final class StoreApplier implements Applier {
       requireNoInstallationSince(before);
     }
 
+    @Override
+    public void scanRange(Bytes from, Bytes to, BiPredicate<Bytes, Bytes> visitor) {
+      long before = installations.get();
+      store.scanRange(from, to, visitor);
+      requireNoInstallationSince(before);
+    }
+
     private void requireNoInstallationSince(long before) {
       if (before % 2 != 0 || installations.get() != before) {
         throw LogError.NO_LEADER.fault("This member is installing a snapshot.");

@@ -41,6 +41,11 @@ public abstract class InterceptedStore implements WriterRegistryStore {
   }
 
   @Override
+  public void scanRange(Bytes from, Bytes to, BiPredicate<Bytes, Bytes> visitor) {
+    intercept(() -> delegate.scanRange(from, to, visitor));
+  }
+
+  @Override
   public void commit(Map<Bytes, Optional<Bytes>> changes) {
     intercept(() -> delegate.commit(changes));
   }

@@ -92,6 +92,11 @@ public final class CachedStore implements WriterRegistryStore {
   }
 
   @Override
+  public void scanRange(Bytes from, Bytes to, BiPredicate<Bytes, Bytes> visitor) {
+    store.scanRange(from, to, visitor);
+  }
+
+  @Override
   public void sync() {
     store.sync();
   }

@@ -211,6 +211,20 @@ public final class EncryptedStore implements WriterRegistryStore {
     }
   }
 
+  /**
+   * Within a secret table, this does not load the row that follows the range, which may be large.
+   */
+  @Override
+  public void scanRange(Bytes from, Bytes to, BiPredicate<Bytes, Bytes> visitor) {
+    if (cipher.secretTableOf(from).filter(to::startsWith).isEmpty()) {
+      WriterRegistryStore.super.scanRange(from, to, visitor);
+      return;
+    }
+    try (SecretKeys.Cursor secretRows = secretKeys.openCursor(from)) {
+      var unused = secretRows.visitWhile(key -> key.compareTo(to) < 0, visitor);
+    }
+  }
+
   private void resumeCommits() {
     if (commitLock.isHeldByCurrentThread()) {
       commitLock.unlock();
