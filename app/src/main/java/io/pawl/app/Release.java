@@ -12,7 +12,7 @@ public final class Release {
 
   /** Starts to configure a node with the catalog and the log of this release. */
   public static NodeBuilder node() {
-    return Node.builder(Features.CATALOG).release(version()).log(new RatisEngine());
+    return Node.builder().catalog(Features.CATALOG).release(version()).log(new RatisEngine());
   }
 
   /** Returns the version in the jar's manifest, or {@code development} if not run from a jar. */

@@ -21,6 +21,6 @@ public final class DataDirectories {
             .listen("127.0.0.1:7001", "127.0.0.1:8001")
             .peers()
             .settings();
-    return DataDirectory.open(settings, new RatisEngine(), ClusterVersion.SUPPORTED);
+    return DataDirectory.open(settings, new RatisEngine(), ClusterVersion.MINIMUM);
   }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.state;
 
-import static io.pawl.app.state.GoldenApplication.NOTES;
 import static io.pawl.domain.fault.CoreError.WRITE_LIMIT_EXCEEDED;
 import static io.pawl.domain.machine.WriteLimits.MAX_KEY_BYTES;
 import static io.pawl.domain.machine.WriteLimits.MAX_ROW_BYTES;
@@ -9,8 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.features.state.model.SystemUnderTest;
 import io.pawl.app.state.GoldenApplication.Fill;
-import io.pawl.app.state.GoldenApplication.Put;
 import io.pawl.domain.arbitrary.KeyFixtures;
+import io.pawl.domain.commit.Commit;
+import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.commit.Read;
+import io.pawl.domain.commit.SealedRows;
+import io.pawl.domain.commit.Write;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
@@ -18,16 +21,14 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.ExpireResults;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.registry.Ciphertext;
 import io.pawl.domain.registry.KeyChange;
-import io.pawl.domain.row.Rows;
-import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Write limits, application versions, sealed tables and the expiry of results. */
+/** Write limits, transactions and the expiry of results. */
 final class CoreScript extends Script {
   /** More than one expiry removes. */
   private static final int RESULTS = 300;
@@ -40,7 +41,7 @@ final class CoreScript extends Script {
   void play() {
     accept(KeyFixtures.bootstrap(KeyFixtures.STORAGE, KeyFixtures.RAFT));
     exceedLimits();
-    reseal();
+    commitAndReseal();
     expireResults();
   }
 
@@ -59,31 +60,40 @@ final class CoreScript extends Script {
     accept(new Fill(1, MAX_KEY_BYTES, 0));
   }
 
-  private void reseal() {
-    refuse(CoreError.UPGRADE_REQUIRED, proposal(new Put(NOTES.name(), note("early"))));
-    accept(new Command.Upgrade(ClusterVersion.ofApplication(1), List.of()));
-    accept(new Put(NOTES.name(), note("unchanged")));
-    accept(new Put(NOTES.name(), note("overwritten")));
-    refuse(CoreError.INPUT_MALFORMED, proposal(new Put("other", note("misplaced"))));
-    Command late = new Put(NOTES.name(), note("late"));
+  private void commitAndReseal() {
+    Read absent = Read.Row.of(note("unchanged"), Optional.empty());
+    Read empty = Read.Range.of(note("a"), note("z"), new TreeMap<>());
+    refuse(
+        CoreError.TRANSACTION_CONFLICT,
+        proposal(put("unchanged", absent, empty)),
+        proposal(put("phantom", empty)));
+    refuse(CoreError.TRANSACTION_CONFLICT, proposal(put("unchanged", absent)));
+    accept(put("overwritten"));
+    accept(put("removed"));
 
+    Command late = put("late");
     accept(KeyFixtures.rotation(Purpose.STORAGE, new DekId(9)));
     refuse(CoreError.KEY_REPLACED, proposal(late));
     refuse(new KeyChange.Retire(KeyFixtures.STORAGE));
+
     Command reseal =
-        NOTES
+        new CommitSlice()
             .outdated(state(), KeyFixtures.STORAGE::equals, 0)
             .findFirst()
             .flatMap(batch -> batch.replace(old -> Optional.of(envelope(2))))
             .orElseThrow();
-    accept(new Put(NOTES.name(), note("overwritten")));
+    accept(put("overwritten"));
+    accept(new Commit(List.of(), List.of(Write.remove(note("removed"))), 0));
     accept(reseal);
     accept(new KeyChange.Retire(KeyFixtures.STORAGE));
   }
 
-  private Ciphertext note(String key) {
-    ByteWriter out = new ByteWriter().string(NOTES.name()).blob(Bytes.utf8(key)).blob(envelope(1));
-    return Rows.parse(out.toBytes(), Ciphertext::read);
+  private Commit put(String key, Read... reads) {
+    return new Commit(List.of(reads), List.of(new Write(note(key), Optional.of(envelope(1)))), 0);
+  }
+
+  private static Bytes note(String key) {
+    return SealedRows.prefixOf("notes").concat(Bytes.utf8(key));
   }
 
   private void expireResults() {

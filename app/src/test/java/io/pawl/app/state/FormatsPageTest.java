@@ -21,11 +21,11 @@ import io.pawl.app.server.state.policy.PolicyChange;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
+import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
-import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.RecordedSchema;
@@ -33,7 +33,6 @@ import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.Register;
-import io.pawl.domain.registry.SealedTable;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -93,6 +92,7 @@ class FormatsPageTest {
         .forEach(command -> state.execute(command).orThrow());
     Stream.of(
             "!results-from",
+            "!sealed-total|",
             "!transit-restored",
             "!group-root|",
             "!group-operators|",
@@ -128,7 +128,7 @@ class FormatsPageTest {
   void the_documented_opcodes_of_each_slice_are_those_that_it_decodes() throws IOException {
     String page = page();
     assertOpcodes(page, Features.CATALOG.slices());
-    assertOpcodes(page, new Catalog(List.of(SealedTable.named("a"))).slices());
+    assertOpcodes(page, CommitSlice.CATALOG.slices());
   }
 
   private static void assertOpcodes(String page, Slices slices) {

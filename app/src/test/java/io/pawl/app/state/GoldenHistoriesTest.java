@@ -41,9 +41,13 @@ import org.junit.jupiter.params.provider.MethodSource;
  * cluster version.
  */
 class GoldenHistoriesTest {
-  /** Only Pawl 1.1 proposes these commands, and {@code SuccessionTest} pins their bytes. */
+  /**
+   * Only earlier releases write these. {@code SuccessionTest} and {@code EarlierReleaseTest} pin
+   * their bytes.
+   */
   private static final ImmutableSet<String> PINNED_ELSEWHERE =
-      ImmutableSet.of("opcode 1a", "!predecessors", "!restore-fence", "!successor");
+      ImmutableSet.of(
+          "opcode 1a", "!predecessors", "!restore-fence", "!successor", "!sealed-count:");
 
   static IntStream clusterVersions() {
     return GoldenHistories.frozenVersions();
@@ -80,7 +84,10 @@ class GoldenHistoriesTest {
     }
     assertThat(lines).last().asString().startsWith("end ");
 
-    Catalog catalog = GoldenApplication.CATALOG;
+    Catalog catalog =
+        version == ClusterVersion.V4.value()
+            ? GoldenApplication.CATALOG.with(new Version4Notes())
+            : GoldenApplication.CATALOG;
     Set<Integer> opcodes = new HashSet<>();
     for (Slice slice : catalog.slices().implementing(Slice.class)) {
       opcodes.addAll(RecordedSchema.of(slice, catalog.slices()).opcodes());

@@ -74,10 +74,37 @@ public enum CoreError implements Sentinel {
       Kind.CONFLICT,
       "The cluster version is too old for this release of Pawl.",
       "Run Pawl 2.0 on every member, run `pawl upgrade`, and wait until `pawl members list` shows cluster version 3 for each. Then install this release."),
+  RESTORE_REQUIRED(
+      Kind.CONFLICT,
+      "The data is from an application with its own commands, which this release cannot"
+          + " apply.",
+      "Start the application on Pawl 3.0, and call node.backUp. Then start this release"
+          + " with empty data directories, and call node.restore."),
   TABLE_UNKNOWN(
       Kind.CONFLICT,
-      "The cluster has used a sealed table that this release lacks.",
-      "List the table in the catalog. It cannot be dropped or renamed."),
+      "The data contains a table that this node does not support.",
+      "Check that the data belongs to this application. If it is a plain table of an"
+          + " application on Pawl 3.0, use that release to move its rows to a sealed table or"
+          + " remove them, and take a new backup."),
+  TRANSACTION_CONFLICT(
+      Kind.CONFLICT,
+      "Rows that the transaction read changed before it could commit. It had no effect.",
+      "Pawl retries until the deadline. If that passes, read fewer rows, or keep slow"
+          + " work outside the function."),
+  TRANSACTION_TIMED_OUT(
+      Kind.OVERLOADED,
+      "The transaction did not finish before its deadline.",
+      "The transaction had no effect. Retry it, or allow more time."),
+  TRANSACTION_TOO_LARGE(
+      Kind.REQUEST_TOO_LARGE,
+      "A key, a value or a transaction exceeds its limit.",
+      "Use a shorter key, split the value into several rows, or split the work into"
+          + " several transactions."),
+  CODEC_FAILED(
+      Kind.INVALID,
+      "A table's codec has rejected a key or a value.",
+      "Correct the codec or its input. To inspect or repair stored rows, use a table with"
+          + " the same name and Codec.BYTES."),
   UPGRADE_REQUIRED(
       Kind.NOT_ADMITTED,
       "The feature is newer than the cluster version.",

@@ -3,7 +3,7 @@ package io.pawl.domain.fault;
 
 import static io.pawl.domain.fault.RefusalCode.code;
 
-/** The refusals of the writer registry, the key ring, sealed tables and the write limits. */
+/** The refusals of the writer registry, the key ring, transactions and the write limits. */
 public enum CoreRefusal implements RefusalCode {
   KEY_REPLACED(
       code(6).withNumbers("key", "active"),
@@ -74,10 +74,6 @@ public enum CoreRefusal implements RefusalCode {
       "Key {key} still encrypts {count} ciphertexts."),
   KEY_ALREADY_ROTATED(
       code(134).withNumbers("key"), CoreError.KEY_REPLACED, "Key {key} is no longer active."),
-  WRONG_TABLE(
-      code(135),
-      CoreError.INPUT_MALFORMED,
-      "Put a ciphertext into the table that it was encrypted for."),
   ROW_KEY_LENGTH(
       code(136).withNumbers("length", "limit"),
       CoreError.WRITE_LIMIT_EXCEEDED,
@@ -89,7 +85,9 @@ public enum CoreRefusal implements RefusalCode {
   CHANGES_TOO_LARGE(
       code(138).withNumbers("rows", "bytes"),
       CoreError.WRITE_LIMIT_EXCEEDED,
-      "The changes to the store exceed the limit of {rows} rows or {bytes} bytes.");
+      "The changes to the store exceed the limit of {rows} rows or {bytes} bytes."),
+  READS_CHANGED(
+      code(139), CoreError.TRANSACTION_CONFLICT, "Rows that the transaction read have changed.");
 
   private final Format format;
 

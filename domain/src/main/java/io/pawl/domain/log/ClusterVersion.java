@@ -13,10 +13,6 @@ import io.pawl.domain.wire.ByteWriter;
  * replicated state, and only increases. A release runs at the versions from {@link #MINIMUM} to
  * {@link #SUPPORTED}, and behaves like an older release until the cluster version has been raised.
  * It still applies the entries of earlier versions, which an upgraded cluster's log may start with.
- *
- * @param value the core's version in the low byte, and the {@linkplain #ofApplication
- *     application's} in the high byte. Each advances on its own, so versions are only partially
- *     ordered
  */
 public record ClusterVersion(int value) {
   /** The version of Pawl 1.0, and of an empty state. */
@@ -37,32 +33,16 @@ public record ClusterVersion(int value) {
   /** The version of Pawl 4.0, which adds transactions. */
   public static final ClusterVersion V5 = new ClusterVersion(5);
 
-  /** The highest version of the core. A member supports that of its catalog. */
+  /** The highest version of this release, at which a new cluster starts. */
   public static final ClusterVersion SUPPORTED = V5;
 
   public ClusterVersion {
     checkArgument(value >= 1 && value <= 0xffff, "Invalid cluster version %s.", value);
   }
 
-  /**
-   * A version of an application's own commands and rules, which start at 0. It implies {@link #V4},
-   * the first that can carry it.
-   */
-  public static ClusterVersion ofApplication(int version) {
-    checkArgument(version >= 0 && version <= 0xff, "An application version must be from 0 to 255.");
-    return of(V4.core(), version);
-  }
-
-  private static ClusterVersion of(int core, int application) {
-    return new ClusterVersion(application << Byte.SIZE | core);
-  }
-
-  public int core() {
-    return value & 0xff;
-  }
-
-  public int application() {
-    return value >> Byte.SIZE;
+  /** Interprets a stored number. Pawl 3.0 kept an application's own version in its high byte. */
+  public static ClusterVersion ofStored(int number) {
+    return (number & 0xff) == V4.value ? V4 : new ClusterVersion(number);
   }
 
   public static ClusterVersion read(ByteReader in) {
@@ -74,30 +54,30 @@ public record ClusterVersion(int value) {
   }
 
   /**
-   * Checks that this version is at least the {@link #MINIMUM}.
+   * Checks that this version is at least a catalog's minimum.
    *
    * @param subject what has this version, as the start of a sentence
-   * @throws Fault {@code CLUSTER_TOO_OLD}
+   * @throws Fault {@code CLUSTER_TOO_OLD}, or {@code RESTORE_REQUIRED} if no earlier release can
+   *     upgrade a cluster that far
    */
-  public void requireMinimum(String subject) {
-    if (MINIMUM.isAfter(this)) {
-      throw CoreError.CLUSTER_TOO_OLD.fault(
-          "%s has not reached cluster version %s.", subject, MINIMUM);
+  public void requireMinimum(String subject, ClusterVersion minimum) {
+    if (minimum.isAfter(this)) {
+      CoreError error =
+          minimum.isAfter(MINIMUM) ? CoreError.RESTORE_REQUIRED : CoreError.CLUSTER_TOO_OLD;
+      throw error.fault("%s has not reached cluster version %s.", subject, minimum);
     }
   }
 
-  /** Whether either part is higher than the other's. Two versions can each be after the other. */
   public boolean isAfter(ClusterVersion other) {
-    return !other.isAtLeast(this);
+    return value > other.value;
   }
 
   public boolean isAtLeast(ClusterVersion other) {
-    return core() >= other.core() && application() >= other.application();
+    return value >= other.value;
   }
 
-  /** The lowest version that is at least both. */
   public ClusterVersion max(ClusterVersion other) {
-    return of(Math.max(core(), other.core()), Math.max(application(), other.application()));
+    return isAfter(other) ? this : other;
   }
 
   /**
@@ -106,18 +86,16 @@ public record ClusterVersion(int value) {
    * @param subject what has this version, as the start of a sentence
    * @throws Fault {@code RELEASE_TOO_OLD}
    */
-  public void requireSupported(String subject, ClusterVersion supported) {
-    if (isAfter(supported)) {
+  public void requireSupported(String subject) {
+    if (isAfter(SUPPORTED)) {
       throw CoreError.RELEASE_TOO_OLD.fault(
           "%s requires cluster version %s, but this release supports only %s.",
-          subject, this, supported);
+          subject, this, SUPPORTED);
     }
   }
 
   @Override
   public String toString() {
-    return application() == 0
-        ? Integer.toString(value)
-        : "%s (application %s)".formatted(core(), application());
+    return Integer.toString(value);
   }
 }

@@ -14,6 +14,7 @@ import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,35 +42,28 @@ public final class Catalog {
    *     name or row
    */
   public Catalog(List<Slice> contents) {
-    this(
-        Stream.concat(Stream.of(new MachineSlice()), contents.stream()).toList(),
-        ClusterVersion.SUPPORTED);
-  }
-
-  private Catalog(List<Slice> all, ClusterVersion supportedVersion) {
-    slices = new Slices(all, refusals.values(), tables, supportedVersion);
+    List<Slice> all = Stream.concat(Stream.of(new MachineSlice()), contents.stream()).toList();
+    slices = new Slices(all, refusals.values(), tables);
     all.forEach(slice -> slice.declare(new Claims()));
     sentinels =
         Sentinels.CORE.with(
             refusals.values().stream().map(it -> it.format().sentinel()).toArray(Sentinel[]::new));
   }
 
-  /**
-   * Returns this catalog with support up to an {@linkplain ClusterVersion#ofApplication application
-   * version}.
-   */
-  public Catalog withApplicationVersion(int version) {
+  /** Returns a catalog with these slices and one more. */
+  public Catalog with(Slice another) {
+    // The first slice is the state machine's own, which every catalog adds.
     return new Catalog(
-        slices.implementing(Slice.class),
-        ClusterVersion.SUPPORTED.max(ClusterVersion.ofApplication(version)));
+        Stream.concat(slices.implementing(Slice.class).stream().skip(1), Stream.of(another))
+            .toList());
   }
 
-  /**
-   * The highest version at which a member with this catalog runs, and at which a new cluster
-   * starts.
-   */
-  public ClusterVersion supportedVersion() {
-    return slices.supportedVersion();
+  /** The lowest version of a cluster that can run all of these slices. */
+  public ClusterVersion minimumVersion() {
+    return slices.implementing(Slice.class).stream()
+        .map(Slice::minimumVersion)
+        .max(Comparator.comparing(ClusterVersion::value))
+        .orElseThrow();
   }
 
   private final class Claims implements Schema {

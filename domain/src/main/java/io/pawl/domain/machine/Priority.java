@@ -13,7 +13,7 @@ public enum Priority {
   RESTORE,
   /** May remove a client's data for good, and stores none. */
   PURGE,
-  /** Removes data that is already unreachable. Only the leader proposes it. */
+  /** Only removes data. A member's own code proposes it, so no client can repeat it at will. */
   SWEEP,
   /** Withdraws access. */
   REVOCATION,

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
+import io.pawl.domain.log.ClusterVersion;
+
 /**
  * A self-contained part of the state machine: some commands, the tables that they change, and the
  * reasons for which they are refused. Like its commands, a slice must be deterministic.
@@ -19,4 +21,9 @@ public interface Slice {
 
   /** Adapts the state of a backup to a new cluster. */
   default void restore(Transaction tx) {}
+
+  /** The lowest version of a cluster that can run this slice. A restore raises a backup to it. */
+  default ClusterVersion minimumVersion() {
+    return ClusterVersion.MINIMUM;
+  }
 }

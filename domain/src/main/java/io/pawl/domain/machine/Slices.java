@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.RefusalCode;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.Bytes;
 import java.util.Collection;
@@ -21,26 +21,13 @@ public final class Slices {
   private final List<?> all;
   private final Collection<RefusalCode> refusals;
   private final NavigableMap<Bytes, Table> tables;
-  private final ClusterVersion supportedVersion;
   private final Map<Class<?>, List<?>> byRole = new ConcurrentHashMap<>();
 
   /** Takes views of the refusals and tables, which are complete once all slices have declared. */
-  Slices(
-      List<?> all,
-      Collection<RefusalCode> refusals,
-      NavigableMap<Bytes, Table> tables,
-      ClusterVersion supportedVersion) {
+  Slices(List<?> all, Collection<RefusalCode> refusals, NavigableMap<Bytes, Table> tables) {
     this.all = List.copyOf(all);
     this.refusals = refusals;
     this.tables = tables;
-    this.supportedVersion = supportedVersion;
-  }
-
-  /**
-   * See {@link Catalog#supportedVersion}. It differs between members, so no decision may use it.
-   */
-  public ClusterVersion supportedVersion() {
-    return supportedVersion;
   }
 
   /** The tables of all slices, in key order. */
@@ -53,6 +40,19 @@ public final class Slices {
     return Optional.ofNullable(tables.floorEntry(key))
         .map(Map.Entry::getValue)
         .filter(table -> key.startsWith(table.prefix()));
+  }
+
+  /**
+   * Rejects a row from another state machine. Nothing here would hide its key or count its
+   * ciphertext, so retiring a storage key could destroy it.
+   *
+   * @throws Fault {@code TABLE_UNKNOWN}
+   */
+  public void requireTableOf(Bytes key) {
+    if (tableOf(key).isEmpty()) {
+      // The key may be secret, and nothing tells where the name of its table ends.
+      throw CoreError.TABLE_UNKNOWN.fault("A row belongs to no table that this node supports.");
+    }
   }
 
   Stream<RefusalCode> refusals() {

@@ -65,7 +65,7 @@ public sealed class State implements OrderedBytes permits Transaction {
 
   /** Decodes the {@link #CLUSTER_VERSION} row. */
   public static ClusterVersion readClusterVersion(Bytes row) {
-    return Rows.parse(row, ClusterVersion::read);
+    return Rows.parse(row, in -> ClusterVersion.ofStored(in.u16("cluster_version")));
   }
 
   /** The position of the last applied entry, or (0, 0) if there is none. */

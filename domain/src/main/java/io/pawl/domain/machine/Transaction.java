@@ -139,10 +139,10 @@ public final class Transaction extends State {
     put(REVISION, Rows.u64(Math.max(newRevision, backupRevision) + REVISIONS_SKIPPED_BY_RESTORE));
   }
 
-  /** Raises each part of the cluster version that is lower than the target's. */
+  /** Raises the cluster version, unless it is that high already. */
   public void raiseClusterVersion(ClusterVersion target) {
     if (target.isAfter(clusterVersion())) {
-      put(CLUSTER_VERSION, target.max(clusterVersion()).writeTo(new ByteWriter()).toBytes());
+      put(CLUSTER_VERSION, target.writeTo(new ByteWriter()).toBytes());
     }
   }
 }

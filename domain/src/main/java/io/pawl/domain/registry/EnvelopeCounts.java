@@ -22,7 +22,7 @@ public record EnvelopeCounts(Bytes prefix) {
     return state.counter(rowKey(key));
   }
 
-  public void add(Transaction tx, DekId key, int delta) {
+  public void add(Transaction tx, DekId key, long delta) {
     tx.add(rowKey(key), delta);
   }
 

@@ -14,8 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * A slice whose rows hold envelopes under storage keys. It counts them, so that their key is not
- * retired too early, and re-encrypts them, so that it can be retired at all. Prefer a {@link
- * SealedTable} to implementing this.
+ * retired too early, and re-encrypts them, so that it can be retired at all.
  */
 public interface EnvelopeOwner {
   /**

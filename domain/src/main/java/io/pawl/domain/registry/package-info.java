@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * The core's own slice: the writer registry and the key ring. Start at {@link
- * io.pawl.domain.registry.Register}. Applications keep their ciphertexts in a {@link
- * io.pawl.domain.registry.SealedTable}.
+ * io.pawl.domain.registry.Register}.
  */
 @NullMarked
 package io.pawl.domain.registry;

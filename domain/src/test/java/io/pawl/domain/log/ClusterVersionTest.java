@@ -6,9 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.domain.arbitrary.InMemoryMachine;
-import io.pawl.domain.machine.Command;
-import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -34,28 +31,14 @@ class ClusterVersionTest {
 
   @Test
   void a_release_refuses_data_of_a_later_version() {
-    assertThatNoException()
-        .isThrownBy(
-            () -> ClusterVersion.SUPPORTED.requireSupported("A backup", ClusterVersion.SUPPORTED));
-    assertThatThrownBy(
-            () -> new ClusterVersion(0xffff).requireSupported("A backup", ClusterVersion.SUPPORTED))
-        .hasMessageStartingWith(
-            "RELEASE_TOO_OLD: A backup requires cluster version 255 (application 255)");
+    assertThatNoException().isThrownBy(() -> ClusterVersion.SUPPORTED.requireSupported("A backup"));
+    assertThatThrownBy(() -> new ClusterVersion(0xffff).requireSupported("A backup"))
+        .hasMessageStartingWith("RELEASE_TOO_OLD: A backup requires cluster version 65535");
   }
 
   @Test
-  void neither_part_makes_up_for_the_other_and_an_upgrade_lowers_neither() {
-    ClusterVersion core = new ClusterVersion(5);
-    ClusterVersion application = ClusterVersion.ofApplication(1);
-    InMemoryMachine machine = InMemoryMachine.withRegistry();
-
-    machine.execute(new Command.Upgrade(core, List.of())).orThrow();
-    machine.execute(new Command.Upgrade(application, List.of())).orThrow();
-
-    assertThat(machine.view().clusterVersion()).isEqualTo(new ClusterVersion(0x0105));
-    assertThatThrownBy(() -> core.requireSupported("A backup", application))
-        .hasMessageContaining("version 5, but this release supports only 4 (application 1).");
-    assertThatThrownBy(() -> application.requireSupported("A backup", core))
-        .hasMessageContaining("version 4 (application 1), but this release supports only 5.");
+  void the_application_version_that_pawl_3_0_stored_is_ignored() {
+    assertThat(ClusterVersion.ofStored(0x0704)).isEqualTo(ClusterVersion.V4);
+    assertThat(ClusterVersion.ofStored(5)).isEqualTo(ClusterVersion.V5);
   }
 }

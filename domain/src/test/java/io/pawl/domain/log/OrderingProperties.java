@@ -27,8 +27,8 @@ class OrderingProperties {
   void a_release_refuses_only_later_cluster_versions() {
     ClusterVersion next = new ClusterVersion(ClusterVersion.SUPPORTED.value() + 1);
 
-    ClusterVersion.SUPPORTED.requireSupported("The store", ClusterVersion.SUPPORTED);
-    assertThatThrownBy(() -> next.requireSupported("The store", ClusterVersion.SUPPORTED))
+    ClusterVersion.SUPPORTED.requireSupported("The store");
+    assertThatThrownBy(() -> next.requireSupported("The store"))
         .hasMessageContaining("requires cluster version " + next.value());
   }
 }

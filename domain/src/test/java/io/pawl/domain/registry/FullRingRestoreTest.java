@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.arbitrary.InMemoryMachine;
+import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
@@ -29,7 +30,7 @@ class FullRingRestoreTest {
   private static final ClusterId ORIGIN = new ClusterId(1, 2);
   private static final long FIRST_NEW_ID = 10_000;
 
-  private final InMemoryMachine machine = InMemoryMachine.withRegistry(SealedTable.named("t"));
+  private final InMemoryMachine machine = InMemoryMachine.withRegistry(new CommitSlice());
 
   @ParameterizedTest
   @CsvSource({"4094, 0", "4095, 1", "4096, 2"})
@@ -78,7 +79,7 @@ class FullRingRestoreTest {
       keys.add(new RingKey(key(new DekId(id)), Purpose.STORAGE, TIME, id));
       if (hasCiphertexts.test(id)) {
         machine.putCounter(
-            new ByteWriter().bytes(Bytes.utf8("!sealed-count:t|")).u32(id).toBytes(), 1);
+            new ByteWriter().bytes(Bytes.utf8("!sealed-total|")).u32(id).toBytes(), 1);
       }
     }
     keys.add(new RingKey(key(new DekId(size)), Purpose.RAFT, TIME, size));

@@ -10,6 +10,7 @@ import io.pawl.app.replica.keys.UnwrappedKeys;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.log.LogError;
 import io.pawl.ports.log.Member;
@@ -89,14 +90,19 @@ record JoinClient(NodeResources node) {
    */
   boolean verify(MemberStatus peer) {
     String subject = "The cluster at " + peer.member().clientAddress();
-    peer.versions().cluster().requireSupported(subject, node.catalog().supportedVersion());
+    peer.versions().cluster().requireSupported(subject);
     try (UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(peer.cluster()))) {
       Optional<KeyRing> ring = node.peers().keyRing(peer.member().clientAddress()).join();
       if (ring.isEmpty()) {
         return false; // A new cluster has neither keys nor a version to check yet.
       }
       // Ask again, now that reading the keys has made the peer catch up.
-      node.peers().status(peer.member()).join().versions().cluster().requireMinimum(subject);
+      node.peers()
+          .status(peer.member())
+          .join()
+          .versions()
+          .cluster()
+          .requireMinimum(subject, node.catalog().minimumVersion());
       keys.load(ring.get());
       return true;
     } catch (CompletionException unreachable) {
@@ -120,7 +126,7 @@ record JoinClient(NodeResources node) {
             self.clientAddress(),
             self.address(),
             identity.accepted(),
-            node.catalog().supportedVersion().value());
+            ClusterVersion.SUPPORTED.value());
     List<Member> members = new ArrayList<>();
     // Try the leader first. If that is this node, use its current address, which may have changed.
     local.log().leader().ifPresent(it -> members.add(it.id().equals(self.id()) ? self : it));

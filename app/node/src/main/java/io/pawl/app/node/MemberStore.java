@@ -78,7 +78,7 @@ record MemberStore(NodeResources node, MemberIdentity member) {
   }
 
   private SnapshotFile verify(Path snapshot) {
-    return SnapshotFile.verify(snapshot, node.kek()::unwrap).requireSupportedBy(node.catalog());
+    return SnapshotFile.verify(snapshot, node.kek()::unwrap).requireSupported();
   }
 
   /**

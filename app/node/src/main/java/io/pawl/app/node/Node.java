@@ -14,11 +14,12 @@ import io.pawl.app.node.settings.NodeSettings;
 import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.protocol.tls.MemberCredentials;
 import io.pawl.app.protocol.tls.TlsFiles;
+import io.pawl.app.replica.Replica;
 import io.pawl.app.replica.clock.TrustedClock;
+import io.pawl.app.replica.database.Calls;
 import io.pawl.app.replica.database.Database;
 import io.pawl.app.replica.jobs.Failures;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.machine.Catalog;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.SystemEntropy;
@@ -44,7 +45,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>{@code
  * try (Node node =
- *     Node.builder(catalog)
+ *     Node.builder()
  *         .name("n1")
  *         .data(Path.of("n1"))
  *         .kek(KekSource.parse("kek")::open)
@@ -54,7 +55,7 @@ import org.slf4j.LoggerFactory;
  *         .peers("127.0.0.1:8001", "127.0.0.1:8002", "127.0.0.1:8003")
  *         .start()) {
  *   node.initialize(Duration.ofMinutes(1));
- *   node.database().write(cipher -> new PutNote(cipher.encrypt(NOTES, title, text))).join();
+ *   node.database().run(tx -> tx.put(NOTES, title, text)).join();
  * }
  * }</pre>
  *
@@ -68,13 +69,14 @@ public final class Node implements AutoCloseable {
   private final Supervisor supervisor;
   private final ClusterSetup setup;
   private final Bootstrapper bootstrapper;
+  private final Calls calls;
   private final Database database;
   private volatile Optional<String> shutdownNotice = Optional.empty();
   private volatile Duration shutdownDelay = Duration.ZERO;
 
-  /** Starts to configure a node. All nodes of one release must have the same catalog. */
-  public static NodeBuilder builder(Catalog catalog) {
-    return new NodeBuilder(catalog);
+  /** Starts to configure a node. */
+  public static NodeBuilder builder() {
+    return new NodeBuilder();
   }
 
   Node(Build build, NodeSettings settings, Consumer<Fault> onHalt, ResourceStack closeables) {
@@ -98,10 +100,9 @@ public final class Node implements AutoCloseable {
     closeables.add(supervisor).open(frontend);
     closeables.add(membership);
     frontend.listen(closeables);
-    // The application's code gets its own threads, so that it cannot hold up the node's work.
-    Scheduler calls = closeables.add(new SystemScheduler(build.wallClock()));
-    database = new Database(() -> serving().replica(), calls);
-    closeables.add(() -> database.abort(supervisor.stopReason()));
+    calls = startCalls(node);
+    database = new Database(calls);
+
     membership.start();
     closeables.add(new NodeObserver(supervisor::observe)).start();
     closeables.add(() -> withdraw(frontend));
@@ -114,8 +115,7 @@ public final class Node implements AutoCloseable {
     MemberCredentials credentials = loadCredentials(settings, build.frontend());
     CachingKek kek = closeables.add(new CachingKek(build.kek().get()));
     DataDirectory directory =
-        closeables.add(
-            DataDirectory.open(settings, build.log(), build.catalog().supportedVersion()));
+        closeables.add(DataDirectory.open(settings, build.log(), build.catalog().minimumVersion()));
     SystemScheduler scheduler = closeables.add(new SystemScheduler(build.wallClock()));
     if (credentials != null) {
       closeables.add(scheduler.repeat(credentials::refresh, TLS_CHECK_INTERVAL));
@@ -140,6 +140,17 @@ public final class Node implements AutoCloseable {
                         directory.backupLedger(),
                         scheduler)),
         () -> shutdownNotice);
+  }
+
+  /** Calls get their own threads, so that they cannot hold up the node's work. */
+  private Calls startCalls(NodeResources node) {
+    ApplicationThreads application = closeables.add(new ApplicationThreads());
+    closeables.add(
+        node.scheduler().repeat(application::growIfStuck, ApplicationThreads.CHECK_INTERVAL));
+    Scheduler steps = closeables.add(new SystemScheduler(node.build().wallClock()));
+    Calls started = new Calls(() -> serving().replica(), steps, node.entropy(), application);
+    closeables.add(() -> started.abort(supervisor.stopReason()));
+    return started;
   }
 
   /** Returns null without TLS. */
@@ -210,9 +221,8 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Starts a cluster from a backup, without the tables of credentials. Call this before {@link
-   * #initialize} on the peer whose address sorts first, once all peers are running with empty data
-   * directories. The others then join.
+   * Starts a cluster from a backup. Call this before {@link #initialize} on the peer whose address
+   * sorts first, once all peers are running with empty data directories. The others then join.
    */
   public void restore(Path backup) {
     bootstrapper.restore(backup);
@@ -232,17 +242,17 @@ public final class Node implements AutoCloseable {
   /** Waits out an election as a read does. One always follows the second member's join. */
   private RunningMember caughtUp() {
     try {
-      return database.read(this::memberOf).join();
+      return calls.query(this::memberOf).join();
     } catch (CompletionException e) {
       throw Failures.faultOf(e);
     }
   }
 
   /** Fails if a repair has just replaced the member, because its successor may be behind. */
-  private RunningMember memberOf(Database.View view) {
+  private RunningMember memberOf(Replica replica) {
     return supervisor
         .serving()
-        .filter(it -> it.replica().state().equals(view.state()))
+        .filter(it -> it.replica().equals(replica))
         .orElseThrow(supervisor::refusal);
   }
 

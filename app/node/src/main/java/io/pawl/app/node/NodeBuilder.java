@@ -12,9 +12,9 @@ import io.pawl.app.node.settings.Address;
 import io.pawl.app.node.settings.NodeSettings;
 import io.pawl.app.node.settings.NodeSettings.Limits;
 import io.pawl.app.protocol.tls.TlsFiles;
+import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.Catalog;
-import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.log.LogEngine;
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class NodeBuilder {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
-  private final Catalog catalog;
+  private Catalog catalog = CommitSlice.CATALOG;
   private @Nullable NodeName name;
   private @Nullable Path data;
   private @Nullable Supplier<? extends Kek> kek;
@@ -51,12 +51,7 @@ public final class NodeBuilder {
   private Consumer<Fault> onHalt = reason -> LOG.error("This node cannot continue.", reason);
   private Frontend.Factory frontend = PeerFrontend::new;
 
-  NodeBuilder(Catalog catalog) {
-    checkArgument(
-        !catalog.slices().implementing(RegistrySlice.class).isEmpty(),
-        "The catalog has no writer registry. Add a RegistrySlice.");
-    this.catalog = catalog;
-  }
+  NodeBuilder() {}
 
   /** Required. Unique within the cluster, and with TLS, the common name of the certificate. */
   public NodeBuilder name(String name) {
@@ -152,6 +147,12 @@ public final class NodeBuilder {
    */
   public NodeBuilder onHalt(Consumer<Fault> listener) {
     this.onHalt = listener;
+    return this;
+  }
+
+  /** For Pawl's own secret store, which replaces transactions with its commands. */
+  public NodeBuilder catalog(Catalog catalog) {
+    this.catalog = catalog;
     return this;
   }
 

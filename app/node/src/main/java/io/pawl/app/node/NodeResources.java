@@ -121,7 +121,7 @@ record NodeResources(
         leader,
         revision,
         settings.engine().name(),
-        new MemberStatus.Versions(build.release(), catalog().supportedVersion(), clusterVersion),
+        new MemberStatus.Versions(build.release(), ClusterVersion.SUPPORTED, clusterVersion),
         kek.kind(),
         kek.all().stream().map(Kek::id).toList(),
         shutdownNotice.get().or(() -> notReadyReason).or(() -> clockProblem),

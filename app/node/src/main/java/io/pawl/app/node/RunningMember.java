@@ -25,7 +25,6 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.KeyRing;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Restorer;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
@@ -284,10 +283,13 @@ final class RunningMember implements AutoCloseable {
   /** Throws if the cluster is too old, which a reused or damaged data directory does not show. */
   void requireMinimumVersion() {
     // A low version is normal while replaying old entries, and until a new cluster has keys.
-    if (ClusterVersion.MINIMUM.isAfter(replica.applier().clusterVersion())
+    if (replica.catalog().minimumVersion().isAfter(replica.applier().clusterVersion())
         && log.readBarrier().join()
         && KeyTable.ring(replica.storedState()).isPresent()) {
-      replica.applier().clusterVersion().requireMinimum("This member's cluster");
+      replica
+          .applier()
+          .clusterVersion()
+          .requireMinimum("This member's cluster", replica.catalog().minimumVersion());
     }
   }
 

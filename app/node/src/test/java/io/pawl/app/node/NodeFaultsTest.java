@@ -10,12 +10,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.pawl.app.replica.Ledger;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedDek;
-import io.pawl.domain.machine.Catalog;
-import io.pawl.domain.registry.RegistrySlice;
-import io.pawl.domain.registry.SealedTable;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretBytes;
-import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.KekError;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.ports.testkit.InMemoryKek;
@@ -37,42 +33,13 @@ final class NodeFaultsTest {
   @TempDir Path home;
 
   @Test
-  void a_release_that_lacks_a_sealed_table_neither_starts_nor_joins_nor_restores()
-      throws IOException {
-    Catalog renamed =
-        new Catalog(List.of(new RegistrySlice(), SealedTable.named("renamed"), Ledger.SLICE));
-    String advice = "TABLE_UNKNOWN: The catalog lacks table entry.";
-    Path backup = home.resolve("backup");
-    try (Nodes nodes = new Nodes(home, 2)) {
-      nodes.start(1);
-      nodes.start(0).initialize(TIMEOUT);
-      nodes.get(1).awaitReady(TIMEOUT);
-      join(Ledger.put(nodes.database(0), "key", "value"));
-      nodes.get(0).backUp(backup);
-
-      assertThatThrownBy(() -> nodes.start(0, nodes.builder(0, renamed)))
-          .hasMessageContaining(advice);
-      assertThat(join(Ledger.get(nodes.start(0).database(), "key"))).contains("value");
-
-      nodes.wipe(0);
-      nodes.wipe(1);
-      nodes.start(1, nodes.builder(1, renamed));
-      assertThatThrownBy(() -> nodes.start(0, nodes.builder(0, renamed)).restore(backup))
-          .hasMessageContaining(advice);
-
-      nodes.start(0).restore(backup);
-      assertThatThrownBy(() -> nodes.get(1).awaitReady(TIMEOUT)).hasMessageContaining(advice);
-    }
-  }
-
-  @Test
   void a_read_that_needs_a_hung_kek_holds_up_no_entry() {
     FaultyKek kek = new FaultyKek();
     CompletableFuture<Void> response = new CompletableFuture<>();
     try (Nodes nodes = new Nodes(home, 2)) {
       nodes.startAll(node -> node == 0 ? nodes.builder(0) : nodes.builder(1).kek(() -> kek));
       CompletableFuture<Void> queried = new CompletableFuture<>();
-      CompletableFuture<Optional<Bytes>> read;
+      CompletableFuture<Optional<String>> read;
       kek.beforeUnwrap = response::join;
       try {
         join(nodes.database(0).keys().rotate(Purpose.STORAGE));
@@ -80,20 +47,20 @@ final class NodeFaultsTest {
         read =
             nodes
                 .database(1)
-                .read(
-                    view -> {
+                .transact(
+                    tx -> {
                       queried.complete(null);
-                      return view.get(Ledger.ENTRIES, Bytes.utf8("key"));
+                      return tx.get(Ledger.ENTRIES, "key");
                     });
         join(queried);
 
         join(Ledger.put(nodes.database(0), "other", "value"));
-        long applied = join(nodes.database(1).read(view -> view.state().counter(Ledger.WRITES)));
-        assertThat(applied).isEqualTo(2);
+        assertThat(join(nodes.database(1).keys().list()).keys())
+            .anyMatch(key -> key.ciphertexts() == 2);
       } finally {
         response.complete(null);
       }
-      assertThat(join(read)).contains(Bytes.utf8("value"));
+      assertThat(join(read)).contains("value");
     }
   }
 

@@ -14,8 +14,6 @@ import io.pawl.app.replica.database.Keys;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.machine.Catalog;
-import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.kek.KekReplacement;
 import io.pawl.ports.log.LogEngine;
@@ -94,26 +92,6 @@ final class NodeTest {
       nodes.start(0).initialize(TIMEOUT);
 
       assertThat(join(joiner.database().members())).hasSize(2);
-    }
-  }
-
-  @Test
-  @Tag("faults")
-  void an_applications_new_command_waits_until_every_member_supports_it() {
-    try (Nodes nodes = clusterWithEntry(2)) {
-      Database next = nodes.start(0, nodes.builder(0, Ledger.NEXT_CATALOG)).database();
-      Ledger.Remove remove = new Ledger.Remove(Bytes.utf8("key"));
-      assertThatThrownBy(() -> join(next.write(cipher -> remove)))
-          .hasMessageContaining("UPGRADE_REQUIRED");
-      assertThatThrownBy(() -> join(next.upgrade())).hasMessageContaining("n1 runs");
-      assertHasEntry(nodes, 0, 1);
-
-      nodes.start(1, nodes.builder(1, Ledger.NEXT_CATALOG)).awaitReady(TIMEOUT);
-      assertThat(join(next.upgrade()).raised()).isTrue();
-      join(next.write(cipher -> remove));
-
-      assertThat(join(Ledger.get(nodes.database(1), "key"))).isEmpty();
-      assertThatThrownBy(() -> nodes.start(1)).hasMessageStartingWith("RELEASE_TOO_OLD");
     }
   }
 
@@ -263,9 +241,7 @@ final class NodeTest {
   @Test
   void misconfiguration_fails_at_startup_and_says_what_to_do() {
     try (Nodes nodes = new Nodes(home, 2)) {
-      assertThatThrownBy(() -> Node.builder(new Catalog(List.of())))
-          .hasMessageContaining("Add a RegistrySlice");
-      assertThatThrownBy(Node.builder(Ledger.CATALOG)::start).hasMessageContaining("Call log(...)");
+      assertThatThrownBy(Node.builder()::start).hasMessageContaining("Call log(...)");
       assertThatThrownBy(() -> nodes.builder(0).peers("localhost"))
           .hasMessageContaining("Use HOST:PORT");
       assertThatThrownBy(nodes.builder(0).listen("192.0.2.1:7001", nodes.http(0))::start)

@@ -10,7 +10,6 @@ import io.pawl.app.replica.Ledger;
 import io.pawl.app.replica.PortRange;
 import io.pawl.app.replica.TestDirectories;
 import io.pawl.app.replica.database.Database;
-import io.pawl.domain.machine.Catalog;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.ports.testkit.InMemoryKek;
 import java.io.IOException;
@@ -49,11 +48,7 @@ final class Nodes implements AutoCloseable {
   }
 
   NodeBuilder builder(int node) {
-    return builder(node, Ledger.CATALOG);
-  }
-
-  NodeBuilder builder(int node, Catalog catalog) {
-    return Node.builder(catalog)
+    return Node.builder()
         .name("n" + node)
         .data(data(node))
         .kek(() -> new InMemoryKek(1))

@@ -34,8 +34,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
-import java.util.concurrent.locks.ReadWriteLock;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -61,8 +59,7 @@ public final class StoreApplier implements Applier {
   private final AtomicReference<CompletableFuture<Void>> nextCommit =
       new AtomicReference<>(new CompletableFuture<>());
 
-  /** Held exclusively to change the state, and shared by {@link #withoutChanges}. */
-  private final ReadWriteLock changes = new ReentrantReadWriteLock();
+  private final Readers readers = new Readers();
 
   private volatile long revision;
   private volatile ClusterVersion clusterVersion = ClusterVersion.INITIAL;
@@ -116,26 +113,9 @@ public final class StoreApplier implements Applier {
     return stored.applied();
   }
 
-  /**
-   * Runs a query that sees one revision of the {@link #readableState}. No entry is applied
-   * meanwhile.
-   */
-  public <T> T withoutChanges(Supplier<T> query) {
-    changes.readLock().lock();
-    try {
-      return query.get();
-    } finally {
-      changes.readLock().unlock();
-    }
-  }
-
-  private void changing(Runnable change) {
-    changes.writeLock().lock();
-    try {
-      change.run();
-    } finally {
-      changes.writeLock().unlock();
-    }
+  /** Returns a reader whose reads all see the same state. The caller must close it. */
+  public Readers.Reader openReader() {
+    return readers.open(readableState);
   }
 
   /** The last applied revision. */
@@ -179,7 +159,7 @@ public final class StoreApplier implements Applier {
 
   /** Records a cluster version. If it is unsupported, throws before the store is changed. */
   private void adopt(ClusterVersion version) {
-    version.requireSupported("The cluster", catalog.supportedVersion());
+    version.requireSupported("The cluster");
     if (version.isAfter(clusterVersion)) {
       beforeUpgrade.accept(version);
       clusterVersion = version;
@@ -196,7 +176,7 @@ public final class StoreApplier implements Applier {
     if (machine.pendingWrites().containsKey(State.CLUSTER_VERSION)) {
       adopt(machine.state().clusterVersion());
     }
-    changing(() -> store.commit(machine.pendingWrites()));
+    readers.change(machine.pendingWrites().keySet(), () -> store.commit(machine.pendingWrites()));
     publish(machine.state());
     return results;
   }
@@ -238,7 +218,7 @@ public final class StoreApplier implements Applier {
 
   private SnapshotFile verified(Path file) {
     SnapshotFile snapshot =
-        SnapshotFile.verify(file, snapshotKeys).requireSupportedBy(catalog).requireOf(cluster);
+        SnapshotFile.verify(file, snapshotKeys).requireSupported().requireOf(cluster);
     // Reject a retired key: a header carries its own key, and can be copied from an old snapshot.
     if (KeyTable.isRetired(stored, snapshot.key())) {
       throw LogError.SNAPSHOT_MALFORMED.fault(
@@ -261,13 +241,14 @@ public final class StoreApplier implements Applier {
       boolean keepCredentials,
       Function<State, List<Command>> amendments,
       Supplier<KeyChange.Bootstrap> keys) {
-    SnapshotFile snapshot = SnapshotFile.verify(backup, snapshotKeys).requireSupportedBy(catalog);
+    SnapshotFile snapshot = SnapshotFile.verify(backup, snapshotKeys).requireSupported();
+    snapshot.forEachRow((key, row) -> catalog.slices().requireTableOf(key));
     install(snapshot);
     KeyChange.Bootstrap newKeys = keys.get();
     StateMachine machine = new StateMachine(stored);
     machine.restore(
         tx -> {
-          tx.raiseClusterVersion(ClusterVersion.MINIMUM);
+          tx.raiseClusterVersion(catalog.minimumVersion());
           newKeys.activateInBackup(tx, snapshot.cluster());
           amendments.apply(tx).forEach(command -> command.decide(tx).toResult().orThrow());
         },
@@ -286,7 +267,7 @@ public final class StoreApplier implements Applier {
   private void install(SnapshotFile snapshot) {
     adopt(snapshot.clusterVersion());
     // Make the count odd. It already is if the previous installation failed.
-    changing(() -> installations.updateAndGet(count -> count | 1));
+    readers.changeAll(() -> installations.updateAndGet(count -> count | 1));
     BatchWriter install = new BatchWriter(store);
     store.scan(
         Bytes.EMPTY,

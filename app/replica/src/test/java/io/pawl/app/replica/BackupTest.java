@@ -10,11 +10,11 @@ import io.pawl.app.replica.keys.KeyGenerator;
 import io.pawl.app.replica.keys.UnwrappedKeys;
 import io.pawl.app.replica.snapshot.BackupReader;
 import io.pawl.app.replica.snapshot.SnapshotFile;
+import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.WrappedDek;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Restorer;
@@ -52,7 +52,7 @@ final class BackupTest {
   private static final Bytes DATA = Bytes.utf8("data");
   private static final Bytes CREDENTIAL = Bytes.utf8("credential");
   private static final Bytes STAGED = Bytes.utf8("staged");
-  private static final Catalog CATALOG = Ledger.catalogWith(new Tables());
+  private static final Catalog CATALOG = CommitSlice.CATALOG.with(new Tables());
 
   @TempDir Path directory;
 
@@ -100,7 +100,7 @@ final class BackupTest {
     assertThat(state.get(DATA)).isPresent();
     assertThat(state.get(CREDENTIAL).isPresent()).isEqualTo(keepCredentials);
     assertThat(KeyTable.rotationPeriod(state)).isEqualTo(1L << 30);
-    assertThat(state.clusterVersion()).isEqualTo(ClusterVersion.MINIMUM);
+    assertThat(state.clusterVersion()).isEqualTo(CATALOG.minimumVersion());
   }
 
   /** The backup may lack their latest epochs, so encrypting under them could repeat a nonce. */

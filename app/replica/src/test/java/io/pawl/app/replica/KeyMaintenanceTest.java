@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pawl.app.replica.jobs.Threads;
 import io.pawl.app.replica.keys.KeyGenerator;
 import io.pawl.app.replica.keys.UnwrappedKeys;
+import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.LogPosition;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How a replica creates the cluster's first keys, and follows the key ring from then on. */
 final class KeyMaintenanceTest {
-  private final ScriptedReplica member = new ScriptedReplica(Ledger.CATALOG);
+  private final ScriptedReplica member = new ScriptedReplica(CommitSlice.CATALOG);
 
   @Test
   void the_first_leader_commits_the_keys_that_its_log_depends_on() {

@@ -54,7 +54,7 @@ public final class Patch {
   /**
    * Replaces a piece of code.
    *
-   * @param type the simple name of a top-level production class
+   * @param type the simple name of a production class, with its directory if that is ambiguous
    * @param original must occur exactly once in that class's source file
    */
   public static Patch of(String type, String original, String replacement) {

@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.app.replica.clock.ClockComparison;
 import io.pawl.app.replica.clock.TrustedClock;
+import io.pawl.app.replica.database.Calls;
 import io.pawl.app.replica.database.Database;
 import io.pawl.app.replica.jobs.Task;
 import io.pawl.domain.key.DekId;
@@ -43,7 +44,13 @@ public final class ScriptedReplica {
   public final InMemoryStore store = new InMemoryStore();
   public final Log log;
   public Replica replica;
-  public final Database database = new Database(() -> requireNonNull(replica), time);
+  public final Calls calls =
+      new Calls(
+          () -> requireNonNull(replica),
+          time,
+          TestStates.ENTROPY,
+          task -> time.schedule(Duration.ZERO, task));
+  public final Database database = new Database(calls);
 
   private final Catalog catalog;
   private Replica.@Nullable LogContext context;

@@ -17,7 +17,6 @@ import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.RequestId;
-import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
@@ -163,21 +162,6 @@ final class StoreApplierTest {
                 }));
 
     assertThat(rows(store)).isEqualTo(before);
-  }
-
-  @Test
-  void only_a_catalog_that_supports_an_application_version_accepts_its_data() {
-    Catalog catalog = TestStates.CATALOG.withApplicationVersion(1);
-    StoreApplier newer = new StoreApplier(catalog, CLUSTER, source, KEK::unwrap);
-    Command upgrade = new Command.Upgrade(catalog.supportedVersion(), List.of());
-    TestStates.apply(newer, upgrade);
-    newer.writeSnapshot(snapshot);
-    newer.readSnapshot(snapshot);
-
-    assertThat(newer.clusterVersion().application()).isEqualTo(1);
-    assertTooOld(() -> applier(source));
-    assertTooOld(() -> applier.verifySnapshot(snapshot));
-    assertTooOld(() -> TestStates.apply(applier, upgrade));
   }
 
   private static Proposal unsupportedUpgrade() {

@@ -30,6 +30,7 @@ import io.pawl.app.server.spi.Feature;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.registry.KeyChange;
@@ -158,8 +159,7 @@ public final class InMemoryMember {
         log.leader().map(Member::node),
         applier.revision(),
         "memory",
-        new MemberStatus.Versions(
-            "test", applier.catalog().supportedVersion(), applier.clusterVersion()),
+        new MemberStatus.Versions("test", ClusterVersion.SUPPORTED, applier.clusterVersion()),
         "memory",
         List.of(),
         Optional.empty(),

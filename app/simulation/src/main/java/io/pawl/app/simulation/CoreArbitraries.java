@@ -2,9 +2,6 @@
 package io.pawl.app.simulation;
 
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.registry.Ciphertext;
-import io.pawl.domain.registry.SealedTable;
-import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
@@ -14,22 +11,9 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 
-/** Generates the domain's types. The pools are small, so that rows and writers often collide. */
+/** Generates the domain's types. The pools are small, so that writers often collide. */
 public final class CoreArbitraries {
   private CoreArbitraries() {}
-
-  /**
-   * Keys for a {@link SealedTable}, with the empty one, the longest, and prefixes of each other.
-   */
-  public static Arbitrary<Bytes> rowKeys() {
-    return Arbitraries.of(
-            "", "00", "0000", "61", "61ff", "ff", "ff".repeat(Ciphertext.MAX_KEY_BYTES))
-        .map(Bytes::ofHex);
-  }
-
-  public static Arbitrary<Bytes> plaintexts() {
-    return Arbitraries.bytes().array(byte[].class).ofMaxSize(64).map(Bytes::copyOf);
-  }
 
   /** Registrations under one key that provoke all six outcomes of the writer registry. */
   public static Arbitrary<Registration> registrations(DekId key) {

@@ -16,6 +16,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.Purpose;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.testkit.InMemoryStore;
@@ -203,7 +204,7 @@ final class Incidents {
     SimulatedNode contact = nodes.all().get(world.random().nextInt(nodes.all().size()));
     return contact
         .log()
-        .join(successor, contact.replica().catalog().supportedVersion(), /* wasMember= */ false)
+        .join(successor, ClusterVersion.SUPPORTED, /* wasMember= */ false)
         .thenCompose(index -> nodes.named(successor.node()).replica().catchUp())
         .exceptionallyCompose(
             notYet -> world.time().after(JOIN_INTERVAL).thenCompose(elapsed -> join(successor)));

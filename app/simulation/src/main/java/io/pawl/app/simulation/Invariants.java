@@ -71,6 +71,7 @@ final class Invariants {
       @Override
       public void applied(Applier.Entry entry) {
         checkDeterminism(node, entry);
+        entry.proposals().forEach(node::reportApplied);
         entry.proposals().forEach(proposal -> checkRetirement(node, proposal.command()));
       }
 

@@ -32,9 +32,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster of one run. While an action runs, virtual time passes only inside {@link #await},
- * {@link #call} and {@link #attempt}, so it must never {@code join} a future. A wait lasts at least
- * until any compaction has ended.
+ * The cluster of one run. While an action runs, virtual time passes only inside {@link #await} and
+ * {@link #call}, so it must never {@code join} a future. A wait lasts at least until any compaction
+ * has ended.
  */
 public final class SimulatedCluster {
   /** Long enough for the last delayed proposal to arrive. */
@@ -46,6 +46,7 @@ public final class SimulatedCluster {
   private final World world;
   private final Nodes nodes;
   private final Incidents incidents;
+  private final Predicate<Throwable> isExpected;
 
   /** The incidents and the calls that {@link #settle} must wait for. */
   private final List<CompletableFuture<?>> started = new ArrayList<>();
@@ -53,15 +54,16 @@ public final class SimulatedCluster {
   /** What a client knows about one call of a {@link Database} that has ended. */
   public enum Outcome {
     SUCCEEDED,
-    /** It had no effect, because it was refused, for example by the state machine. */
+    /** It had no effect, because Pawl refused it, or its function threw an expected exception. */
     REFUSED,
-    /** It had no effect, because its node has crashed or could not reach a quorum. */
+    /** It had no effect, because its node has crashed, or it has timed out. */
     UNAVAILABLE,
     /** It may have taken effect, or may still do so, even after a later call. */
     IN_DOUBT
   }
 
-  SimulatedCluster(World world, Nodes.Setup setup) {
+  SimulatedCluster(World world, Nodes.Setup setup, Predicate<Throwable> isExpected) {
+    this.isExpected = isExpected;
     this.world = world;
     Nonces nonces = new Nonces(world);
     this.nodes = new Nodes(world, setup, new Invariants(world, nonces));
@@ -79,16 +81,11 @@ public final class SimulatedCluster {
     }
   }
 
-  /** Makes a call on a random node, and waits for it to end. */
-  @CanIgnoreReturnValue
-  public Outcome attempt(Function<Database, CompletableFuture<?>> call) {
-    return await(start(call));
-  }
-
   /**
    * Starts a call on a random node, so that it overlaps with later ones. The run fails if it ends
-   * with a sign of corruption, or with any exception other than a {@link Fault}. So an assertion
-   * belongs in {@code call}: a stage that is added to the returned future would swallow it.
+   * with a sign of corruption, a failure of a codec, or an unexpected exception other than a {@link
+   * Fault}. So an assertion belongs in {@code call}: a stage that is added to the returned future
+   * would swallow it.
    */
   @CanIgnoreReturnValue
   public CompletableFuture<Outcome> start(Function<Database, CompletableFuture<?>> call) {
@@ -99,7 +96,16 @@ public final class SimulatedCluster {
   }
 
   private Outcome failed(SimulatedNode node, Throwable thrown) {
+    Throwable cause = Threads.causeOf(thrown);
+    // A fault keeps its meaning even if the test expects one of its supertypes.
+    if (!(cause instanceof Fault) && isExpected.test(cause)) {
+      record(node, "call is refused with " + cause);
+      return Outcome.REFUSED;
+    }
     Sentinel error = Incidents.expected(thrown);
+    if (error == CoreError.CODEC_FAILED) {
+      throw new AssertionError(cause);
+    }
     record(node, "call fails with " + error);
     if (error.isAnyOf(CoreError.OUTCOME_UNKNOWN, ClusterError.COMPACTION_INCOMPLETE)) {
       return Outcome.IN_DOUBT;

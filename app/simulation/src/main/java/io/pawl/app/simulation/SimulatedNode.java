@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.simulation;
 
+import com.google.common.annotations.VisibleForTesting;
 import io.pawl.app.replica.Replica;
 import io.pawl.app.replica.clock.TrustedClock;
 import io.pawl.app.replica.cluster.ClockMonitor;
+import io.pawl.app.replica.database.Calls;
 import io.pawl.app.replica.database.Database;
 import io.pawl.app.replica.jobs.Task;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Proposal;
@@ -26,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** One process of a member, from its start to its exit. Only its store and its log outlive it. */
@@ -40,8 +44,10 @@ public final class SimulatedNode {
   private final LossyStore store;
   private final SimulatedSystem system;
   private final Replica replica;
+  private final Calls calls;
   private final Database database;
   private BiConsumer<Proposal, CompletableFuture<Result>> listener = (proposal, result) -> {};
+  private Consumer<Proposal> applyListener = proposal -> {};
 
   /**
    * Starts a replica and its timers, as a {@code Node} does.
@@ -82,7 +88,8 @@ public final class SimulatedNode {
                 this::checkJobFailure),
             store,
             log -> consensus.start(self, log.applier(), log.cipher(), log.notReadyReason()));
-    database = new Database(() -> replica, system);
+    calls = new Calls(() -> replica, system, system, system::executeEvenAfterExit);
+    database = new Database(calls);
 
     ClockMonitor clocks = new ClockMonitor(self, clock, system, replica.cluster());
     repeat(new Task(ClockMonitor.STARTUP_INTERVAL, clocks::surveyIfUnchecked));
@@ -130,6 +137,16 @@ public final class SimulatedNode {
     listener.accept(proposal, result);
   }
 
+  /** Reports each proposal in the log, once this process has applied its whole entry. */
+  @VisibleForTesting
+  void onApplied(Consumer<Proposal> listener) {
+    this.applyListener = listener;
+  }
+
+  void reportApplied(Proposal proposal) {
+    applyListener.accept(proposal);
+  }
+
   /** Completes when this process crashes or is stopped. */
   public CompletableFuture<Void> exit() {
     return system.exit().copy();
@@ -143,7 +160,7 @@ public final class SimulatedNode {
   void kill() {
     replica.close();
     system.exit().complete(null);
-    database.abort(StoreError.STORE_CLOSED.fault("%s has crashed.", this));
+    calls.abort(StoreError.STORE_CLOSED.fault("%s has crashed.", this));
   }
 
   Member self() {
@@ -171,7 +188,7 @@ public final class SimulatedNode {
         replica.applier().revision(),
         IN_MEMORY,
         new MemberStatus.Versions(
-            "simulated", replica.catalog().supportedVersion(), replica.applier().clusterVersion()),
+            "simulated", ClusterVersion.SUPPORTED, replica.applier().clusterVersion()),
         IN_MEMORY,
         KEK_IDS,
         Optional.empty(),

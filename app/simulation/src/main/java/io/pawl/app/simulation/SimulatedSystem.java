@@ -36,6 +36,11 @@ final class SimulatedSystem implements Scheduler, Entropy {
     schedule(world.upTo(MAX_TASK_DELAY), task);
   }
 
+  /** Lets a test learn how the calls of a crashed process have ended. */
+  void executeEvenAfterExit(Runnable task) {
+    world.time().schedule(world.upTo(MAX_TASK_DELAY), task);
+  }
+
   /** Runs a task now, and then periodically. */
   void repeat(Task task) {
     execute(

@@ -49,7 +49,7 @@ final class CoreControlsTest {
         argumentSet(
             "re-encryption damages a row",
             CoreBugs.UNREADABLE_REENCRYPTION,
-            "cannot decrypt a row of table entry"),
+            "cannot decrypt a row of table"),
         argumentSet(
             "installing a snapshot leaves old rows behind",
             Patch.of("StoreApplier", "install.put(key, Optional.empty());", ""),
@@ -62,16 +62,64 @@ final class CoreControlsTest {
             "a call never completes",
             Patch.of(
                 "Replica", "return log.readBarrier()", "return new CompletableFuture<Boolean>()"),
-            "The call is stuck"),
+            "still waiting for the leader"),
         argumentSet(
             "a read skips its barrier",
             Patch.of(
                 "Replica",
                 "return log.readBarrier()",
                 "return (applier.revision() > 0 ? completedFuture(true) : log.readBarrier())"),
-            "What was read"),
+            "Stale or inconsistent"),
         argumentSet(
-            "a retry is applied again", CoreBugs.NO_DEDUPLICATION, "The writes that took effect"));
+            "a retry is applied again", CoreBugs.NO_DEDUPLICATION, "Committed more than once"),
+        argumentSet(
+            "the commit rule checks no reads",
+            Patch.of("Commit", "read.holdsIn(tx)", "true"),
+            "Not serializable"),
+        argumentSet(
+            "it does not check absent rows",
+            Patch.of("Read", "return equals(", "return version.isEmpty() || equals("),
+            "Not serializable"),
+        argumentSet(
+            "it does not check ranges",
+            Patch.of("Read", "current.digest().equals(digest)", "true"),
+            "Not serializable"),
+        argumentSet(
+            "a scan misses its own log entry",
+            Patch.of(
+                "WriteBuffer",
+                "Merge merge = new Merge(visitor);",
+                "Merge merge = new Merge(visitor); Map<Bytes, Optional<Bytes>> writes = Map.of();"),
+            "Not serializable"),
+        argumentSet(
+            "a function runs again after a lost response",
+            Patch.of(
+                "TransactionAttempts",
+                "if (isConflict(result))",
+                "if (!(result instanceof Result.Done))"),
+            "The run whose value was returned"),
+        argumentSet(
+            "an unknown outcome is reported as a failure",
+            Patch.of("database/Call", "unsettled.isPresent() || mayHaveStepped", "false"),
+            "Committed despite a failure"),
+        argumentSet(
+            "a command reads the clock",
+            Patch.of(
+                "Commit",
+                "return tx.done();",
+                "return new io.pawl.domain.log.Result.Done(tx.newRevision(), System.nanoTime());"),
+            "has diverged"),
+        argumentSet(
+            "a command throws after a race",
+            Patch.of(
+                "Commit",
+                "Refusal.of(CoreRefusal.READS_CHANGED)",
+                "List.<StoredResult>of().get(0)"),
+            "halted at entry"),
+        argumentSet(
+            "a table's decoder does not match its rows",
+            Patch.of("EnvelopeCounts", "in.u32(", "in.u64("),
+            "cannot decode its row"));
   }
 
   @ParameterizedTest
@@ -85,11 +133,11 @@ final class CoreControlsTest {
 
     @Override
     public Stream<Runnable> get() {
-      List<Scenario<LedgerModel.Burst>> scenarios = new ArrayList<>();
+      List<Scenario<List<Program>>> scenarios = new ArrayList<>();
       JqwikSession.run(
           /* randomSeed= */ "1",
-          () -> LedgerModel.scenarios().sampleStream().limit(TRIES).forEach(scenarios::add));
-      return scenarios.stream().map(scenario -> () -> CoreProperties.check(scenario, 3));
+          () -> SerialModel.scenarios().sampleStream().limit(TRIES).forEach(scenarios::add));
+      return scenarios.stream().map(scenario -> () -> SerialModel.check(scenario, 3));
     }
   }
 }

@@ -4,18 +4,12 @@ package io.pawl.app.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
-import io.pawl.app.replica.Ledger;
-import io.pawl.app.simulation.LedgerModel.Burst;
 import io.pawl.app.simulation.SimulatedCluster.Outcome;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.log.Result;
-import io.pawl.domain.registry.KeyTable;
-import io.pawl.domain.registry.Register;
 import io.pawl.domain.writer.Registration;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -31,47 +25,35 @@ import net.jqwik.api.constraints.IntRange;
 /** The core's guarantees, for an application without the secret store. */
 final class CoreProperties {
   @Property(tries = 30, seed = "1")
-  void writes_take_effect_at_most_once_and_no_read_is_stale(
-      @ForAll("scenarios") Scenario<Burst> scenario,
+  void transactions_are_strictly_serializable_under_all_incidents(
+      @ForAll("scenarios") Scenario<List<Program>> scenario,
       @ForAll @IntRange(min = 1, max = 5) int members) {
-    check(scenario, members);
+    SerialModel.check(scenario, members);
   }
 
   @Property(tries = 300)
   @Tag("faults")
   void the_same_holds_for_many_more_scenarios(
-      @ForAll("scenarios") Scenario<Burst> scenario,
+      @ForAll("scenarios") Scenario<List<Program>> scenario,
       @ForAll @IntRange(min = 1, max = 5) int members) {
-    check(scenario, members);
-  }
-
-  static void check(Scenario<Burst> scenario, int members) {
-    LedgerModel model = new LedgerModel();
-    Simulation.of(LedgerModel.CATALOG, members).run(scenario, model::perform, model::verify);
+    SerialModel.check(scenario, members);
   }
 
   @Provide
-  Arbitrary<Scenario<Burst>> scenarios() {
-    return LedgerModel.scenarios();
+  Arbitrary<Scenario<List<Program>>> scenarios() {
+    return SerialModel.scenarios();
   }
 
   @Property(tries = 3)
-  void a_scenario_determines_the_timeline(@ForAll("scenarios") Scenario<Burst> scenario) {
-    assertThat(timelineOf(scenario)).isEqualTo(timelineOf(scenario));
-  }
-
-  private static List<String> timelineOf(Scenario<Burst> scenario) {
-    List<String> timeline = new ArrayList<>();
-    Simulation.of(LedgerModel.CATALOG, 3)
-        .run(scenario, new LedgerModel()::perform, cluster -> timeline.addAll(cluster.timeline()));
-    return timeline;
+  void a_scenario_determines_the_timeline(@ForAll("scenarios") Scenario<List<Program>> scenario) {
+    assertThat(SerialModel.check(scenario, 3)).isEqualTo(SerialModel.check(scenario, 3));
   }
 
   @Property(tries = 20, seed = "1")
   void a_retirement_that_has_destroyed_its_key_is_never_reported_as_without_effect(
       @ForAll long seed, @ForAll @IntRange(max = 100) int delayMillis) {
-    Simulation.of(Ledger.CATALOG, 3)
-        .run(
+    Simulation.of(3)
+        .drive(
             new Scenario<>(seed, List.of(new Scenario.Step<>(List.of(), "retire"))),
             (cluster, action) -> {
               DekId old = cluster.call(db -> db.keys().active(Purpose.STORAGE));
@@ -82,7 +64,8 @@ final class CoreProperties {
                   cluster.inject(new Incident(Incident.Kind.CRASH, 1, Duration.ofSeconds(1))));
 
               Outcome outcome = cluster.await(retirement);
-              if (cluster.call(db -> db.read(view -> KeyTable.isRetired(view.state(), old)))) {
+              if (cluster.call(db -> db.keys().list()).keys().stream()
+                  .noneMatch(it -> it.key().id().equals(old))) {
                 assertThat(outcome).isIn(Outcome.SUCCEEDED, Outcome.IN_DOUBT);
               }
             });
@@ -92,8 +75,8 @@ final class CoreProperties {
   void generated_registrations_provoke_every_outcome() {
     Set<String> outcomes = new HashSet<>();
 
-    Simulation.of(Ledger.CATALOG, 1)
-        .run(
+    Simulation.of(1)
+        .drive(
             new Scenario<>(0, List.of(new Scenario.Step<>(List.of(), "registrations"))),
             (cluster, action) -> {
               DekId key = cluster.call(db -> db.keys().active(Purpose.STORAGE));
@@ -110,8 +93,7 @@ final class CoreProperties {
 
   private static String register(SimulatedCluster cluster, Registration registration) {
     try {
-      Result.Done done = cluster.call(db -> db.write(cipher -> new Register(registration)));
-      return done.registration().orElseThrow().effect().name();
+      return cluster.call(db -> db.registerWriter(registration)).effect().name();
     } catch (Fault refusal) {
       return refusal.sentinel().name();
     }

@@ -10,20 +10,18 @@ import static org.assertj.core.api.Assertions.fail;
 
 import com.google.common.reflect.Reflection;
 import io.pawl.app.replica.Ledger;
+import io.pawl.app.replica.database.Codec;
+import io.pawl.app.replica.database.Database;
+import io.pawl.app.replica.database.Table;
+import io.pawl.app.replica.database.Transaction;
 import io.pawl.app.replica.jobs.Job;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.log.StoredResult;
-import io.pawl.domain.machine.Catalog;
-import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Transaction;
-import io.pawl.domain.registry.Ciphertext;
-import io.pawl.domain.wire.ByteWriter;
-import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.peers.Peers;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -36,65 +34,60 @@ import net.jqwik.api.lifecycle.PerProperty;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 
 /**
- * Shows that the simulation finds bugs in commands, jobs and tests, and that its failures shrink.
- * {@link CoreControlsTest} plants bugs in the core itself.
+ * Shows that the simulation finds bugs in applications, jobs and tests, and that its failures
+ * shrink. {@link CoreControlsTest} plants bugs in the core itself.
  */
 final class PlantedBugsProperties {
   private static final int MAX_SHRUNK_SIZE = 3;
-  private static final Bytes KEY = Bytes.utf8("key");
+  private static final Table<String, Integer> STOCK = Table.of("stock", Codec.UTF_8, Codec.INTEGER);
   private static final Scenario<String> ONE_STEP =
       new Scenario<>(0, List.of(new Scenario.Step<>(List.of(), "the action")));
 
-  private static final Catalog CATALOG =
-      Ledger.catalogWith(
-          schema -> {
-            schema.command(0x81, in -> new Stamp());
-            schema.command(0x82, in -> new FirstOnly());
-            schema.command(0x83, in -> new NotANumber());
-          });
+  private final Simulation simulation = Simulation.of(3);
 
-  private final Simulation simulation = Simulation.of(CATALOG, 3);
-
-  private record Stamp() implements Command {
-    @Override
-    public StoredResult decide(Transaction tx) {
-      tx.add(Ledger.WRITES, System.nanoTime());
-      return tx.done();
-    }
-
-    @Override
-    public void writeTo(ByteWriter out) {
-      out.u8(0x81);
-    }
+  /** Follows the documented pattern, which must overlap the calls without being asked to. */
+  @Property(tries = 20, seed = "2", shrinking = ShrinkingMode.FULL)
+  @PerProperty(Oversells.class)
+  void a_check_and_an_update_in_separate_transactions(
+      @ForAll("scenarios") Scenario<String> buyers) {
+    sellOneTicket(
+        buyers,
+        db ->
+            db.transact(PlantedBugsProperties::stockAfterSale)
+                .thenCompose(left -> db.run(tx -> tx.put(STOCK, "ticket", left))));
   }
 
-  /** Passes its local trial unless another has been applied, so only a race exposes it. */
-  private record FirstOnly() implements Command {
-    @Override
-    public StoredResult decide(Transaction tx) {
-      checkState(tx.counter(Ledger.WRITES) == 0, "A bug.");
-      tx.add(Ledger.WRITES, 1);
-      return tx.done();
-    }
-
-    @Override
-    public void writeTo(ByteWriter out) {
-      out.u8(0x82);
-    }
+  @Property(tries = 5, seed = "2")
+  void one_transaction_fixes_that_race(@ForAll("scenarios") Scenario<String> buyers) {
+    sellOneTicket(buyers, db -> db.run(tx -> tx.put(STOCK, "ticket", stockAfterSale(tx))));
   }
 
-  @Property(seed = "2", shrinking = ShrinkingMode.FULL)
-  @PerProperty(Diverges.class)
-  void a_command_that_reads_the_clock(@ForAll("scenarios") Scenario<String> scenario) {
-    simulation.run(
-        scenario, (cluster, any) -> cluster.attempt(db -> db.write(cipher -> new Stamp())));
+  private static int stockAfterSale(Transaction tx) {
+    int stock = tx.get(STOCK, "ticket").orElseThrow();
+    checkState(stock > 0, "Sold out.");
+    return stock - 1;
+  }
+
+  private void sellOneTicket(
+      Scenario<String> buyers, Function<Database, CompletableFuture<?>> sell) {
+    simulation
+        .setUp(db -> db.run(tx -> tx.put(STOCK, "ticket", 1)))
+        .expecting(IllegalStateException.class)
+        .run(
+            buyers,
+            (db, buyer) -> sell.apply(db),
+            (cluster, attempts) ->
+                assertThat(attempts)
+                    .as("Tickets sold")
+                    .filteredOn(it -> it.outcome() == SimulatedCluster.Outcome.SUCCEEDED)
+                    .hasSizeLessThan(2));
   }
 
   @Property(seed = "2", shrinking = ShrinkingMode.FULL)
   @PerProperty(CannotStart.class)
   void a_retirement_that_ignores_the_members_logs(@ForAll("scenarios") Scenario<String> scenario) {
     withNeedsKey(false)
-        .run(scenario, (cluster, value) -> cluster.attempt(db -> Ledger.put(db, "key", value)));
+        .run(scenario, (db, value) -> Ledger.put(db, "key", value), (cluster, attempts) -> {});
   }
 
   @Provide
@@ -102,9 +95,9 @@ final class PlantedBugsProperties {
     return Scenario.of(Arbitraries.of("a", "b"));
   }
 
-  static final class Diverges extends FailsInFewSteps {
-    Diverges() {
-      super("has diverged: it applied [Stamp] differently");
+  static final class Oversells extends FailsInFewSteps {
+    Oversells() {
+      super("Tickets sold");
     }
   }
 
@@ -137,40 +130,24 @@ final class PlantedBugsProperties {
     }
   }
 
-  @Example
-  void a_command_that_throws_only_in_a_race() {
-    assertFinds(
-        "halted at entry",
-        cluster -> {
-          cluster.start(db -> db.write(cipher -> new FirstOnly()));
-          cluster.start(db -> db.write(cipher -> new FirstOnly()));
-        });
-  }
-
   /** Twice, because a run that ends after one encryption must not affect the next. */
   @Example
-  void a_command_that_the_catalog_lacks() {
+  void a_function_that_throws_an_unexpected_exception() {
     for (int run = 0; run < 2; run++) {
       assertFinds(
-          "Declare it in a slice",
+          "NoSuchElementException",
           cluster ->
               cluster.start(
                   db ->
-                      db.write(
-                          cipher -> new Undeclared(cipher.encrypt(Ledger.ENTRIES, KEY, KEY)))));
+                      Ledger.put(db, "key", "value")
+                          .thenCompose(
+                              done -> db.transact(PlantedBugsProperties::stockAfterSale))));
     }
   }
 
-  private record Undeclared(Ciphertext entry) implements Command {
-    @Override
-    public StoredResult decide(Transaction tx) {
-      return tx.done();
-    }
-
-    @Override
-    public void writeTo(ByteWriter out) {
-      out.u8(0xff);
-    }
+  @Example
+  void a_codec_that_rejects_a_value() {
+    assertFinds("CODEC_FAILED", cluster -> cluster.start(db -> Ledger.put(db, "key", "\ud800")));
   }
 
   @Example
@@ -186,7 +163,7 @@ final class PlantedBugsProperties {
           simulation.onStart(
               node -> node.repeat(node.replica().onLeader(Duration.ofSeconds(1), job)));
 
-      assertThatThrownBy(() -> withJob.run(ONE_STEP, (cluster, any) -> {}))
+      assertThatThrownBy(() -> withJob.drive(ONE_STEP, (cluster, any) -> {}))
           .hasMessageContainingAll("A bug.", "Timeline");
     }
   }
@@ -200,10 +177,10 @@ final class PlantedBugsProperties {
   void a_failure_that_verification_does_not_wait_for() {
     assertThatThrownBy(
             () ->
-                simulation.run(
+                simulation.drive(
                     ONE_STEP,
                     (cluster, any) -> {},
-                    cluster -> cluster.start(db -> db.read(view -> fail("Too late.")))))
+                    cluster -> cluster.start(db -> db.transact(tx -> fail("Too late.")))))
         .hasMessageContaining("Too late.");
   }
 
@@ -212,56 +189,10 @@ final class PlantedBugsProperties {
     assertThatThrownBy(
             () ->
                 withNeedsKey(true)
-                    .run(
+                    .drive(
                         ONE_STEP,
                         (cluster, any) -> cluster.call(db -> db.keys().rotate(Purpose.STORAGE))))
         .hasMessageContaining("KEY_IN_LOG");
-  }
-
-  /** The member has applied the command, so only a replay of its log decodes it again. */
-  @Example
-  void a_decoder_that_stops_working() {
-    AtomicBoolean isBroken = new AtomicBoolean();
-    Catalog catalog =
-        Ledger.catalogWith(
-            schema ->
-                schema.command(
-                    0x82,
-                    in -> {
-                      in.require(!isBroken.get(), "A bug.");
-                      return new FirstOnly();
-                    }));
-
-    assertThatThrownBy(
-            () ->
-                Simulation.of(catalog, 1)
-                    .run(
-                        ONE_STEP,
-                        (cluster, any) -> {
-                          cluster.call(db -> db.write(cipher -> new FirstOnly()));
-                          isBroken.set(true);
-                        }))
-        .hasMessageContainingAll("n1 halted at entry", "without its store");
-  }
-
-  @Example
-  void a_row_that_its_table_cannot_decode() {
-    assertFinds(
-        "cannot decode its row",
-        cluster -> cluster.call(db -> db.write(cipher -> new NotANumber())));
-  }
-
-  private record NotANumber() implements Command {
-    @Override
-    public StoredResult decide(Transaction tx) {
-      tx.put(Ledger.WRITES, KEY);
-      return tx.done();
-    }
-
-    @Override
-    public void writeTo(ByteWriter out) {
-      out.u8(0x83);
-    }
   }
 
   /** A cluster whose members give the same response, whatever their logs need. */
@@ -277,7 +208,7 @@ final class PlantedBugsProperties {
   }
 
   private void assertFinds(String problem, Consumer<SimulatedCluster> action) {
-    assertThatThrownBy(() -> simulation.run(ONE_STEP, (cluster, any) -> action.accept(cluster)))
+    assertThatThrownBy(() -> simulation.drive(ONE_STEP, (cluster, any) -> action.accept(cluster)))
         .isInstanceOf(AssertionError.class)
         .hasMessageContainingAll(problem, "test  the action");
   }

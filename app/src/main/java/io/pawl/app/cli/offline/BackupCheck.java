@@ -3,7 +3,6 @@ package io.pawl.app.cli.offline;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
-import io.pawl.app.Features;
 import io.pawl.app.replica.keys.UnwrappedKeys;
 import io.pawl.app.replica.snapshot.SnapshotFile;
 import io.pawl.domain.fault.Fault;
@@ -35,7 +34,7 @@ public record BackupCheck(
   public static BackupCheck of(Path file, Kek kek, ObjLongConsumer<String> progress) {
     SnapshotFile backup =
         SnapshotFile.verify(file, kek::unwrap, bytes -> progress.accept("Authenticating", bytes))
-            .requireSupportedBy(Features.CATALOG);
+            .requireSupported();
     try (UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(backup.cluster()))) {
       RowVisitor visitor = new RowVisitor(keys);
       backup.forEachRow(visitor::row, bytes -> progress.accept("Decrypting values", bytes));
@@ -72,6 +71,7 @@ public record BackupCheck(
 
     /** Checks a row. Relies on the key ring preceding the ciphertexts in row order. */
     void row(Bytes key, Bytes row) {
+      OfflineKeys.CATALOG.slices().requireTableOf(key);
       StoredFile.Part part = StoredFile.row(key, row);
       rowsByTable.add(part.location());
       if (part.content() instanceof KeyRing ring) {

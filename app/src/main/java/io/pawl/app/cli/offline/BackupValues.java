@@ -47,7 +47,7 @@ public final class BackupValues {
    * @throws Fault if the backup is not authentic, or needs another KEK
    */
   public BackupValues(Path file, Kek kek) {
-    this.backup = SnapshotFile.verify(file, kek::unwrap).requireSupportedBy(Features.CATALOG);
+    this.backup = SnapshotFile.verify(file, kek::unwrap).requireSupported();
     this.kek = kek;
     this.state = Features.CATALOG.state(new StreamedRows(backup));
     this.mountsById =

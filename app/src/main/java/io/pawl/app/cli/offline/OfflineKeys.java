@@ -12,9 +12,11 @@ import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.replica.keys.RaftCipher;
 import io.pawl.app.replica.keys.UnwrappedKeys;
 import io.pawl.app.replica.snapshot.SnapshotFile;
+import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
@@ -33,6 +35,9 @@ import java.util.function.Supplier;
 
 /** The keys of an offline command. It opens the KEK only when a file needs it. */
 final class OfflineKeys implements AutoCloseable {
+  /** Decodes the files of the secret store, and those of an application on the core. */
+  static final Catalog CATALOG = Features.CATALOG.with(new CommitSlice());
+
   /** The path of a log segment, below the directory that Ratis names after the cluster. */
   private static final String SEGMENT_PATH =
       ".*/\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}/current/[^/]+";
@@ -89,16 +94,15 @@ final class OfflineKeys implements AutoCloseable {
     Optional<KeyRing> ring =
         OfflineLog.latestSnapshot(directory).flatMap(snapshot -> ringIn(snapshot, opened));
     UnwrappedKeys keys = closeables.add(new UnwrappedKeys(opened, new Keystore(cluster)));
-    Log log = new Log(group, new RaftCipher(Features.CATALOG, keys, () -> ring, id -> false));
+    Log log = new Log(group, new RaftCipher(CATALOG, keys, () -> ring, id -> false));
     new StoredLog(directory).read(log);
     return log;
   }
 
   private static Optional<KeyRing> ringIn(Path snapshot, Kek opened) {
     try {
-      SnapshotFile file =
-          SnapshotFile.verify(snapshot, opened::unwrap).requireSupportedBy(Features.CATALOG);
-      return KeyTable.ring(Features.CATALOG.state(new StreamedRows(file)));
+      SnapshotFile file = SnapshotFile.verify(snapshot, opened::unwrap).requireSupported();
+      return KeyTable.ring(CATALOG.state(new StreamedRows(file)));
     } catch (Fault unreadable) {
       rethrowIfOutage(unreadable);
       return Optional.empty();

@@ -5,7 +5,6 @@ import com.google.common.base.Suppliers;
 import io.pawl.adapters.ratis.disk.LogVisitor;
 import io.pawl.adapters.ratis.disk.StoredEntry;
 import io.pawl.adapters.ratis.disk.StoredLog;
-import io.pawl.app.Features;
 import io.pawl.app.protocol.error.RequestError;
 import io.pawl.app.replica.snapshot.SnapshotFile;
 import io.pawl.domain.fault.Fault;
@@ -73,7 +72,7 @@ final class StoredFile {
     } else if (prefix.startsWith(SnapshotFile.MAGIC)
         || String.valueOf(file.getFileName()).matches(SNAPSHOT_NAME)) {
       SnapshotFile.verify(file, keys.kekFor(file)::unwrap)
-          .requireSupportedBy(Features.CATALOG)
+          .requireSupported()
           .forEachRow((key, row) -> parts.accept(row(key, row)));
     } else {
       return false;
@@ -93,7 +92,7 @@ final class StoredFile {
 
   /** Decodes a row with the table that claims it. */
   static Part row(Bytes key, Bytes row) {
-    return Features.CATALOG
+    return OfflineKeys.CATALOG
         .slices()
         .tableOf(key)
         .map(table -> Part.of(table.name(), table.decode(key, row), envelopesIn(key, row)))
@@ -101,7 +100,7 @@ final class StoredFile {
   }
 
   static List<BoundEnvelope> envelopesIn(Bytes key, Bytes row) {
-    return Features.CATALOG.slices().implementing(EnvelopeOwner.class).stream()
+    return OfflineKeys.CATALOG.slices().implementing(EnvelopeOwner.class).stream()
         .flatMap(slice -> slice.envelopeIn(key, row).stream())
         .toList();
   }
@@ -117,7 +116,7 @@ final class StoredFile {
             new Part(location, envelope(entry.data()), List.of(new Found(location, entry.data()))));
       }
       if (entry.configuration().isEmpty()) {
-        Features.CATALOG
+        OfflineKeys.CATALOG
             .decodeEntry(opener.get().apply(entry))
             .orElseThrow()
             .forEach(it -> parts.accept(Part.of(location, it, it.command().envelopes())));

@@ -111,7 +111,7 @@ final class GoldenFilesTest {
     assertThat(new VoteFile(TestDirectories.largestFile(node.data, "raft-meta")).isIntact())
         .isTrue();
     assertThat(
-            VersionMarker.open(node.data.resolve("pawl.internal/version"), ClusterVersion.SUPPORTED)
+            VersionMarker.open(node.data.resolve("pawl.internal/version"), ClusterVersion.MINIMUM)
                 .get()
                 .value())
         .isEqualTo(golden.clusterVersion());

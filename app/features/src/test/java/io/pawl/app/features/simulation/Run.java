@@ -79,9 +79,10 @@ final class Run {
   static Run of(long seed) {
     Run run = new Run();
     try {
-      Simulation.of(Server.catalogOf(FEATURES), MEMBERS)
+      Simulation.of(MEMBERS)
+          .withCatalog(Server.catalogOf(FEATURES))
           .onStart(run::attachServer)
-          .run(
+          .drive(
               new Scenario<>(seed, List.of(new Scenario.Step<>(List.of(), "the workload"))),
               (cluster, action) -> run.perform(new World(cluster, run.events)),
               cluster -> run.verify());

@@ -43,6 +43,8 @@ import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenChange;
 import io.pawl.domain.arbitrary.Edit;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
+import io.pawl.domain.commit.Commit;
+import io.pawl.domain.commit.Read;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.RefusalCode;
@@ -56,20 +58,15 @@ import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.log.StoredResult;
-import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
-import io.pawl.domain.registry.Ciphertext;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.KeyChange.Bootstrap;
 import io.pawl.domain.registry.KeyChange.Rewrap;
 import io.pawl.domain.registry.KeyChange.Rotate;
 import io.pawl.domain.registry.Register;
-import io.pawl.domain.registry.RegistrySlice;
-import io.pawl.domain.registry.SealedTable;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
@@ -196,12 +193,8 @@ class StoredResultTest {
               put(0),
               rotation(Purpose.STORAGE, NEXT),
               new KeyChange.Retire(STORAGE));
-      case "WRONG_TABLE" ->
-          sample(
-              TestState.bootstrapped(
-                  new Catalog(List.of(new RegistrySlice(), SealedTable.named("a")))),
-              "0087",
-              putIntoOtherTable());
+      case "READS_CHANGED" ->
+          empty("008b", new Command.Upgrade(ClusterVersion.V5, List.of()), conflictingCommit());
       case "ROW_KEY_LENGTH" ->
           empty("0088 0000000000000000 00000000000003c0", V4, store(Bytes.EMPTY, 0));
       case "ROW_TOO_LARGE" ->
@@ -360,10 +353,8 @@ class StoredResultTest {
     return new FlowChange.Complete(flow(0), TOKEN);
   }
 
-  private static Command putIntoOtherTable() {
-    Bytes envelope = UnencryptedEnvelope.of(STORAGE, Bytes.EMPTY);
-    Bytes encoded = new ByteWriter().string("a").blob(Bytes.EMPTY).blob(envelope).toBytes();
-    return new Edit(tx -> SealedTable.named("b").put(tx, Rows.parse(encoded, Ciphertext::read)));
+  private static Command conflictingCommit() {
+    return new Commit(List.of(Read.Row.of(State.REVISION, Optional.empty())), List.of(), 0);
   }
 
   private static Command store(Bytes key, int rowBytes) {

@@ -84,16 +84,16 @@ public final class DataDirectory implements AutoCloseable {
    * Creates the directory if necessary, and locks it. Call this after all other startup checks, so
    * that a failed start leaves no directory behind.
    *
-   * @throws Fault {@code RELEASE_TOO_OLD}, {@code CLUSTER_TOO_OLD}, {@code STORE_LOCKED}, {@code
-   *     STATE_MISMATCH}, {@code SYMLINK_FOUND} or {@code FILESYSTEM_UNSUPPORTED}
+   * @throws Fault {@code RELEASE_TOO_OLD}, {@code CLUSTER_TOO_OLD}, {@code RESTORE_REQUIRED},
+   *     {@code STORE_LOCKED}, {@code STATE_MISMATCH}, {@code SYMLINK_FOUND} or {@code
+   *     FILESYSTEM_UNSUPPORTED}
    */
-  public static DataDirectory open(
-      NodeSettings settings, LogEngine logs, ClusterVersion supported) {
+  public static DataDirectory open(NodeSettings settings, LogEngine logs, ClusterVersion minimum) {
     Path root = settings.data();
     try {
       FileSystemChecks.requireNoLinks(root.resolve(INTERNAL));
-      VersionMarker version = VersionMarker.open(root.resolve(VERSION), supported);
-      requireMinimumVersion(root, version.get());
+      VersionMarker version = VersionMarker.open(root.resolve(VERSION), minimum);
+      requireMinimumVersion(root, version.get(), minimum);
       FileSystemChecks.requireDurableRename(root.toAbsolutePath());
       DurableFile.createDirectories(root.resolve(CREATED));
       // Ratis names the files of a snapshot relative to its storage directory. The transfer fails
@@ -122,12 +122,13 @@ public final class DataDirectory implements AutoCloseable {
    * Refuses a directory that is too old, without writing to it. One without a readable version may
    * also be new or damaged, so its manifest decides.
    */
-  private static void requireMinimumVersion(Path root, ClusterVersion marked) throws IOException {
+  private static void requireMinimumVersion(
+      Path root, ClusterVersion marked, ClusterVersion minimum) throws IOException {
     Path file = root.resolve(NODE);
     if (marked.isAfter(ClusterVersion.INITIAL)
         || (Files.exists(file)
             && NodeManifest.predatesChecksum(Bytes.wrap(SectorReader.readAll(file))))) {
-      marked.requireMinimum("The data directory " + root);
+      marked.requireMinimum("The data directory " + root, minimum);
     }
   }
 

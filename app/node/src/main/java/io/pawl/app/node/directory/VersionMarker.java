@@ -35,11 +35,13 @@ public final class VersionMarker {
   private static final Pattern CONTENT = Pattern.compile("([1-9]\\d{0,4})(\\s+\\1)?\\s*");
 
   private final Path file;
+  private final ClusterVersion minimum;
   private volatile ClusterVersion version = ClusterVersion.INITIAL;
   private String content = "";
 
-  private VersionMarker(Path file) {
+  private VersionMarker(Path file, ClusterVersion minimum) {
     this.file = file;
+    this.minimum = minimum;
   }
 
   /**
@@ -47,12 +49,12 @@ public final class VersionMarker {
    *
    * @throws Fault {@code RELEASE_TOO_OLD} or {@code STORE_UNAVAILABLE}
    */
-  public static VersionMarker open(Path file, ClusterVersion supported) {
-    VersionMarker marker = new VersionMarker(file);
+  public static VersionMarker open(Path file, ClusterVersion minimum) {
+    VersionMarker marker = new VersionMarker(file, minimum);
     if (Files.exists(file)) {
       marker.read();
     }
-    marker.get().requireSupported("The data directory", supported);
+    marker.get().requireSupported("The data directory");
     return marker;
   }
 
@@ -64,7 +66,7 @@ public final class VersionMarker {
     }
     Matcher matcher = CONTENT.matcher(content);
     if (matcher.matches() && Integer.parseInt(matcher.group(1)) <= 0xffff) {
-      version = new ClusterVersion(Integer.parseInt(matcher.group(1)));
+      version = ClusterVersion.ofStored(Integer.parseInt(matcher.group(1)));
     } else {
       LOG.warn("{} is damaged, and will be rewritten. Check the disk.", file);
     }
@@ -77,7 +79,7 @@ public final class VersionMarker {
 
   /** Never records less than the minimum, although a member may replay older entries. */
   public synchronized void raiseTo(ClusterVersion target) {
-    ClusterVersion highest = version.max(target).max(ClusterVersion.MINIMUM);
+    ClusterVersion highest = version.max(target).max(minimum);
     String expected = "%-15s\n%s\n".formatted(highest.value(), highest.value());
     if (!expected.equals(content)) {
       DiskFaults.run(file, () -> DurableFile.replace(file, Bytes.utf8(expected)));

@@ -3,10 +3,10 @@ package io.pawl.app.node.capacity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.replica.Ledger;
 import io.pawl.app.replica.ScriptedLog;
 import io.pawl.app.replica.ScriptedPeers;
 import io.pawl.domain.arbitrary.KeyFixtures;
+import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
@@ -49,7 +49,7 @@ final class CapacityCheckTest {
   private static final Command PURGE = new Removal(Priority.PURGE);
 
   private final OneRow slice = new OneRow();
-  private final ScriptedLog log = new ScriptedLog(Ledger.catalogWith(slice));
+  private final ScriptedLog log = new ScriptedLog(CommitSlice.CATALOG.with(slice));
   private final State state = log.leader.readableState();
   private final ScriptedPeers.Peer follower = new ScriptedPeers().n2;
   private DiskSpace space = AMPLE;

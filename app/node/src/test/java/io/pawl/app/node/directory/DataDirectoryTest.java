@@ -8,7 +8,6 @@ import io.pawl.adapters.ratis.RatisEngine;
 import io.pawl.app.node.Node;
 import io.pawl.app.node.lifecycle.MemberIdentity;
 import io.pawl.app.replica.TestDirectories;
-import io.pawl.app.replica.TestStates;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
@@ -180,7 +179,7 @@ final class DataDirectoryTest {
 
   private DataDirectory open(Engine engine) {
     return DataDirectory.open(
-        Node.builder(TestStates.CATALOG)
+        Node.builder()
             .name("n1")
             .data(data)
             .store(engine)
@@ -188,7 +187,7 @@ final class DataDirectoryTest {
             .peers()
             .settings(),
         new RatisEngine(),
-        ClusterVersion.SUPPORTED);
+        ClusterVersion.MINIMUM);
   }
 
   /** Creates a member with a store and a log, which the cluster has not accepted yet. */

@@ -64,16 +64,6 @@ final class VersionMarkerTest {
   }
 
   @Test
-  void an_application_version_is_kept_and_stops_an_older_application() {
-    Path file = directory.resolve("version");
-    ClusterVersion highest = ClusterVersion.ofApplication(255);
-    VersionMarker.open(file, highest).raiseTo(highest);
-
-    assertThat(VersionMarker.open(file, highest).get()).isEqualTo(highest);
-    assertThatThrownBy(() -> open(file)).hasMessageContaining("RELEASE_TOO_OLD");
-  }
-
-  @Test
   void a_number_that_is_no_version_counts_as_damage() throws IOException {
     Path file = Files.writeString(directory.resolve("version"), "65536");
 
@@ -81,6 +71,6 @@ final class VersionMarkerTest {
   }
 
   private static VersionMarker open(Path file) {
-    return VersionMarker.open(file, ClusterVersion.SUPPORTED);
+    return VersionMarker.open(file, ClusterVersion.MINIMUM);
   }
 }

@@ -2,102 +2,100 @@
 package io.pawl.app.replica.database;
 
 import static com.google.common.base.Preconditions.checkArgument;
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.Objects.requireNonNull;
 
-import io.pawl.app.replica.Replica;
+import com.google.common.collect.Comparators;
 import io.pawl.app.replica.cluster.Upgrades;
-import io.pawl.app.replica.keys.StorageCipher;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.log.Result;
-import io.pawl.domain.log.Result.Done;
-import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.State;
-import io.pawl.domain.registry.Ciphertext;
-import io.pawl.domain.registry.SealedTable;
-import io.pawl.domain.seal.BoundEnvelope;
-import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.log.LogError;
+import io.pawl.domain.registry.Register;
+import io.pawl.domain.writer.Registration;
+import io.pawl.domain.writer.RegistrationOutcome;
 import io.pawl.ports.peers.Report;
-import io.pawl.ports.system.Scheduler;
+import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
- * An application's replicated state. Every call works on any member. Thread-safe.
+ * An application's encrypted, replicated tables. Every call works on any member. Thread-safe.
  *
  * <pre>{@code
- * static final SealedTable NOTES = SealedTable.named("note");
+ * static final Table<String, Long> VISITS = Table.of("visit", Codec.UTF_8, Codec.LONG);
  *
- * database.write(cipher -> new PutNote(cipher.encrypt(NOTES, title, text))).join();
- * Optional<Bytes> note = database.read(view -> view.get(NOTES, title)).join();
+ * long visits = database.transact(tx -> {
+ *   long count = tx.get(VISITS, page).orElse(0L) + 1;
+ *   tx.put(VISITS, page, count);
+ *   return count;
+ * }).join();
  * }</pre>
  *
- * <p>A call waits out elections, repairs and key rotations for 30 seconds, and then fails with a
- * {@link Fault}, as it does after a minute if it is stuck. A write that has failed had no effect,
- * unless the fault is {@code OUTCOME_UNKNOWN}. Misuse fails with an {@link
- * IllegalArgumentException}.
+ * <p>A call waits out conflicts, elections, repairs and key rotations for 30 seconds, and then
+ * fails with a {@link Fault}. <b>A call that has failed had no effect, unless the fault is {@code
+ * OUTCOME_UNKNOWN}.</b> Canceling its future leaves the outcome unknown too.
  *
- * <p>No method blocks, so the same calls run in a single-threaded simulation. The functions that
- * they take may run more than once. Neither those nor the callbacks of the futures may block: use
- * the asynchronous methods of a future for that.
+ * <p>No method blocks, so the same calls run in a single-threaded simulation. On a node, functions
+ * and callbacks run on threads of their own, and may block.
  */
 public final class Database {
+  /** Timers count nanoseconds, which a much longer timeout would overflow. */
+  private static final Duration MAX_TIMEOUT = Duration.ofDays(36_500);
+
   private final Calls calls;
 
-  /** Encrypts the rows that one write stores. */
-  public interface Encryptor {
-    /** Returns a ciphertext that only this row of this table can hold. */
-    Ciphertext encrypt(SealedTable table, Bytes key, Bytes plaintext);
-  }
-
-  /** One revision of the state. It must not be used after its query has returned. */
-  public interface View {
-    State state();
-
-    /** Looks up a row, and decrypts it. */
-    Optional<Bytes> get(SealedTable table, Bytes key);
+  /** For the wiring. An application gets its database from a node or a simulation. */
+  public Database(Calls calls) {
+    this.calls = calls;
   }
 
   /**
-   * Creates the database of a node.
+   * Runs a function as a strictly serializable transaction, and completes with its value. The
+   * transaction takes effect at most once, at one instant during this call. If it only reads, it
+   * writes no log entry.
    *
-   * @param member returns the serving member, or throws why there is none
+   * <p>The function runs only on this member, and may use clocks and randomness. If it throws,
+   * nothing is written, and the future fails with its exception. <b>It may run several times,</b>
+   * above all after a conflict, so act on its value instead of causing side effects in it.
+   *
+   * @throws IllegalStateException if called from the function of another transaction
    */
-  public Database(Supplier<Replica> member, Scheduler scheduler) {
-    this.calls = new Calls(member, scheduler);
+  public <T> CompletableFuture<T> transact(Transaction.Function<T> function) {
+    return transact(Calls.TIMEOUT, function);
   }
 
   /**
-   * Replicates a command, which takes effect at most once. It is first tried on this member alone,
-   * so that one which throws, or which the catalog does not declare, fails here instead of halting
-   * every member.
+   * Like {@link #transact(Transaction.Function)}, with another deadline. When it passes, the future
+   * fails with {@code TRANSACTION_TIMED_OUT}, or with {@code OUTCOME_UNKNOWN} if a commit is under
+   * way.
    */
-  public CompletableFuture<Done> write(Function<Encryptor, ? extends Command> command) {
-    return calls.run(
-        (member, call) ->
-            member
-                .cipher()
-                .sealer(call)
-                .thenApply(sealer -> new Draft(member, sealer).prepare(command))
-                .thenCompose(call::propose)
-                .thenApply(Result::orThrow));
+  public <T> CompletableFuture<T> transact(Duration timeout, Transaction.Function<T> function) {
+    Run.requireNoneOnThisThread();
+    return calls.transact(Comparators.min(timeout, MAX_TIMEOUT), requireNonNull(function));
+  }
+
+  /** Like {@link #transact(Transaction.Function)}, for a function without a result. */
+  public CompletableFuture<Void> run(Transaction.Action action) {
+    return run(Calls.TIMEOUT, action);
+  }
+
+  /** Like {@link #transact(Duration, Transaction.Function)}, for a function without a result. */
+  @SuppressWarnings("NullAway") // Null is the only value of Void.
+  public CompletableFuture<Void> run(Duration timeout, Transaction.Action action) {
+    return transact(
+        timeout,
+        tx -> {
+          action.run(tx);
+          return null;
+        });
   }
 
   /**
-   * Runs a query that sees every write which was acknowledged before this call. This member applies
-   * nothing while it runs, so it must be short.
+   * Registers an epoch for a writer outside the cluster. Members register their own. Fails with
+   * {@code SLOT_TAKEN}, {@code EPOCH_ROLLBACK} or {@code WRITER_CLONED} if the registry refuses it.
    */
-  public <T> CompletableFuture<T> read(Function<View, T> query) {
+  public CompletableFuture<RegistrationOutcome.Accepted> registerWriter(Registration registration) {
     return calls.run(
         (member, call) ->
-            completedFuture(
-                member
-                    .applier()
-                    .withoutChanges(
-                        () -> query.apply(new MemberView(member.state(), member.cipher())))));
+            call.propose(new Register(registration))
+                .thenApply(result -> result.orThrow().registration().orElseThrow()));
   }
 
   public Keys keys() {
@@ -124,33 +122,10 @@ public final class Database {
   }
 
   /**
-   * Raises the cluster version to that of the members' catalogs, once all of them support it. Until
-   * then, newer commands are refused, and members can return to the previous release.
+   * Raises the cluster version once all members run a newer release of Pawl. Until then, they can
+   * return to the previous one. A new release of the application needs no such step.
    */
   public CompletableFuture<Upgrades.Upgraded> upgrade() {
     return calls.run((member, call) -> new Upgrades(member.cluster()).upgrade(call));
-  }
-
-  /** Fails all current and future calls. The node calls this when it stops. */
-  public void abort(Fault reason) {
-    calls.abort(reason);
-  }
-
-  private record MemberView(State state, StorageCipher cipher) implements View {
-    @Override
-    public Optional<Bytes> get(SealedTable table, Bytes key) {
-      return table.envelope(state, key).map(this::decrypt);
-    }
-
-    /** Leaves unwrapping to {@link Replica#maintainKeys}, so that a slow KEK holds up no entry. */
-    private Bytes decrypt(BoundEnvelope stored) {
-      if (!cipher.keys().keystore().contains(stored.key())) {
-        throw cipher
-            .keys()
-            .problem()
-            .orElse(LogError.OVERLOADED.fault("Waiting for the KEK to unwrap a new key."));
-      }
-      return Bytes.wrap(cipher.open(stored));
-    }
   }
 }

@@ -69,7 +69,7 @@ public final class Keys {
    */
   public CompletableFuture<Done> retire(DekId key) {
     AtomicLong fewest = new AtomicLong(Long.MAX_VALUE);
-    Calls.Body<Done> attempt =
+    Call.Body<Done> attempt =
         (member, call) -> {
           long left = KeyTable.ciphertextsUnder(call.state(), key);
           if (left < fewest.getAndAccumulate(left, Math::min)) {

@@ -10,6 +10,7 @@ import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyChange.Bootstrap;
 import io.pawl.domain.registry.KeyChange.Rewrap;
@@ -38,7 +39,7 @@ public record KeyGenerator(
         generate(Purpose.STORAGE, state),
         generate(Purpose.RAFT, state),
         List.of(),
-        state.slices().supportedVersion());
+        ClusterVersion.SUPPORTED);
   }
 
   public Rotate rotate(Purpose purpose, State state) {

@@ -10,7 +10,6 @@ import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
-import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
@@ -96,12 +95,12 @@ public final class SnapshotFile {
   }
 
   /**
-   * Returns this snapshot, if a catalog can interpret its rows.
+   * Returns this snapshot, if this release can interpret its rows.
    *
    * @throws Fault {@code RELEASE_TOO_OLD}
    */
-  public SnapshotFile requireSupportedBy(Catalog catalog) {
-    clusterVersion.requireSupported(file.toString(), catalog.supportedVersion());
+  public SnapshotFile requireSupported() {
+    clusterVersion.requireSupported(file.toString());
     return this;
   }
 

@@ -8,10 +8,10 @@ import com.google.common.hash.Hashing;
 import com.google.crypto.tink.DeterministicAead;
 import com.google.crypto.tink.subtle.AesSiv;
 import com.google.crypto.tink.subtle.Hkdf;
+import io.pawl.domain.commit.SealedRows;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Slices;
-import io.pawl.domain.registry.SealedTable;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
@@ -75,7 +75,9 @@ final class RowCipher {
   }
 
   Bytes encryptRow(Bytes key, Bytes row) {
-    SealedTable.requireListed(key, slices);
+    if (SealedRows.includes(key)) {
+      slices.requireTableOf(key); // The secret store must not adopt an application's data.
+    }
     return encrypt(rows, row, key);
   }
 

@@ -4,29 +4,32 @@ package io.pawl.app.replica.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.app.replica.Ledger;
 import io.pawl.app.replica.ScriptedReplica;
+import io.pawl.app.replica.TestStates;
+import io.pawl.domain.commit.Commit;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.registry.KeyChange;
 import io.pawl.ports.store.StoreError;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class UpgradesTest {
-  private static final ClusterVersion OLD = Ledger.CATALOG.supportedVersion();
-  private static final ClusterVersion NEW = Ledger.NEXT_CATALOG.supportedVersion();
+  private static final ClusterVersion OLD = ClusterVersion.V4;
+  private static final ClusterVersion NEW = ClusterVersion.V5;
 
-  private final ScriptedReplica member = new ScriptedReplica(Ledger.NEXT_CATALOG);
+  private final ScriptedReplica member = new ScriptedReplica(TestStates.CATALOG);
 
   @BeforeEach
   void bootstrapAtTheOldVersionAndInstallTheNewRelease() {
-    member.commit(member.replica.generator().bootstrap(Ledger.CATALOG.state(member.store)));
+    KeyChange.Bootstrap keys = member.replica.generator().bootstrap(member.state());
+    member.commit(
+        new KeyChange.Bootstrap(keys.createdAt(), keys.storage(), keys.raft(), keys.cohort(), OLD));
     member.peers.all.forEach(peer -> peer.supported = NEW);
   }
 
@@ -62,15 +65,15 @@ final class UpgradesTest {
   /** A member of the old release would halt on it. */
   @Test
   void a_new_command_reaches_the_log_only_after_the_upgrade() {
-    Proposal remove = new Proposal(new RequestId(0, 0, 0), new Ledger.Remove(Bytes.utf8("key")));
+    Proposal commit = new Proposal(new RequestId(0, 0, 0), new Commit(List.of(), List.of(), 0));
     LogPosition before = member.state().applied();
 
-    assertThat(member.replica.propose(remove).join()).isInstanceOf(Result.Refused.class);
+    assertThat(member.replica.propose(commit).join()).isInstanceOf(Result.Refused.class);
     assertThat(member.state().applied()).isEqualTo(before);
 
     upgrade();
     member.log.catchUp();
-    assertThat(member.replica.propose(remove).join()).isInstanceOf(Result.Done.class);
+    assertThat(member.replica.propose(commit).join()).isInstanceOf(Result.Done.class);
   }
 
   private Upgrades.Upgraded upgrade() {

@@ -5,9 +5,9 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.replica.Ledger;
 import io.pawl.app.replica.ScriptedReplica;
 import io.pawl.app.replica.clock.ClockComparison;
+import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.machine.Restorer;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
@@ -26,7 +26,7 @@ final class LeaderLoopTest {
   private boolean isRestoring;
 
   private final ScriptedReplica member =
-      ScriptedReplica.bootstrapped(Ledger.catalogWith(new Restores()));
+      ScriptedReplica.bootstrapped(CommitSlice.CATALOG.with(new Restores()));
   private final List<String> ran = new ArrayList<>();
 
   @BeforeEach

@@ -10,6 +10,7 @@ import io.pawl.app.replica.ScriptedReplica;
 import io.pawl.app.replica.TestStates;
 import io.pawl.app.replica.clock.ClockComparison;
 import io.pawl.app.replica.database.Keys;
+import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
@@ -27,7 +28,7 @@ final class KeyLifecycleTest {
   private static final Kek OLD = TestStates.KEK;
   private static final Kek NEW = new InMemoryKek(2);
 
-  private final ScriptedReplica member = ScriptedReplica.bootstrapped(Ledger.CATALOG);
+  private final ScriptedReplica member = ScriptedReplica.bootstrapped(CommitSlice.CATALOG);
   private final Keys keys = member.database.keys();
 
   @Test

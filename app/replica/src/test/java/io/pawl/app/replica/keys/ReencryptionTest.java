@@ -8,13 +8,13 @@ import io.pawl.app.replica.Ledger;
 import io.pawl.app.replica.ScriptedReplica;
 import io.pawl.app.replica.TestStates;
 import io.pawl.app.replica.jobs.Job;
+import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.registry.KeyTable;
-import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.LogError;
 import java.time.Duration;
@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 final class ReencryptionTest {
-  private final ScriptedReplica member = ScriptedReplica.bootstrapped(Ledger.CATALOG);
+  private final ScriptedReplica member = ScriptedReplica.bootstrapped(CommitSlice.CATALOG);
 
   @Test
   void the_leader_moves_every_row_to_the_active_key() {
@@ -34,12 +34,12 @@ final class ReencryptionTest {
     put("b");
     DekId second = member.rotate(Purpose.STORAGE);
     put("c");
-    Optional<BoundEnvelope> current = Ledger.ENTRIES.envelope(member.state(), Bytes.utf8("c"));
+    Optional<Bytes> current = member.state().get(Ledger.storedKey("c"));
 
     member.runJobs();
 
     assertThat(List.of(first, second)).map(this::ciphertextsUnder).containsOnly(0L);
-    assertThat(Ledger.ENTRIES.envelope(member.state(), Bytes.utf8("c"))).isEqualTo(current);
+    assertThat(member.state().get(Ledger.storedKey("c"))).isEqualTo(current);
     assertThat(List.of("a", "b", "c")).allSatisfy(name -> assertThat(get(name)).contains(name));
   }
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pawl.app.replica.Ledger;
 import io.pawl.app.replica.ScriptedPeers;
 import io.pawl.app.replica.ScriptedReplica;
+import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.Result;
@@ -21,7 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 final class RetirementTest {
-  private final ScriptedReplica member = ScriptedReplica.bootstrapped(Ledger.CATALOG);
+  private final ScriptedReplica member = ScriptedReplica.bootstrapped(CommitSlice.CATALOG);
   private final ScriptedPeers peers = member.peers;
 
   @Test

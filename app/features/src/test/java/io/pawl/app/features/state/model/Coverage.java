@@ -142,8 +142,8 @@ final class Coverage {
             AppRoleRefusal.SECRET_IDS_FULL,
             TransitRefusal.TRANSIT_KEYS_FULL,
             AccessRefusal.POLICIES_FULL));
-    // No feature has a sealed table. SealedTableProperties covers this refusal.
-    required.remove(CoreRefusal.WRONG_TABLE);
+    // No feature uses transactions. CommitProperties covers this refusal.
+    required.remove(CoreRefusal.READS_CHANGED);
     // No feature exceeds the write limits. WriteLimitsTest covers these refusals.
     required.removeAll(
         List.of(

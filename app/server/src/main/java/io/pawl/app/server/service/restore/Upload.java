@@ -119,7 +119,7 @@ final class Upload implements AutoCloseable {
       backupRevision = Rows.number(row);
     } else if (key.equals(State.CLUSTER_VERSION)) {
       ClusterVersion version = State.readClusterVersion(row);
-      version.requireSupported("The backup", slices.supportedVersion());
+      version.requireSupported("The backup");
       if (version.isAfter(clusterVersion)) {
         throw CoreError.UPGRADE_REQUIRED.fault("The backup needs cluster version %s.", version);
       }

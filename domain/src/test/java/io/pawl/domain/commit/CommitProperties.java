@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.registry;
+package io.pawl.domain.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.domain.arbitrary.Edit;
+import com.google.common.collect.Lists;
 import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.fault.CoreError;
@@ -21,6 +21,9 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.registry.EnvelopeOwner;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.Keystore;
@@ -28,9 +31,7 @@ import io.pawl.domain.seal.Receipts;
 import io.pawl.domain.seal.SealFixtures;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.seal.SecretBytes;
-import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.wire.Decoded;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -46,13 +48,17 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.RandomDistribution;
+import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.constraints.Size;
 
-class SealedTableProperties {
-  private static final SealedTable NOTES = SealedTable.named("note");
-  private static final SealedTable DRAFTS = SealedTable.named("note-draft");
-  private static final SealedTable UNLISTED = SealedTable.named("unlisted");
-  private static final Catalog CATALOG = new Catalog(List.of(new RegistrySlice(), DRAFTS, NOTES));
-  private static final Bytes KEY = Bytes.utf8("key");
+class CommitProperties {
+  private static final Catalog CATALOG = CommitSlice.CATALOG;
+  private static final List<Bytes> KEYS =
+      List.of(
+          SealedRows.prefixOf("draft"),
+          SealedRows.prefixOf("note"),
+          SealedRows.prefixOf("note").concat(Bytes.utf8("key")));
+  private static final Bytes KEY = KEYS.get(2);
 
   enum Action {
     PUT,
@@ -94,77 +100,76 @@ class SealedTableProperties {
         .withSizeDistribution(RandomDistribution.uniform());
   }
 
-  @Example
-  void a_put_into_the_wrong_table_refuses_the_whole_command() {
+  /** Each row may exist at first, and is then put, removed or left alone by another commit. */
+  @Property(tries = 500)
+  void a_commit_takes_effect_exactly_if_no_row_that_it_read_has_changed(
+      @ForAll @Size(3) List<Boolean> existing,
+      @ForAll @IntRange(max = 2) int changed,
+      @ForAll boolean isRemoval,
+      @ForAll boolean isScan,
+      @ForAll boolean isSameEntry) {
     Cluster cluster = new Cluster();
-    Ciphertext note = NOTES.seal(cluster.state, cluster.active(), KEY, KEY);
-    Result refused = Refusal.of(CoreRefusal.WRONG_TABLE).toResult();
+    IntStream.range(0, 3)
+        .filter(existing::get)
+        .forEach(i -> cluster.put(cluster.active(), KEYS.get(i), KEY));
+    Bytes observed = KEYS.get(1);
+    Read read =
+        isScan
+            ? Read.Range.of(
+                observed, KEY, new TreeMap<>(cluster.machine.rows()).subMap(observed, KEY))
+            : Read.Row.of(observed, cluster.state.get(observed));
+    Bytes result = SealedRows.prefixOf("result");
+    Commit commit = new Commit(List.of(read), List.of(Write.put(result, KEY, cluster.active())), 7);
+    Commit other =
+        blind(
+            isRemoval
+                ? Write.remove(KEYS.get(changed))
+                : Write.put(KEYS.get(changed), KEY, cluster.active()));
+    assertThat(CATALOG.decodeCommand(commit.encode()).orElseThrow()).isEqualTo(commit);
 
-    assertThat(
-            cluster.execute(
-                new Edit(
-                    tx -> {
-                      NOTES.put(tx, note);
-                      DRAFTS.put(tx, note);
-                    })))
-        .isEqualTo(refused);
-    assertThat(cluster.execute(new Edit(tx -> UNLISTED.put(tx, note)))).isEqualTo(refused);
-    assertThat(cluster.machine.rows("!sealed")).isEmpty();
+    List<Proposal> both = List.of(cluster.proposal(other), cluster.proposal(commit));
+    Lists.partition(both, isSameEntry ? 2 : 1).forEach(cluster.machine::apply);
+
+    boolean conflicts = changed == 1 && (existing.get(1) || !isRemoval);
+    assertThat(cluster.state.get(result).isEmpty()).isEqualTo(conflicts);
+  }
+
+  /** The caller has run its function again by then, so a delayed copy must not commit too. */
+  @Example
+  void a_conflict_is_final_even_if_the_reads_hold_again() {
+    Cluster cluster = new Cluster();
+    Proposal insert =
+        cluster.proposal(
+            new Commit(
+                List.of(Read.Row.of(KEY, Optional.empty())),
+                List.of(Write.put(KEY, KEY, cluster.active())),
+                0));
+    cluster.put(cluster.active(), KEY, KEY);
+    cluster.machine.apply(List.of(insert));
+    cluster.execute(blind(Write.remove(KEY))).orThrow();
+
+    assertThat(cluster.machine.apply(List.of(insert)))
+        .containsExactly(Refusal.of(CoreRefusal.READS_CHANGED).toResult());
   }
 
   @Example
-  void a_member_that_lacks_a_table_does_not_refuse_what_the_others_store() {
-    Cluster cluster = new Cluster();
-    Ciphertext note = NOTES.seal(cluster.state, cluster.active(), KEY, KEY);
-    Ciphertext ofOtherRelease = new Ciphertext(UNLISTED.name(), KEY, note.envelope);
-
-    assertThatThrownBy(() -> cluster.execute(new Edit(tx -> NOTES.put(tx, ofOtherRelease))))
-        .hasMessageContaining("lacks table unlisted");
-  }
-
-  @Example
-  void an_unlisted_table_and_oversized_arguments_are_rejected() {
-    Cluster cluster = new Cluster();
-    State state = cluster.state;
-    Sealer sealer = cluster.active();
-    Bytes longKey = Bytes.wrap(new byte[Ciphertext.MAX_KEY_BYTES + 1]);
-    Bytes longValue = Bytes.wrap(new byte[Ciphertext.MAX_PLAINTEXT_BYTES + 1]);
-    Bytes encoded =
-        new ByteWriter()
-            .string("note")
-            .blob(longKey)
-            .blob(NOTES.seal(state, sealer, KEY, KEY).envelope)
-            .toBytes();
-
-    assertThatIllegalArgumentException().isThrownBy(() -> UNLISTED.seal(state, sealer, KEY, KEY));
-    assertThatIllegalArgumentException().isThrownBy(() -> UNLISTED.envelope(state, KEY));
-    assertThatIllegalArgumentException().isThrownBy(() -> NOTES.seal(state, sealer, longKey, KEY));
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> NOTES.seal(state, sealer, KEY, longValue));
-    assertThatIllegalArgumentException().isThrownBy(() -> NOTES.envelope(state, longKey));
-    assertThat(Decoded.parse(encoded, CoreError.ENTRY_MALFORMED, Ciphertext::read))
-        .isInstanceOf(Decoded.Malformed.class);
+  void a_write_reaches_only_sealed_rows_and_stores_only_envelopes() {
+    assertThatIllegalArgumentException().isThrownBy(() -> Write.remove(State.REVISION));
+    assertThatThrownBy(() -> new Write(KEY, Optional.of(KEY)))
+        .hasMessageContaining("ENVELOPE_SHORT");
   }
 
   @Example
   void each_of_the_largest_values_gets_a_batch_of_its_own() {
     Cluster cluster = new Cluster();
-    Bytes largest = Bytes.wrap(new byte[Ciphertext.MAX_PLAINTEXT_BYTES]);
-    cluster.put(cluster.active(), Bytes.EMPTY, largest);
-    cluster.put(cluster.active(), KEY, largest);
+    KEYS.forEach(key -> cluster.put(cluster.active(), key, Bytes.wrap(new byte[1 << 20])));
     cluster.rotate();
 
-    assertThat(cluster.outdated().stream().map(cluster::reseal)).hasSize(2);
+    assertThat(cluster.outdated().stream().map(cluster::reseal)).hasSameSizeAs(KEYS);
   }
 
-  @Example
-  void an_envelope_is_bound_to_its_table_and_key() {
-    Cluster cluster = new Cluster();
-    cluster.put(cluster.active(), KEY, KEY);
-
-    assertThat(NOTES.envelope(cluster.state, KEY).map(BoundEnvelope::context))
-        .contains(Bytes.utf8("!sealed:note|key"));
-    assertThat(CATALOG.tablesWithSecretKeys()).contains(Bytes.utf8("!sealed:note|"));
+  private static Commit blind(Write write) {
+    return new Commit(List.of(), List.of(write), 0);
   }
 
   /** Its lists start with the latest element. */
@@ -180,17 +185,17 @@ class SealedTableProperties {
 
     Cluster() {
       execute(newKeys()).orThrow();
-      execute(new Command.Upgrade(ClusterVersion.V4, List.of())).orThrow();
+      execute(new Command.Upgrade(ClusterVersion.V5, List.of())).orThrow();
     }
 
     void take(Step step) {
-      Bytes key = Bytes.wrap(new byte[step.choice()]);
+      Bytes key = KEYS.get(step.choice());
       Bytes value = Bytes.utf8("at revision " + state.revision());
       switch (step.action()) {
         case PUT -> put(active(), key, value);
         case PUT_UNDER_EARLIER_KEY -> pick(sealers, step).ifPresent(it -> put(it, key, value));
         case REMOVE -> {
-          execute(new Edit(tx -> NOTES.remove(tx, key))).orThrow();
+          execute(blind(Write.remove(key))).orThrow();
           expected.remove(key);
         }
         case ROTATE -> rotate();
@@ -208,8 +213,7 @@ class SealedTableProperties {
     }
 
     void put(Sealer sealer, Bytes key, Bytes value) {
-      Ciphertext ciphertext = NOTES.seal(state, sealer, key, value);
-      Command put = new Edit(tx -> NOTES.put(tx, ciphertext));
+      Command put = blind(Write.put(key, value, sealer));
       Result predicted = StateMachine.dryRun(state, put).result().toResult();
       assertThat(execute(put)).isEqualTo(predicted);
       if (sealer.equals(active())) {
@@ -220,8 +224,11 @@ class SealedTableProperties {
     }
 
     Result execute(Command command) {
-      RequestId id = new RequestId(state.revision(), 0, random.nextLong());
-      return machine.apply(List.of(new Proposal(id, command))).get(0);
+      return machine.apply(List.of(proposal(command))).get(0);
+    }
+
+    Proposal proposal(Command command) {
+      return new Proposal(new RequestId(state.revision(), 0, random.nextLong()), command);
     }
 
     Sealer active() {
@@ -247,7 +254,7 @@ class SealedTableProperties {
     }
 
     List<EnvelopeOwner.Batch> outdated() {
-      return NOTES.outdated(state, key -> !key.equals(active().key()), 0).toList();
+      return new CommitSlice().outdated(state, key -> !key.equals(active().key()), 0).toList();
     }
 
     Command reseal(EnvelopeOwner.Batch batch) {
@@ -265,8 +272,8 @@ class SealedTableProperties {
     void verify() {
       Map<Bytes, Bytes> found = new TreeMap<>();
       List<DekId> used = new ArrayList<>();
-      for (Bytes key : NOTES.keys(state, Optional.empty()).items()) {
-        BoundEnvelope envelope = NOTES.envelope(state, key).orElseThrow();
+      for (Bytes key : machine.rows("!sealed:").keySet()) {
+        BoundEnvelope envelope = SealedRows.bind(key, state.get(key).orElseThrow());
         assertThat(KeyTable.get(state, envelope.key())).isPresent();
         used.add(envelope.key());
         found.put(key, Bytes.wrap(envelope.open(keys)));

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.replica.database;
+
+import static com.google.common.base.Preconditions.checkState;
+
+import io.pawl.app.replica.Replica;
+import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.log.Result;
+import io.pawl.ports.log.LogError;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The attempts at one transaction. The function runs again only once its last run is certain never
+ * to commit. After a lost response, an election or a key rotation, that run is proposed again under
+ * the same request id, so the caller gets the value of the run that has committed.
+ */
+final class TransactionAttempts<T> implements Call.Body<T> {
+  private final Transaction.Function<T> function;
+  private final Executor applicationThreads;
+
+  /** The bytes that the node's transactions may still hold while they wait for the log. */
+  private final Semaphore memory;
+
+  /** The run that is being committed. It holds its share of the memory. */
+  private final AtomicReference<@Nullable Pending<T>> pending = new AtomicReference<>();
+
+  private record Pending<T>(CompletableFuture<T> result, ReadWriteSet recorded) {}
+
+  TransactionAttempts(
+      Transaction.Function<T> function, Executor applicationThreads, Semaphore memory) {
+    this.function = function;
+    this.applicationThreads = applicationThreads;
+    this.memory = memory;
+  }
+
+  @Override
+  public CompletableFuture<T> run(Replica member, Call<T> call) {
+    checkState(
+        !member.catalog().slices().implementing(CommitSlice.class).isEmpty(),
+        "This node's catalog has no transactions.");
+    Pending<T> undecided = pending.get();
+    if (undecided != null) {
+      return commit(undecided, member, call);
+    }
+    call.waitFor("The function is still running.");
+    return CompletableFuture.supplyAsync(
+            () -> Run.of(function, member, call::hasEnded), applicationThreads)
+        .thenCompose(run -> conclude(run, member, call));
+  }
+
+  private CompletableFuture<T> conclude(Run.Finished<T> run, Replica member, Call<T> call) {
+    if (run.toCommit().isEmpty()) {
+      // The function's own exception is final, even if it looks like one that Pawl retries.
+      return run.result().whenComplete(call::end);
+    }
+    ReadWriteSet recorded = run.toCommit().get();
+    if (!memory.tryAcquire(recorded.commitBytes())) {
+      throw LogError.OVERLOADED.fault("Too many writes are waiting for the log.");
+    }
+    Pending<T> next = new Pending<>(run.result(), recorded);
+    pending.set(next);
+    call.onEnd(this::discardRun);
+    return commit(next, member, call);
+  }
+
+  private CompletableFuture<T> commit(Pending<T> run, Replica member, Call<T> call) {
+    call.waitFor("This member is still waiting for the KEK, or to register its epoch.");
+    return member
+        .cipher()
+        .sealer(call)
+        .thenApply(run.recorded()::toCommit)
+        .thenCompose(call::propose)
+        .thenCompose(
+            result -> {
+              if (isConflict(result)) {
+                discardRun();
+              }
+              result.orThrow();
+              return run.result();
+            });
+  }
+
+  private static boolean isConflict(Result result) {
+    return result instanceof Result.Refused refused
+        && refused.sentinel() == CoreError.TRANSACTION_CONFLICT;
+  }
+
+  private void discardRun() {
+    Pending<T> discarded = pending.getAndSet(null);
+    if (discarded != null) {
+      memory.release(discarded.recorded().commitBytes());
+    }
+  }
+}

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.commit;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import io.pawl.domain.fault.CoreRefusal;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Refusal;
+import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.Priority;
+import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
+import java.util.List;
+
+/**
+ * The commit rule: a transaction's writes take effect if everything that it has read is unchanged.
+ *
+ * <p>The transaction would then read the same rows if it ran at this point of the log, so the log
+ * is a serial order of all transactions. The application's function has already run, on one member.
+ * Deciding a commit needs neither that function nor any key.
+ *
+ * <pre>
+ * 20 commit     version u8 = 2 | apply_weight u32 | read_count u32 | reads | writes
+ * </pre>
+ *
+ * @param applyWeight the size of the stored rows that this commit loads, which limits its batch
+ */
+public record Commit(List<Read> reads, List<Write> writes, int applyWeight) implements Command {
+  static final int OPCODE = 0x20;
+
+  public Commit {
+    reads = List.copyOf(reads);
+    writes = List.copyOf(writes);
+    checkArgument(applyWeight >= 0, "The weight must not be negative.");
+  }
+
+  @Override
+  public StoredResult decide(Transaction tx) {
+    if (!reads.stream().allMatch(read -> read.holdsIn(tx))) {
+      return Refusal.of(CoreRefusal.READS_CHANGED);
+    }
+    writes.forEach(write -> write.applyTo(tx));
+    return tx.done();
+  }
+
+  /** An application must be able to make room in a full store. */
+  @Override
+  public Priority priority() {
+    return writes.stream().allMatch(Write::isRemoval) ? Priority.SWEEP : Priority.ROUTINE;
+  }
+
+  @Override
+  public ClusterVersion since() {
+    return ClusterVersion.V5;
+  }
+
+  @Override
+  public List<BoundEnvelope> envelopes() {
+    return writes.stream().flatMap(write -> write.bound().stream()).toList();
+  }
+
+  @Override
+  public void writeTo(ByteWriter out) {
+    CommandHeader.write(out, OPCODE).u32(applyWeight).u32(reads.size());
+    reads.forEach(read -> read.writeTo(out));
+    writes.forEach(write -> write.writeTo(out));
+  }
+
+  static Commit read(ByteReader in) {
+    int weight = (int) CommandHeader.requireCurrentFormat(in).u32("apply_weight");
+    return new Commit(in.list(in.u32("read_count"), Read::read), in.listToEnd(Write::read), weight);
+  }
+}

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.commit;
+
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Schema;
+import io.pawl.domain.machine.Slice;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.registry.EnvelopeOwner;
+import io.pawl.domain.registry.RegistrySlice;
+import io.pawl.domain.row.Page;
+import io.pawl.domain.row.Rows;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.wire.Bytes;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Adds transactions to a state machine. It counts and re-encrypts all {@link SealedRows}. */
+public final class CommitSlice implements Slice, EnvelopeOwner {
+  /** A backup by Pawl 3.0 has a count for each table, whose key ends with the storage key's id. */
+  private static final Bytes COUNTS_BY_TABLE = Bytes.utf8("!sealed-count:");
+
+  /** The state machine of every application on the core. */
+  public static final Catalog CATALOG =
+      new Catalog(List.of(new RegistrySlice(), new CommitSlice()));
+
+  @Override
+  public void declare(Schema schema) {
+    schema.command(Commit.OPCODE, Commit::read);
+    schema.command(Reseal.OPCODE, Reseal::read);
+    schema.tables(
+        List.of(
+            new Table(SealedRows.PREFIX, CommitSlice::decodeRow).withSecretKeys(),
+            SealedRows.COUNTS.table(),
+            Table.ofNumbers(COUNTS_BY_TABLE).holding(Table.Content.DERIVED)));
+  }
+
+  /** An older cluster's log has the application's own commands, which only it could apply. */
+  @Override
+  public ClusterVersion minimumVersion() {
+    return ClusterVersion.V5;
+  }
+
+  /** Adds up the counts in a backup by Pawl 3.0. Its rows need no change. */
+  @Override
+  public void restore(Transaction tx) {
+    for (Bytes key :
+        tx.all(COUNTS_BY_TABLE, (rest, row) -> COUNTS_BY_TABLE.concat(rest)).toList()) {
+      DekId storageKey =
+          Rows.parse(key.suffix(key.length() - Integer.BYTES), in -> new DekId(in.u32("dek_id")));
+      SealedRows.COUNTS.add(tx, storageKey, tx.counter(key));
+      tx.remove(key);
+    }
+  }
+
+  @Override
+  public long envelopesUnder(State state, DekId key) {
+    return SealedRows.COUNTS.under(state, key);
+  }
+
+  @Override
+  public Optional<BoundEnvelope> envelopeIn(Bytes key, Bytes row) {
+    return SealedRows.includes(key) ? Optional.of(SealedRows.bind(key, row)) : Optional.empty();
+  }
+
+  @Override
+  public Stream<Batch> outdated(State state, Predicate<DekId> isOld, long now) {
+    return Page.<BoundEnvelope>all(last -> pageAfter(last, state))
+        .map(page -> page.stream().filter(row -> isOld.test(row.key())).toList())
+        .filter(rows -> !rows.isEmpty())
+        .map(Reseal::batchOf);
+  }
+
+  private static Page<BoundEnvelope> pageAfter(Optional<BoundEnvelope> last, State state) {
+    Bytes from = last.map(row -> Rows.successor(row.context())).orElse(SealedRows.PREFIX);
+    return state.page(SealedRows.PREFIX, from, Page.MAX_ITEMS, CommitSlice::decodeRow);
+  }
+
+  private static BoundEnvelope decodeRow(Bytes keyWithoutPrefix, Bytes row) {
+    return SealedRows.bind(SealedRows.PREFIX.concat(keyWithoutPrefix), row);
+  }
+
+  @Override
+  public Bytes reencrypt(
+      Bytes key, Bytes row, DekId target, Function<BoundEnvelope, Bytes> reseal) {
+    return envelopeIn(key, row).map(reseal).orElse(row);
+  }
+
+  @Override
+  public void envelopeRestored(Transaction tx, DekId key) {
+    SealedRows.COUNTS.add(tx, key, 1);
+  }
+}

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.commit;
+
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.seal.Envelope;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * Something that a transaction has observed, and that must still be true when it commits.
+ *
+ * <p>A row's <em>version</em> is the header of its envelope. The header contains the key id and the
+ * nonce, which the writer registry makes unique, so every write gives its row a new version.
+ *
+ * <pre>
+ * read          row 1     key_len u32 | key | exists u8 | [version 30]
+ *               range 2   from_len u32 | from | to_len u32 | to | size u32 | digest 32
+ * digest        SHA-256 of the rows in order, each: key_len u32 | key | version 30
+ * </pre>
+ */
+public sealed interface Read {
+  /** Whether reading these rows would give the same result. */
+  boolean holdsIn(OrderedBytes rows);
+
+  void writeTo(ByteWriter out);
+
+  /**
+   * The lookup of one row.
+   *
+   * @param version empty if the row did not exist
+   */
+  record Row(Bytes key, Optional<Bytes> version) implements Read {
+    public static Row of(Bytes key, Optional<Bytes> envelope) {
+      return new Row(key, envelope.map(Read::versionOf));
+    }
+
+    @Override
+    public boolean holdsIn(OrderedBytes rows) {
+      return equals(of(key, rows.get(key)));
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) {
+      out.u8(1).blob(key).optional(version, out::bytes);
+    }
+  }
+
+  /**
+   * A scan of the keys from {@code from} up to, but excluding, {@code to}. Its digest changes if a
+   * row in that range is replaced, removed or added.
+   *
+   * @param size the length of the keys and envelopes. The check stops once it has seen more, so its
+   *     cost does not depend on how much has been added since
+   */
+  record Range(Bytes from, Bytes to, long size, Bytes digest) implements Read {
+    private static final int DIGEST_LENGTH = 32;
+
+    /** Describes a range, given all of its rows. */
+    public static Range of(Bytes from, Bytes to, SortedMap<Bytes, Bytes> envelopes) {
+      Summary summary = new Summary();
+      envelopes.forEach(summary::add);
+      return new Range(from, to, summary.size, summary.digest());
+    }
+
+    @Override
+    public boolean holdsIn(OrderedBytes rows) {
+      Summary current = new Summary();
+      rows.scanRange(
+          from,
+          to,
+          (key, envelope) -> {
+            current.add(key, envelope);
+            return current.size <= size;
+          });
+      return current.digest().equals(digest);
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) {
+      out.u8(2).blob(from).blob(to).u32(size).bytes(digest);
+    }
+
+    private static final class Summary {
+      private final Hasher hasher = Hashing.sha256().newHasher();
+      private long size;
+
+      void add(Bytes key, Bytes envelope) {
+        hasher.putBytes(new ByteWriter().blob(key).bytes(versionOf(envelope)).toBytes().toArray());
+        size += key.length() + envelope.length();
+      }
+
+      Bytes digest() {
+        return Bytes.wrap(hasher.hash().asBytes());
+      }
+    }
+  }
+
+  private static Bytes versionOf(Bytes envelope) {
+    return envelope.prefix(Envelope.HEADER_LENGTH);
+  }
+
+  static Read read(ByteReader in) {
+    int kind = in.u8("kind");
+    return switch (kind) {
+      case 1 ->
+          new Row(
+              in.blob("key"),
+              in.optional("exists", it -> it.bytes(Envelope.HEADER_LENGTH, "version")));
+      case 2 ->
+          new Range(
+              in.blob("from"),
+              in.blob("to"),
+              in.u32("size"),
+              in.bytes(Range.DIGEST_LENGTH, "digest"));
+      default -> throw CoreError.ENTRY_MALFORMED.fault("Unknown kind of read %s.", kind);
+    };
+  }
+}

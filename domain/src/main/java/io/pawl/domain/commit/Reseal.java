@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.commit;
+
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.registry.EnvelopeOwner;
+import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Moves rows to the active storage key. Unlike a {@link Commit}, it skips a row that has changed
+ * since it was read, so that a busy row does not hold up the others. It does no harm if it is late
+ * or repeated.
+ *
+ * <pre>
+ * 21 reseal     version u8 = 2 | changes, each: read | write
+ * </pre>
+ */
+record Reseal(List<Change> changes) implements Command {
+  static final int OPCODE = 0x21;
+
+  record Change(Read old, Write next) {}
+
+  Reseal {
+    changes = List.copyOf(changes);
+  }
+
+  static EnvelopeOwner.Batch batchOf(List<BoundEnvelope> rows) {
+    return reseal -> {
+      List<Change> changes = new ArrayList<>();
+      for (BoundEnvelope old : rows) {
+        Bytes key = old.context();
+        Optional<Bytes> next = reseal.apply(old);
+        if (next.isPresent()) {
+          changes.add(
+              new Change(Read.Row.of(key, Optional.of(old.envelope())), new Write(key, next)));
+        }
+      }
+      return changes.isEmpty() ? Optional.empty() : Optional.of(new Reseal(changes));
+    };
+  }
+
+  @Override
+  public StoredResult decide(Transaction tx) {
+    for (Change change : changes) {
+      if (change.old().holdsIn(tx)) {
+        change.next().applyTo(tx);
+      }
+    }
+    return tx.done();
+  }
+
+  @Override
+  public ClusterVersion since() {
+    return ClusterVersion.V5;
+  }
+
+  @Override
+  public List<BoundEnvelope> envelopes() {
+    return changes.stream().flatMap(change -> change.next().bound().stream()).toList();
+  }
+
+  @Override
+  public void writeTo(ByteWriter out) {
+    CommandHeader.write(out, OPCODE);
+    for (Change change : changes) {
+      change.old().writeTo(out);
+      change.next().writeTo(out);
+    }
+  }
+
+  static Reseal read(ByteReader in) {
+    CommandHeader.requireCurrentFormat(in);
+    return new Reseal(in.listToEnd(each -> new Change(Read.read(each), Write.read(each))));
+  }
+}

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.commit;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.pawl.domain.registry.EnvelopeCounts;
+import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.wire.Bytes;
+import java.util.regex.Pattern;
+
+/**
+ * The rows of all of an application's tables. To the state machine, a table is only a prefix of
+ * keys, so it treats every row alike, whether or not the running release knows its table.
+ *
+ * <pre>
+ * "!sealed:" table "|" key       an envelope, whose context is this whole key
+ * "!sealed-total|" dek_id u32    u64, the number of envelopes under a storage key
+ * </pre>
+ */
+public final class SealedRows {
+  static final Bytes PREFIX = Bytes.utf8("!sealed:");
+  static final EnvelopeCounts COUNTS = new EnvelopeCounts(Bytes.utf8("!sealed-total|"));
+
+  private static final Pattern TABLE_NAME = Pattern.compile("[a-z0-9-]{1,32}");
+
+  private SealedRows() {}
+
+  /**
+   * Returns the prefix of a table's keys.
+   *
+   * @throws IllegalArgumentException if the name is invalid
+   */
+  public static Bytes prefixOf(String table) {
+    checkArgument(
+        TABLE_NAME.matcher(table).matches(),
+        "Name a table with 1 to 32 lowercase letters, digits and hyphens.");
+    return PREFIX.concat(Bytes.utf8(table + "|"));
+  }
+
+  public static boolean includes(Bytes key) {
+    return key.startsWith(PREFIX);
+  }
+
+  /** Prepares a row for decryption. Its description may be logged, so it names only the table. */
+  public static BoundEnvelope bind(Bytes key, Bytes envelope) {
+    String tableAndKey = new String(key.suffix(PREFIX.length()).toArray(), ISO_8859_1);
+    String table = tableAndKey.substring(0, Math.max(0, tableAndKey.indexOf('|')));
+    return new BoundEnvelope("a row of table " + table, envelope, key);
+  }
+}

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.commit;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.seal.Envelope;
+import io.pawl.domain.seal.Sealer;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import java.util.Optional;
+
+/**
+ * A change to one of the {@link SealedRows}. It cannot reach any other row, and always keeps the
+ * count of envelopes that protects their storage key from retirement.
+ *
+ * <pre>
+ * write         key_len u32 | key | exists u8 | [envelope_len u32 | envelope]
+ * </pre>
+ *
+ * @param envelope empty to remove the row
+ */
+public record Write(Bytes key, Optional<Bytes> envelope) {
+  public Write {
+    checkArgument(SealedRows.includes(key), "Only an application's rows can be written.");
+    var unused = envelope.map(Write::storageKeyOf);
+  }
+
+  /** Encrypts a value, so that it decrypts only in this row. */
+  public static Write put(Bytes key, Bytes plaintext, Sealer sealer) {
+    return new Write(key, Optional.of(Bytes.wrap(sealer.seal(plaintext.toArray(), key.toArray()))));
+  }
+
+  public static Write remove(Bytes key) {
+    return new Write(key, Optional.empty());
+  }
+
+  boolean isRemoval() {
+    return envelope.isEmpty();
+  }
+
+  Optional<BoundEnvelope> bound() {
+    return envelope.map(it -> SealedRows.bind(key, it));
+  }
+
+  /** Changes the row. Refuses the whole command if its storage key has been rotated. */
+  void applyTo(Transaction tx) {
+    tx.get(key).ifPresent(old -> SealedRows.COUNTS.add(tx, storageKeyOf(old), -1));
+    if (envelope.isEmpty()) {
+      tx.remove(key);
+      return;
+    }
+    DekId storageKey = storageKeyOf(envelope.get());
+    KeyTable.refusalUnlessActive(tx, storageKey).ifPresent(tx::refuse);
+    tx.put(key, envelope.get());
+    SealedRows.COUNTS.add(tx, storageKey, 1);
+  }
+
+  private static DekId storageKeyOf(Bytes envelope) {
+    return Envelope.key(envelope).orElseThrow();
+  }
+
+  void writeTo(ByteWriter out) {
+    out.blob(key).optional(envelope, out::blob);
+  }
+
+  static Write read(ByteReader in) {
+    return new Write(in.blob("key"), in.optional("exists", it -> it.blob("envelope")));
+  }
+}

@@ -1,0 +1,9 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * The replicated half of an application's transactions: its encrypted rows, and the rule that
+ * decides whether a transaction commits. Start at {@link io.pawl.domain.commit.Commit}.
+ */
+@NullMarked
+package io.pawl.domain.commit;
+
+import org.jspecify.annotations.NullMarked;
