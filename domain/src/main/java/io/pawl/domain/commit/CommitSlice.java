@@ -49,7 +49,7 @@ public final class CommitSlice implements Slice, EnvelopeOwner {
 
   /** Adds up the counts in a backup by Pawl 3.0. Its rows need no change. */
   @Override
-  public void restore(Transaction tx) {
+  public void convertBackup(Transaction tx) {
     for (Bytes key :
         tx.all(COUNTS_BY_TABLE, (rest, row) -> COUNTS_BY_TABLE.concat(rest)).toList()) {
       DekId storageKey =

@@ -19,6 +19,12 @@ public interface Slice {
    */
   default void cleanUp(Transaction tx, int interval) {}
 
+  /**
+   * Converts the rows in an earlier release's backup, before any other step of a restore reads
+   * them.
+   */
+  default void convertBackup(Transaction tx) {}
+
   /** Adapts the state of a backup to a new cluster. */
   default void restore(Transaction tx) {}
 

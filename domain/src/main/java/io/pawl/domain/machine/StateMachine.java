@@ -98,6 +98,7 @@ public final class StateMachine {
   public void restore(Consumer<Transaction> adapt, boolean keepCredentials) {
     long revision = state.revision() + Transaction.REVISIONS_SKIPPED_BY_RESTORE;
     Transaction tx = new Transaction(pending, state.slices(), revision, any -> Optional.empty());
+    slices().forEach(slice -> slice.convertBackup(tx));
     adapt.accept(tx);
     state.slices().tables().stream()
         .filter(table -> table.content() == Table.Content.CREDENTIALS && !keepCredentials)

@@ -30,6 +30,9 @@ class FullRingRestoreTest {
   private static final ClusterId ORIGIN = new ClusterId(1, 2);
   private static final long FIRST_NEW_ID = 10_000;
 
+  private static final String COUNT = "!sealed-total|";
+  private static final String COUNT_OF_PAWL_3 = "!sealed-count:notes|";
+
   private final InMemoryMachine machine = InMemoryMachine.withRegistry(new CommitSlice());
 
   @ParameterizedTest
@@ -79,7 +82,11 @@ class FullRingRestoreTest {
       keys.add(new RingKey(key(new DekId(id)), Purpose.STORAGE, TIME, id));
       if (hasCiphertexts.test(id)) {
         machine.putCounter(
-            new ByteWriter().bytes(Bytes.utf8("!sealed-total|")).u32(id).toBytes(), 1);
+            new ByteWriter()
+                .bytes(Bytes.utf8(id % 2 == 0 ? COUNT : COUNT_OF_PAWL_3))
+                .u32(id)
+                .toBytes(),
+            1);
       }
     }
     keys.add(new RingKey(key(new DekId(size)), Purpose.RAFT, TIME, size));
