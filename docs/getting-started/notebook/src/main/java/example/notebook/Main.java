@@ -8,7 +8,6 @@ import io.pawl.app.kek.KekSource;
 import io.pawl.app.node.Node;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.registry.Register;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
@@ -56,7 +55,7 @@ public final class Main {
 
   static Node start(int number, Engine engine, Path directory) {
     Node node =
-        Node.builder(Notebook.CATALOG)
+        Node.builder()
             .name("n" + number)
             .data(directory.resolve("n" + number))
             .kek(new KekSource.InFile(directory.resolve("kek"))::open)
@@ -69,24 +68,24 @@ public final class Main {
     return node;
   }
 
-  /** Real writers generate random incarnations. Small numbers are easier to follow. */
   private static void register(
       Node member, String scenario, String writer, int epoch, int incarnation) {
+    String result = tryToRegister(member, writer, epoch, incarnation);
+    System.out.printf("%-15s %-12s %-6s %-12s %s%n", scenario, writer, epoch, incarnation, result);
+  }
+
+  /** Real writers generate random incarnations. Small numbers are easier to follow. */
+  static String tryToRegister(Node member, String writer, int epoch, int incarnation) {
     Registration registration =
         new Registration(
             member.database().keys().active(Purpose.STORAGE).join(),
             NodeId.of(new NodeName(writer)),
             new LocalEpoch(epoch),
             new Incarnation.Present(0, incarnation));
-    String result = resultOf(member, new Register(registration));
-    System.out.printf("%-15s %-12s %-6s %-12s %s%n", scenario, writer, epoch, incarnation, result);
-  }
-
-  private static String resultOf(Node member, Register command) {
     return member
         .database()
-        .write(cipher -> command)
-        .thenApply(done -> done.registration().orElseThrow().effect().name())
+        .registerWriter(registration)
+        .thenApply(accepted -> accepted.effect().name())
         .exceptionally(refusal -> ((Fault) refusal.getCause()).sentinel().name())
         .join();
   }

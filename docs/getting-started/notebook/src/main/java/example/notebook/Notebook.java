@@ -1,29 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
 package example.notebook;
 
+import io.pawl.app.replica.database.Codec;
 import io.pawl.app.replica.database.Database;
-import io.pawl.domain.machine.Catalog;
-import io.pawl.domain.machine.Slice;
-import io.pawl.domain.registry.RegistrySlice;
-import io.pawl.domain.registry.SealedTable;
-import io.pawl.domain.wire.Bytes;
-import java.util.List;
+import io.pawl.app.replica.database.Table;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Writes and reads encrypted notes, on any member. */
 record Notebook(Database database) {
-  static final SealedTable NOTES = SealedTable.named("note");
-  static final Slice COMMANDS = schema -> schema.command(PutNote.OPCODE, PutNote::read);
-  static final Catalog CATALOG = new Catalog(List.of(new RegistrySlice(), NOTES, COMMANDS));
+  static final Table<String, String> NOTES = Table.of("note", Codec.UTF_8, Codec.UTF_8);
 
-  CompletableFuture<?> write(String title, String content) {
-    return database.write(
-        cipher -> new PutNote(cipher.encrypt(NOTES, Bytes.utf8(title), Bytes.utf8(content))));
+  static final class NoteChanged extends Exception {}
+
+  CompletableFuture<Void> write(String title, String content) {
+    return database.run(tx -> tx.put(NOTES, title, content));
   }
 
   /** Sees every write that any member has acknowledged. */
   CompletableFuture<Optional<String>> read(String title) {
-    return database.read(view -> view.get(NOTES, Bytes.utf8(title)).flatMap(Bytes::decodeUtf8));
+    return database.transact(tx -> tx.get(NOTES, title));
+  }
+
+  /** Fails with {@link NoteChanged} unless the note still has the expected content. */
+  CompletableFuture<Void> compareAndSet(String title, String expected, String content) {
+    return database.run(
+        tx -> {
+          tx.get(NOTES, title).filter(expected::equals).orElseThrow(NoteChanged::new);
+          tx.put(NOTES, title, content);
+        });
   }
 }

@@ -7,10 +7,6 @@ import io.pawl.app.node.Node;
 import io.pawl.app.replica.database.Keys;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.registry.WriterTable;
-import io.pawl.domain.writer.NodeId;
-import io.pawl.domain.writer.NodeName;
-import io.pawl.domain.writer.WriterKey;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,12 +23,12 @@ public final class Restart {
       List.of(n1, n2, n3).forEach(node -> node.initialize(Duration.ofMinutes(2)));
       System.out.println("n3 read the note: " + spareKey(n3));
 
+      new Notebook(n2.database()).write("bicycle lock", "1729").join();
+      System.out.println("n2 wrote another note");
+      System.out.println("a request for its old epoch: " + Main.tryToRegister(n1, "n2", 0, 1));
+
       Keys keys = n1.database().keys();
       DekId old = keys.active(Purpose.STORAGE).join();
-      int before = epochOf("n2", old, n1);
-      new Notebook(n2.database()).write("bicycle lock", "1729").join();
-      System.out.println("n2 wrote under a new epoch: " + (epochOf("n2", old, n1) > before));
-
       System.out.println("notes under the first key: " + notesUnder(old, keys));
       DekId active = keys.rotate(Purpose.STORAGE).join().id();
       keys.retire(old).join();
@@ -43,14 +39,6 @@ public final class Restart {
 
   private static String spareKey(Node member) {
     return new Notebook(member.database()).read("spare key").join().orElseThrow();
-  }
-
-  private static int epochOf(String writer, DekId key, Node member) {
-    WriterKey row = new WriterKey(key, NodeId.of(new NodeName(writer)).slot());
-    return member
-        .database()
-        .read(view -> WriterTable.get(view.state(), row).orElseThrow().lastEpoch().value())
-        .join();
   }
 
   private static long notesUnder(DekId key, Keys keys) {

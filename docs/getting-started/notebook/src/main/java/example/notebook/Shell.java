@@ -21,7 +21,7 @@ public final class Shell {
       throw new IllegalArgumentException("Usage: NAME ENGINE RAFT HTTP PEER,... CERT KEY CA");
     }
     try (Node node =
-        Node.builder(Notebook.CATALOG)
+        Node.builder()
             .name(args[0])
             .data(Path.of(args[0]))
             .kek(KekSource.parse("kek")::open)

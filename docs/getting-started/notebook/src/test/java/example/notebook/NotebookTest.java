@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package example.notebook;
 
+import static io.pawl.app.simulation.SimulatedCluster.Outcome.SUCCEEDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.Lists;
 import io.pawl.app.simulation.Scenario;
 import io.pawl.app.simulation.Simulation;
 import net.jqwik.api.Arbitraries;
@@ -14,23 +14,21 @@ import net.jqwik.api.Provide;
 
 final class NotebookTest {
   @Property(tries = 100)
-  void a_note_is_the_last_acknowledged_one_or_in_doubt(@ForAll("edits") Scenario<String> edits) {
-    // The first is the last acknowledged text. The others are in doubt.
-    var possible = Lists.newArrayList("no note");
-    Simulation.of(Notebook.CATALOG, 3)
+  void at_most_one_edit_of_a_draft_succeeds_and_is_kept(@ForAll("edits") Scenario<String> edits) {
+    Simulation.of(3)
+        .setUp(db -> new Notebook(db).write("title", "draft"))
+        .expecting(Notebook.NoteChanged.class)
         .run(
             edits,
-            (cluster, text) -> {
-              switch (cluster.attempt(db -> new Notebook(db).write("title", text))) {
-                case SUCCEEDED -> possible.set(0, text);
-                case IN_DOUBT -> possible.add(text);
-                case UNAVAILABLE -> {}
-                case REFUSED -> throw new AssertionError("The write was refused.");
-              }
-            },
-            cluster ->
-                assertThat(cluster.call(db -> new Notebook(db).read("title")).orElse("no note"))
-                    .isIn(possible));
+            (db, text) -> new Notebook(db).compareAndSet("title", "draft", text),
+            (cluster, attempts) -> {
+              String note = cluster.call(db -> new Notebook(db).read("title")).orElseThrow();
+              assertThat(attempts)
+                  .filteredOn(attempt -> attempt.outcome() == SUCCEEDED)
+                  .as("Successful edits")
+                  .hasSizeLessThan(2)
+                  .allMatch(attempt -> attempt.action().equals(note));
+            });
   }
 
   @Provide
