@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,5 +30,16 @@ final class DocumentationSnippetsTest {
     assertThat(CODE_BLOCK.matcher(Files.readString(ROOT.resolve(page))).results())
         .hasSize(2)
         .allSatisfy(block -> assertThat(sources).contains(block.group(1)));
+  }
+
+  @Test
+  void the_guide_to_the_core_quotes_the_shop() throws IOException {
+    String page = Files.readString(ROOT.resolve("docs/how-to/build-on-the-core.md"));
+    Path shop = ROOT.resolve("app/simulation/src/test/java/io/pawl/app/simulation/Shop.java");
+
+    assertThat(CODE_BLOCK.matcher(page).results())
+        .flatMap(block -> List.of(block.group(1).split("\n\n", -1)))
+        .isNotEmpty()
+        .allSatisfy(declaration -> assertThat(shop).content().contains(declaration));
   }
 }
