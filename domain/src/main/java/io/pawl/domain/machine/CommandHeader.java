@@ -5,7 +5,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 
-/** The opcode and the format version with which Pawl's own commands start. */
+/** The opcode and the format version with which commands start. */
 public final class CommandHeader {
   private CommandHeader() {}
 
