@@ -217,6 +217,26 @@ final class DatabaseTest {
   }
 
   @Test
+  void an_unknown_outcome_warns_that_the_commit_can_follow_a_read() {
+    List<Proposal> delayed = new ArrayList<>();
+    member.log.script.add(
+        proposal -> {
+          member.log.hasQuorum = false;
+          return suffer(member, Mishap.DELAYED_REQUEST, proposal, delayed);
+        });
+    Throwable failure =
+        catchThrowable(() -> member.await(Ledger.put(member.database, "key", "new")));
+    member.log.hasQuorum = true;
+
+    assertThat(entry()).contains("old");
+    delayed.forEach(member.log::commit);
+    assertThat(entry()).contains("new");
+    assertThat(failure)
+        .hasMessageContainingAll(
+            "OUTCOME_UNKNOWN", "even if a read does not show it", "transaction");
+  }
+
+  @Test
   void a_canceled_call_is_not_retried() {
     member.log.hasQuorum = false;
     Ledger.put(member.database, "key", "new").cancel(false);
