@@ -44,6 +44,17 @@ public final class KeyRange<K> {
     }
   }
 
+  /** A mistake in the choice of a range, which must not be reported as a failure of the codec. */
+  static final class PairCodecRequiredException extends IllegalArgumentException {
+    private static final long serialVersionUID = 1L;
+
+    private PairCodecRequiredException() {
+      super(
+          "KeyRange.withFirst needs a codec that comes directly from Codec.pair, not from Codec.of"
+              + " or map. Scan this table with KeyRange.between or KeyRange.prefix instead.");
+    }
+  }
+
   private interface Resolver<K> {
     Bounds resolve(Bytes base, Codec<K> keys) throws Exception;
   }
@@ -67,7 +78,10 @@ public final class KeyRange<K> {
     return KeyRange.<K>all().from(inclusive).before(exclusive);
   }
 
-  /** The pairs with this first part. The table's keys must use {@link Codec#pair}. */
+  /**
+   * The pairs with this first part. Their codec must come directly from {@link Codec#pair}, or the
+   * scan throws {@link IllegalArgumentException}.
+   */
   public static <A, B> KeyRange<Pair<A, B>> withFirst(A first) {
     return withFirst(first, all());
   }
@@ -76,7 +90,9 @@ public final class KeyRange<K> {
   public static <A, B> KeyRange<Pair<A, B>> withFirst(A first, KeyRange<B> second) {
     return new KeyRange<>(
         (base, keys) -> {
-          PairCodec<A, B> pairs = (PairCodec<A, B>) keys;
+          if (!(keys instanceof PairCodec<A, B> pairs)) {
+            throw new PairCodecRequiredException();
+          }
           return second.resolve(base.concat(Bytes.wrap(pairs.prefixOf(first))), pairs.second);
         });
   }

@@ -90,6 +90,8 @@ public final class Table<K, V> {
   private <T> T convert(String action, Callable<T> conversion) {
     try {
       return conversion.call();
+    } catch (KeyRange.PairCodecRequiredException e) {
+      throw e;
     } catch (Exception e) {
       Fault fault =
           CoreError.CODEC_FAILED.fault(

@@ -112,6 +112,18 @@ final class MisuseTest {
   }
 
   @Test
+  void a_range_of_pairs_whose_codec_has_its_own_encoding() {
+    Codec<Pair<String, String>> custom = Codec.UTF_8.map(Pair::first, first -> Pair.of(first, ""));
+    var pairs = Table.of("pair", custom, Codec.UTF_8);
+    var triples = Table.of("triple", Codec.pair(Codec.LONG, custom), Codec.UTF_8);
+    String advice = "KeyRange.withFirst needs a codec that comes directly from Codec.pair";
+
+    assertRejected(tx -> tx.scan(pairs, KeyRange.withFirst(SECRET)), advice);
+    assertRejected(
+        tx -> tx.scan(triples, KeyRange.withFirst(1L, KeyRange.withFirst(SECRET))), advice);
+  }
+
+  @Test
   void use_after_the_function_has_returned() {
     Transaction leaked = member.await(member.database.transact(tx -> tx));
 
