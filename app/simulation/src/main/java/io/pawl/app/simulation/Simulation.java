@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -58,12 +59,14 @@ public final class Simulation {
   /**
    * An action of a scenario, and how its call has ended.
    *
+   * @param value what the call has returned. Empty unless it has succeeded with a value other than
+   *     null
    * @param start in the run's virtual time
    */
-  public record Attempt<A>(
-      A action, SimulatedCluster.Outcome outcome, Duration start, Duration end) {
+  public record Attempt<A, V>(
+      A action, SimulatedCluster.Outcome outcome, Optional<V> value, Duration start, Duration end) {
     /** Whether this call certainly took effect before another began. */
-    public boolean precedes(Attempt<?> other) {
+    public boolean precedes(Attempt<?, ?> other) {
       return outcome == SimulatedCluster.Outcome.SUCCEEDED && end.compareTo(other.start) < 0;
     }
   }
@@ -130,21 +133,29 @@ public final class Simulation {
    *     scenario. By then, all incidents and calls have ended, every member has restarted, and up
    *     to two old keys have been retired
    */
-  public <A> void run(
+  public <A, V> void run(
       Scenario<A> scenario,
-      BiFunction<Database, A, CompletableFuture<?>> call,
-      BiConsumer<SimulatedCluster, List<Attempt<A>>> verify) {
-    List<CompletableFuture<Attempt<A>>> attempts = new ArrayList<>();
+      BiFunction<Database, A, CompletableFuture<? extends V>> call,
+      BiConsumer<SimulatedCluster, List<Attempt<A, V>>> verify) {
+    List<CompletableFuture<Attempt<A, V>>> attempts = new ArrayList<>();
     drive(
         scenario,
-        (cluster, action) -> {
-          Duration start = now(cluster);
-          attempts.add(
-              cluster
-                  .start(db -> call.apply(db, action))
-                  .thenApply(outcome -> new Attempt<>(action, outcome, start, now(cluster))));
-        },
+        (cluster, action) -> attempts.add(attempt(cluster, action, call)),
         cluster -> verify.accept(cluster, attempts.stream().map(cluster::await).toList()));
+  }
+
+  private static <A, V> CompletableFuture<Attempt<A, V>> attempt(
+      SimulatedCluster cluster,
+      A action,
+      BiFunction<Database, A, CompletableFuture<? extends V>> call) {
+    Duration start = now(cluster);
+    AtomicReference<V> value = new AtomicReference<>();
+    return cluster
+        .start(db -> call.apply(db, action).thenAccept(value::set))
+        .thenApply(
+            outcome ->
+                new Attempt<>(
+                    action, outcome, Optional.ofNullable(value.get()), start, now(cluster)));
   }
 
   private static Duration now(SimulatedCluster cluster) {
