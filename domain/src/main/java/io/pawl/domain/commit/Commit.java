@@ -21,13 +21,14 @@ import java.util.List;
  *
  * <p>The transaction would then read the same rows if it ran at this point of the log, so the log
  * is a serial order of all transactions. The application's function has already run, on one member.
- * Deciding a commit needs neither that function nor any key.
+ * Deciding a commit needs neither that function nor the plaintext of any value.
  *
  * <pre>
  * 20 commit     version u8 = 2 | apply_weight u32 | read_count u32 | reads | writes
  * </pre>
  *
- * @param applyWeight the size of the stored rows that this commit loads, which limits its batch
+ * @param applyWeight the size of the stored rows that applying this commit loads. It limits how
+ *     many commits share a log entry
  */
 public record Commit(List<Read> reads, List<Write> writes, int applyWeight) implements Command {
   static final int OPCODE = 0x20;

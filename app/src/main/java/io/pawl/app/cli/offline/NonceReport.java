@@ -77,7 +77,10 @@ public record NonceReport(
     }
   }
 
-  /** What the registry keeps unique. Including the salt would make every message look unique. */
+  /**
+   * What the registry keeps unique. It excludes the salt, which differs between messages even if
+   * their nonce repeats.
+   */
   private record Use(DekId key, Nonce nonce) implements Comparable<Use> {
     private static final Comparator<Use> ORDER =
         Comparator.comparing(Use::key)

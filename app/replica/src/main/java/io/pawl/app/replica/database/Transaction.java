@@ -10,9 +10,10 @@ import java.util.Optional;
  * the transaction's own writes. It must not be used after the function has returned.
  *
  * <p>A method throws a {@code Fault} with {@code TRANSACTION_TOO_LARGE} if it would exceed a limit,
- * and with {@code CODEC_FAILED} if a codec rejects its input. It has then written nothing. It may
- * also throw to end a run that has met a conflict. Catching that exception changes nothing: the
- * function runs again.
+ * and with {@code CODEC_FAILED} if a codec rejects its input. That operation then has no effect,
+ * but if the function catches the fault and returns, its other writes commit. A method may also
+ * throw to end a run that has met a conflict. Catching that exception changes nothing: the function
+ * runs again.
  */
 public interface Transaction {
   /**
@@ -42,7 +43,7 @@ public interface Transaction {
   /** Looks up a row. The transaction commits only if the row is unchanged, or still absent. */
   <K, V> Optional<V> get(Table<K, V> table, K key);
 
-  /** Adds or replaces a row. On its own, this never causes the function to run again. */
+  /** Adds or replaces a row. On its own, this never causes a conflict. */
   <K, V> void put(Table<K, V> table, K key, V value);
 
   /** Removes a row without decoding it, and returns whether it existed. That counts as a lookup. */
