@@ -2,7 +2,6 @@
 package io.pawl.app.harness;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.MoreFiles;
@@ -17,7 +16,6 @@ import io.pawl.app.node.backup.BackupSchedule;
 import io.pawl.app.node.directory.Engines;
 import io.pawl.app.node.settings.Address;
 import io.pawl.app.node.settings.NodeSettings.Limits;
-import io.pawl.app.protocol.tls.TlsFiles;
 import io.pawl.app.replica.store.EncryptedEngine;
 import io.pawl.app.server.audit.file.AuditDestination;
 import io.pawl.domain.fault.Fault;
@@ -38,6 +36,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -108,7 +108,9 @@ public final class TestNode implements AutoCloseable {
   private final Path directory;
   private final Path output;
   private HostAndPort httpAddress = HostAndPort.fromParts("127.0.0.1", TestHttpClient.freePort());
-  private final TestHttpClient http;
+  private TestHttpClient http;
+  private Function<List<String>, ProcessBuilder> program =
+      options -> PawlServe.command(this, options);
   private final Queue<Fault> halts = new ConcurrentLinkedQueue<>();
   private @Nullable Node running;
   private volatile @Nullable Process process;
@@ -239,7 +241,7 @@ public final class TestNode implements AutoCloseable {
         process == null ? "" : output());
   }
 
-  private HostAndPort bound(HostAndPort advertised) {
+  HostAndPort bound(HostAndPort advertised) {
     return bindHost == null ? advertised : HostAndPort.fromParts(bindHost, advertised.getPort());
   }
 
@@ -250,42 +252,25 @@ public final class TestNode implements AutoCloseable {
         : new KekSource.Replacing(current, new KekSource.InFile(oldKek));
   }
 
+  /**
+   * Runs another application in the child process. It serves {@link #http} on a port of its own.
+   */
+  public void runInstead(Class<?> main, Supplier<String> argument) {
+    http = new TestHttpClient(TestHttpClient.freePort(), null);
+    program =
+        options -> {
+          ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(Jvm.command(main, options)));
+          builder.command().add(argument.get());
+          return builder;
+        };
+  }
+
   private Process startProcess(List<String> options) {
-    ProcessBuilder builder =
-        release == null
-            ? new ProcessBuilder(Jvm.pawl(options, overlay))
-            : release.launcher(options);
-    List<String> command = new ArrayList<>(wrapper);
-    command.addAll(builder.command());
-    command.addAll(List.of("serve", "--node", name, "--listen", bound(listen).toString()));
-    command.addAll(List.of("--advertise-listen", listen.toString()));
-    command.addAll(List.of("--data", data.toString(), "--store", engine));
-    command.addAll(List.of("--http", bound(httpAddress).toString()));
-    command.addAll(List.of("--advertise-http", httpAddress.toString()));
-    if (!join.isEmpty()) {
-      command.add("--join");
-      command.add(join.stream().map(HostAndPort::toString).collect(joining(",")));
-    }
-    command.addAll(List.of("--kek", kek.toString(), "--snapshot-every=" + snapshotEvery));
-    if (oldKek != null) {
-      command.add("--old-kek=" + oldKek);
-    }
-    command.addAll(arguments);
-    if (auditLog != null) {
-      command.addAll(List.of("--audit-log", auditLog.toString()));
-    }
-    TlsFiles tls = security.tls();
-    if (tls != null) {
-      command.addAll(List.of("--operators", String.join(",", security.operators())));
-      command.addAll(List.of("--tls-cert", tls.certificate().toString()));
-      command.addAll(List.of("--tls-key", tls.key().toString()));
-      command.addAll(List.of("--tls-ca", tls.authorities().get(0).toString()));
-      command.addAll(List.of("--members-ca", String.valueOf(security.membersCa())));
-    }
+    ProcessBuilder builder = program.apply(options);
+    builder.command().addAll(0, wrapper);
     try {
       ProcessBuilder.Redirect log = ProcessBuilder.Redirect.appendTo(output.toFile());
       return builder
-          .command(command)
           .redirectError(log)
           .redirectOutput(pipesStandardOutput ? ProcessBuilder.Redirect.PIPE : log)
           .start();
