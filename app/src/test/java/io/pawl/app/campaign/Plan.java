@@ -9,7 +9,8 @@ import java.util.List;
  * @param number its position in the schedule, from 1
  * @param engines the storage engine of each member
  */
-record Plan(int number, List<String> engines, boolean tls, List<Round> rounds) {
+record Plan(
+    int number, Application application, List<String> engines, boolean tls, List<Round> rounds) {
 
   boolean includes(TransitionKind transition) {
     return rounds.stream().anyMatch(round -> round.transition() == transition);
@@ -17,6 +18,7 @@ record Plan(int number, List<String> engines, boolean tls, List<Round> rounds) {
 
   @Override
   public String toString() {
-    return "Cluster %s: %s, %s TLS".formatted(number, engines, tls ? "with" : "without");
+    return "Cluster %s: %s on %s, %s TLS"
+        .formatted(number, Scenario.word(application), engines, tls ? "with" : "without");
   }
 }

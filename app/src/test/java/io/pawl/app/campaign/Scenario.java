@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * Restricts a schedule to some cluster sizes, transitions, faults and targets, as in {@code
- * 3,election,full-disk,all}. A dimension that no word refers to is unrestricted.
+ * 3,election,full-disk,all}. A dimension that no word refers to is unrestricted. The members run
+ * the secret store, unless one of the words is {@code bank}.
  */
 record Scenario(List<String> words) {
   private static final List<Integer> SIZES = List.of(1, 3, 5);
@@ -20,17 +21,34 @@ record Scenario(List<String> words) {
   static Scenario parse(String text) {
     List<String> words = Splitter.on(',').trimResults().omitEmptyStrings().splitToList(text);
     List<String> known =
-        Stream.of(SIZES, List.of(TransitionKind.values()), List.of(FaultKind.values()), TARGETS)
+        Stream.of(
+                SIZES,
+                List.of(TransitionKind.values()),
+                List.of(FaultKind.values()),
+                TARGETS,
+                List.of(Application.BANK))
             .flatMap(List::stream)
             .map(Scenario::word)
             .toList();
     checkArgument(known.containsAll(words), "Unknown scenario '%s'. Combine: %s.", text, known);
-    return new Scenario(words);
+    Scenario scenario = new Scenario(words);
+    for (TransitionKind transition : TransitionKind.values()) {
+      checkArgument(
+          scenario.application().supports(transition) || !words.contains(word(transition)),
+          "The %s has no transition '%s'. Remove one of the two words.",
+          word(scenario.application()),
+          word(transition));
+    }
+    return scenario;
   }
 
-  /** Returns the word for a size, a transition, a fault or a target. */
+  /** Returns the word for an application, a size, a transition, a fault or a target. */
   static String word(Object choice) {
     return CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.LOWER_HYPHEN, choice.toString());
+  }
+
+  Application application() {
+    return words.contains(word(Application.BANK)) ? Application.BANK : Application.SECRET_STORE;
   }
 
   /** Returns the sizes, without 1 if nothing in this scenario can happen to a single member. */
@@ -44,7 +62,7 @@ record Scenario(List<String> words) {
   }
 
   List<TransitionKind> transitions() {
-    return select(List.of(TransitionKind.values()));
+    return select(Stream.of(TransitionKind.values()).filter(application()::supports).toList());
   }
 
   List<FaultKind> faults() {

@@ -41,9 +41,20 @@ final class ScheduleTest {
   }
 
   @Test
+  void the_bank_runs_only_on_request_and_on_mixed_engines() {
+    assertThat(plans(1, "")).map(Plan::application).containsOnly(Application.SECRET_STORE);
+    for (Plan plan : plans(1, "bank,3")) {
+      assertThat(plan.application()).isEqualTo(Application.BANK);
+      assertThat(plan.engines()).contains("rocksdb", "mvstore");
+      assertThat(plan.rounds()).map(Round::transition).allMatch(Application.BANK::supports);
+    }
+  }
+
+  @Test
   void an_unknown_or_impossible_scenario_is_refused() {
     assertThatThrownBy(() -> plans(1, "flood")).hasMessageContainingAll("flood", "power-cut");
     assertThatThrownBy(() -> plans(1, "1,election")).hasMessageContaining("more than one member");
+    assertThatThrownBy(() -> plans(1, "bank,restore")).hasMessageContaining("no transition");
   }
 
   private static List<Plan> plans(long seed, String scenario) {

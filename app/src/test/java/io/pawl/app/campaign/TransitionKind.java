@@ -7,7 +7,6 @@ import io.pawl.app.campaign.transition.Backup;
 import io.pawl.app.campaign.transition.Election;
 import io.pawl.app.campaign.transition.FirstJoin;
 import io.pawl.app.campaign.transition.KekReplacement;
-import io.pawl.app.campaign.transition.KeyRetirement;
 import io.pawl.app.campaign.transition.KeyRotation;
 import io.pawl.app.campaign.transition.Restore;
 import io.pawl.app.campaign.transition.SnapshotTransfer;
@@ -43,14 +42,14 @@ enum TransitionKind {
    *
    * @param members all of them, starting with the leader
    */
-  Transition create(Testbed cluster, List<Machine> members) {
+  Transition create(Application application, Testbed cluster, List<Machine> members) {
     return switch (this) {
       case STEADY_STATE -> new SteadyState();
       case FIRST_JOIN -> new FirstJoin(cluster, members.get(0), members.get(1));
       case ELECTION -> new Election(cluster, members.get(0));
       case SNAPSHOT_TRANSFER -> new SnapshotTransfer(cluster, members.get(1));
       case ROTATION -> new KeyRotation(cluster.operator());
-      case RETIREMENT -> new KeyRetirement(cluster.operator());
+      case RETIREMENT -> application.retirement(cluster);
       case KEK_REPLACEMENT -> new KekReplacement(cluster);
       case UPGRADE -> new Upgrade(cluster);
       case BACKUP -> new Backup(cluster, members.get(0));

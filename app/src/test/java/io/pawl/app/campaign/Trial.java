@@ -3,24 +3,17 @@ package io.pawl.app.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.campaign.check.AcknowledgedWrites;
 import io.pawl.app.campaign.check.DataFiles;
-import io.pawl.app.campaign.check.Linearizability;
-import io.pawl.app.campaign.check.LiveTokens;
 import io.pawl.app.campaign.check.Load;
 import io.pawl.app.campaign.check.Recovery;
-import io.pawl.app.campaign.check.UniqueNonces;
 import io.pawl.app.campaign.check.Workload;
 import io.pawl.app.campaign.cluster.Machine;
 import io.pawl.app.campaign.cluster.Testbed;
-import io.pawl.app.campaign.transition.Backup;
 import io.pawl.app.campaign.transition.Transition;
 import io.pawl.app.campaign.transition.Trigger;
 import io.pawl.app.harness.Attempt;
 import io.pawl.app.harness.Background;
-import io.pawl.app.harness.GoldenFiles;
 import io.pawl.app.protocol.MemberApi;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,31 +36,23 @@ final class Trial {
 
   private final Testbed cluster;
   private final Figures figures;
+  private final Application application;
   private final List<Workload> workloads;
   private final Map<Machine, String> ids = new HashMap<>();
   private final Set<Machine> corrupted = new HashSet<>();
 
-  /** Starts a cluster with one member. */
+  /** Starts the cluster. */
   Trial(Plan plan, Testbed cluster, Figures figures) throws IOException {
     this.cluster = cluster;
     this.figures = figures;
-    if (plan.includes(TransitionKind.UPGRADE)) {
-      cluster.restore(GoldenFiles.of(ClusterVersion.INITIAL.value()));
-    } else {
-      cluster.initialize();
-    }
-    this.workloads =
-        List.of(
-            new Linearizability(cluster.operator()),
-            new AcknowledgedWrites(),
-            new LiveTokens(),
-            new UniqueNonces(cluster.operator()));
+    this.application = plan.application();
+    this.workloads = application.start(plan, cluster);
   }
 
   /** Runs a round under load, and returns how the cluster recovered. */
   Recovery run(Round round) {
     List<Machine> members = cast(round);
-    Transition transition = round.transition().create(cluster, members);
+    Transition transition = round.transition().create(application, cluster, members);
     Outage outage = new Outage(round, members);
     long operationsBefore = operations();
     int restartsBefore = restarts();
@@ -121,7 +106,7 @@ final class Trial {
       workload.verify(cluster.clients());
     }
     // A later rotation would re-encrypt the values, and so erase a repeated nonce.
-    Path backup = new Backup(cluster, cluster.leader()).download();
+    Path backup = application.backUp(cluster);
     DataFiles.assertUniqueNonces(List.of(backup), cluster.kek());
     verifyIdentities();
     cluster.members().forEach(member -> DataFiles.awaitNoLeftovers(member.data()));
@@ -156,7 +141,7 @@ final class Trial {
     DataFiles.assertUniqueNonces(
         cluster.members().stream().map(Machine::data).toList(), cluster.kek());
     for (Machine member : cluster.members()) {
-      DataFiles.assertNoPlaintext(member.data());
+      DataFiles.assertNoPlaintext(member.disk().root());
       DataFiles.assertNoPlaintext(member.node().outputFile());
       if (!corrupted.contains(member)) {
         assertThat(Files.readAllLines(member.node().outputFile()))

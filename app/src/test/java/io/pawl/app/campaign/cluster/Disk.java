@@ -42,7 +42,7 @@ public final class Disk {
     mount();
   }
 
-  Path root() {
+  public Path root() {
     return root;
   }
 

@@ -14,8 +14,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A machine that runs {@code pawl serve}, with its own disk and clock. */
+/** A machine that runs one member, with its own disk and clock. */
 public final class Machine {
+  public static final long RESERVE_BYTES = 16 << 20;
+  public static final Duration SCRUB_INTERVAL = Duration.ofSeconds(2);
+  public static final Duration BACKUP_INTERVAL = Duration.ofSeconds(3);
+  public static final int BACKUPS_KEPT = 2;
+
   private static final long DISK_BYTES = 256 << 20;
 
   /** The attach socket in /tmp is named after a PID, which is not unique in the sandbox. */
@@ -42,11 +47,11 @@ public final class Machine {
     node.auditLog = null;
     node.arguments =
         List.of(
-            "--reserve=16m",
-            "--scrub-interval=2s",
+            "--reserve=" + RESERVE_BYTES,
+            "--scrub-interval=%ss".formatted(SCRUB_INTERVAL.toSeconds()),
             "--backup-dir=" + backups(),
-            "--backup-interval=3s",
-            "--backup-keep=2");
+            "--backup-interval=%ss".formatted(BACKUP_INTERVAL.toSeconds()),
+            "--backup-keep=" + BACKUPS_KEPT);
     // Linux divides the CPU between sessions, so members under load cannot starve one that is
     // starting.
     node.wrapper = Stream.concat(Stream.of("setsid", "env"), clock.environment().stream()).toList();

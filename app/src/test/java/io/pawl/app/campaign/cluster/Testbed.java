@@ -88,6 +88,11 @@ public final class Testbed implements AutoCloseable {
     members.forEach(Machine::awaitReady);
   }
 
+  /** Returns all machines, including those that have not been started. */
+  public List<Machine> machines() {
+    return List.copyOf(machines);
+  }
+
   /** Returns the machines that have been started, whether or not they are running now. */
   public List<Machine> members() {
     return List.copyOf(members);

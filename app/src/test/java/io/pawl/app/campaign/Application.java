@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.campaign;
+
+import io.pawl.app.campaign.bank.BankProcess;
+import io.pawl.app.campaign.check.AcknowledgedWrites;
+import io.pawl.app.campaign.check.Linearizability;
+import io.pawl.app.campaign.check.LiveTokens;
+import io.pawl.app.campaign.check.Transfers;
+import io.pawl.app.campaign.check.UniqueIndex;
+import io.pawl.app.campaign.check.UniqueNonces;
+import io.pawl.app.campaign.check.Workload;
+import io.pawl.app.campaign.cluster.Testbed;
+import io.pawl.app.campaign.transition.Backup;
+import io.pawl.app.campaign.transition.BankKeyRetirement;
+import io.pawl.app.campaign.transition.KeyRetirement;
+import io.pawl.app.campaign.transition.Transition;
+import io.pawl.app.harness.GoldenFiles;
+import io.pawl.domain.log.ClusterVersion;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** What the members of a cluster run. */
+enum Application {
+  /** {@code pawl serve}. */
+  SECRET_STORE {
+    @Override
+    boolean supports(TransitionKind transition) {
+      return true;
+    }
+
+    /** Starts only one member, so that faults can strike the first join. */
+    @Override
+    List<Workload> start(Plan plan, Testbed cluster) throws IOException {
+      if (plan.includes(TransitionKind.UPGRADE)) {
+        cluster.restore(GoldenFiles.of(ClusterVersion.INITIAL.value()));
+      } else {
+        cluster.initialize();
+      }
+      return List.of(
+          new Linearizability(cluster.operator()),
+          new AcknowledgedWrites(),
+          new LiveTokens(),
+          new UniqueNonces(cluster.operator()));
+    }
+
+    @Override
+    Transition retirement(Testbed cluster) {
+      return new KeyRetirement(cluster.operator());
+    }
+
+    @Override
+    Path backUp(Testbed cluster) {
+      return new Backup(cluster, cluster.leader()).download();
+    }
+  },
+
+  /** An application on the core, which uses transactions. */
+  BANK {
+    @Override
+    boolean supports(TransitionKind transition) {
+      return switch (transition) {
+        case STEADY_STATE, ELECTION, SNAPSHOT_TRANSFER, RETIREMENT, KEK_REPLACEMENT -> true;
+        case FIRST_JOIN, ROTATION, UPGRADE, BACKUP, RESTORE -> false;
+      };
+    }
+
+    /** Starts all members, because none initializes a cluster before its peers have responded. */
+    @Override
+    List<Workload> start(Plan plan, Testbed cluster) {
+      BankProcess.installOn(cluster.machines());
+      cluster.growToFullSize();
+      return List.of(new Transfers(), new UniqueIndex());
+    }
+
+    @Override
+    Transition retirement(Testbed cluster) {
+      return new BankKeyRetirement(cluster);
+    }
+
+    @Override
+    Path backUp(Testbed cluster) {
+      Path file = cluster.newFile();
+      cluster.operator().run("POST", "/backup", file.toString());
+      return file;
+    }
+  };
+
+  abstract boolean supports(TransitionKind transition);
+
+  /** Starts a cluster, and returns what its clients do. */
+  abstract List<Workload> start(Plan plan, Testbed cluster) throws IOException;
+
+  abstract Transition retirement(Testbed cluster);
+
+  /** Returns a new backup of a healthy cluster. */
+  abstract Path backUp(Testbed cluster);
+}

@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.campaign.bank;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.net.HostAndPort;
+import io.pawl.adapters.ratis.RatisEngine;
+import io.pawl.app.campaign.cluster.Machine;
+import io.pawl.app.cli.command.ExitCode;
+import io.pawl.app.harness.TestNode;
+import io.pawl.app.kek.KekSource;
+import io.pawl.app.logging.ServerLog;
+import io.pawl.app.node.Node;
+import io.pawl.app.node.NodeBuilder;
+import io.pawl.app.node.backup.BackupSchedule;
+import io.pawl.app.node.directory.Engines;
+import io.pawl.app.node.peers.HttpPeers;
+import io.pawl.app.node.settings.Address;
+import io.pawl.app.node.settings.NodeSettings.Limits;
+import io.pawl.app.protocol.json.Json;
+import io.pawl.app.protocol.tls.Credentials;
+import io.pawl.app.protocol.tls.TlsFiles;
+import io.pawl.domain.fault.Fault;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.LoggerFactory;
+
+/** One member of the bank, with the settings and exit codes that {@code pawl serve} would have. */
+public final class BankProcess {
+
+  /** The only argument of the process, as JSON. */
+  public record Settings(
+      String name,
+      String data,
+      String backups,
+      String engine,
+      String kek,
+      Optional<String> oldKek,
+      int raftPort,
+      int peerPort,
+      int clientPort,
+      List<String> peers,
+      int snapshotEvery,
+      Optional<Tls> tls) {
+
+    static Settings of(Machine machine, List<String> peers) {
+      TestNode node = machine.node();
+      return new Settings(
+          node.name,
+          node.data.toString(),
+          machine.backups().toString(),
+          node.engine,
+          node.kek.toString(),
+          Optional.ofNullable(node.oldKek).map(Path::toString),
+          node.listen.getPort(),
+          node.port(),
+          node.http().port(),
+          peers,
+          node.snapshotEvery,
+          Optional.ofNullable(node.security.tls())
+              .map(files -> Tls.of(files, requireNonNull(node.security.membersCa()))));
+    }
+
+    Address address(int port) {
+      return new Address(
+          HostAndPort.fromParts("127.0.0.1", port), HostAndPort.fromParts(name, port));
+    }
+
+    KekSource kekSource() {
+      KekSource current = KekSource.parse(kek);
+      return oldKek.isEmpty()
+          ? current
+          : new KekSource.Replacing(current, KekSource.parse(oldKek.get()));
+    }
+  }
+
+  /** The PEM files for connections between members. Clients always use plain HTTP. */
+  public record Tls(String certificate, String key, String membersCa) {
+    static Tls of(TlsFiles files, Path membersCa) {
+      return new Tls(files.certificate().toString(), files.key().toString(), membersCa.toString());
+    }
+
+    TlsFiles files() {
+      return new TlsFiles(Path.of(certificate), Path.of(key), List.of(Path.of(membersCa)));
+    }
+  }
+
+  private BankProcess() {}
+
+  /** Makes machines that have not started yet run the bank. */
+  public static void installOn(List<Machine> machines) {
+    List<String> peers = machines.stream().map(it -> it.node().httpAddress().toString()).toList();
+    for (Machine machine : machines) {
+      machine.node().runInstead(BankProcess.class, () -> Json.write(Settings.of(machine, peers)));
+    }
+  }
+
+  public static void main(String[] args) throws IOException {
+    // The campaign searches the output for plaintext and false alarms, so the log must go there.
+    System.setProperty("logback.configurationFile", "pawl-logback.xml");
+    Settings settings = Json.read(args[0], Settings.class);
+    Node node;
+    try {
+      node = builder(settings).start();
+    } catch (Fault cannotStart) {
+      exit(cannotStart, ExitCode.of(cannotStart.sentinel()));
+      return;
+    }
+    Runtime.getRuntime().addShutdownHook(new Thread(node::close));
+    HttpPeers peers =
+        new HttpPeers(settings.tls().map(it -> Credentials.of(it.files()).context()).orElse(null));
+    new BankRoutes(node, peers, settings.address(settings.peerPort()).advertised())
+        .listen(settings.clientPort());
+    node.initialize(Duration.ofDays(1));
+  }
+
+  private static NodeBuilder builder(Settings settings) {
+    NodeBuilder builder =
+        Node.builder()
+            .name(settings.name())
+            .data(Path.of(settings.data()))
+            .kek(settings.kekSource()::open)
+            .store(Engines.named(settings.engine()))
+            .log(new RatisEngine())
+            .listen(settings.address(settings.raftPort()), settings.address(settings.peerPort()))
+            .peers(settings.peers().toArray(String[]::new))
+            .limits(
+                new Limits(settings.snapshotEvery(), Machine.RESERVE_BYTES)
+                    .scrubbingEvery(Machine.SCRUB_INTERVAL))
+            .backups(
+                new BackupSchedule(
+                    Path.of(settings.backups()), Machine.BACKUP_INTERVAL, Machine.BACKUPS_KEPT))
+            .onHalt(BankProcess::halt);
+    return settings
+        .tls()
+        .map(Tls::files)
+        .map(it -> builder.tls(it.certificate(), it.key(), it.authorities().get(0)))
+        .orElse(builder);
+  }
+
+  private static void halt(Fault reason) {
+    exit(reason, ExitCode.of(reason.sentinel()) == ExitCode.DISK ? ExitCode.DISK : ExitCode.HALTED);
+  }
+
+  private static void exit(Fault reason, ExitCode code) {
+    LoggerFactory.getLogger(BankProcess.class).error("This node cannot continue.", reason);
+    ServerLog.installed().ifPresent(ServerLog::stop);
+    Runtime.getRuntime().halt(code.code());
+  }
+}

@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.campaign.bank;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.net.HostAndPort;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.pawl.app.api.KeyApi;
+import io.pawl.app.node.Node;
+import io.pawl.app.node.peers.HttpPeers;
+import io.pawl.app.protocol.MemberApi;
+import io.pawl.app.protocol.Problem;
+import io.pawl.app.protocol.json.Json;
+import io.pawl.app.replica.database.Codec;
+import io.pawl.app.replica.database.Database;
+import io.pawl.app.replica.database.Keys;
+import io.pawl.app.replica.database.Table;
+import io.pawl.app.replica.jobs.Failures;
+import io.pawl.app.replica.keys.KeyLifecycle;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyState;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.log.Result.Done;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.peers.Report;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The bank's HTTP API. It also has the few routes of the secret store through which the campaign
+ * probes and operates a cluster, so that the same code does that for both applications.
+ */
+public final class BankRoutes {
+  private static final String VALUES_PATH = "/v1/values/";
+  private static final Table<String, String> VALUES = Table.of("value", Codec.UTF_8, Codec.UTF_8);
+
+  private final Node node;
+  private final Database database;
+  private final Bank bank;
+  private final HttpPeers peers;
+  private final HostAndPort peerAddress;
+
+  /** The ids of the keys that are in the key ring, but no longer active. */
+  public record OldKeys(List<Long> ids) {
+    static OldKeys of(KeyLifecycle.Listing listing) {
+      return new OldKeys(
+          listing.keys().stream()
+              .filter(it -> it.state() != KeyState.ACTIVE)
+              .map(it -> it.key().id().value())
+              .toList());
+    }
+  }
+
+  BankRoutes(Node node, HttpPeers peers, HostAndPort peerAddress) {
+    this.node = node;
+    this.database = node.database();
+    this.bank = new Bank(database);
+    this.peers = peers;
+    this.peerAddress = peerAddress;
+  }
+
+  void listen(int port) throws IOException {
+    System.setProperty("sun.net.httpserver.nodelay", "true");
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+    server.createContext("/", this::serve);
+    server.setExecutor(Executors.newCachedThreadPool());
+    server.start();
+  }
+
+  private void serve(HttpExchange exchange) throws IOException {
+    String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+    try {
+      respond(
+          exchange,
+          200,
+          route(exchange.getRequestMethod(), exchange.getRequestURI().getPath(), body).join());
+    } catch (RuntimeException e) {
+      if (e.getCause() instanceof Bank.Declined) {
+        respond(exchange, Bank.Declined.STATUS, "declined");
+      } else {
+        Problem problem = Problem.of(Failures.faultOf(e));
+        respond(exchange, problem.status(), problem);
+      }
+    }
+  }
+
+  private CompletableFuture<?> route(String method, String path, String body) {
+    Keys keys = database.keys();
+    return switch (method + " " + (path.startsWith(VALUES_PATH) ? VALUES_PATH : path)) {
+      case "POST /transfers" -> bank.transfer(Json.read(body, Bank.Transfer.class));
+      case "POST /statement" -> bank.statement(body);
+      case "POST /customers" -> bank.save(Json.read(body, Bank.Customer.class));
+      case "GET /customers" -> bank.customers();
+      case "GET /keys/old" -> keys.list().thenApply(OldKeys::of);
+      case "POST /keys/retire" ->
+          keys.retire(new DekId(Long.parseLong(body))).thenApply(Done::revision);
+      case "POST /backup" -> inThisThread(() -> node.backUp(Path.of(body)));
+
+      case "GET /readyz" -> inThisThread(() -> node.awaitReady(Duration.ZERO));
+      case "GET /v1/status" -> status();
+      case "PUT " + VALUES_PATH -> database.run(tx -> tx.put(VALUES, path, body));
+      case "DELETE " + VALUES_PATH -> database.run(tx -> tx.remove(VALUES, path));
+      case "POST /v1/keys" ->
+          keys.rotate(Json.read(body, KeyApi.RotateRequest.class).purpose())
+              .thenApply(RingKey::revision);
+      case "POST /v1/keys/rewrap" -> keys.rewrap();
+      case "POST /v1/compaction" -> database.members().thenAccept(this::compact);
+      default -> throw new IllegalArgumentException("Unknown route %s %s.".formatted(method, path));
+    };
+  }
+
+  /** Asks this node as a peer would, because {@link Database#members} needs a leader. */
+  private CompletableFuture<MemberApi.Member> status() {
+    return peers
+        .statuses(List.of(peerAddress.toString()))
+        .thenApply(
+            found ->
+                found.stream()
+                    .map(MemberApi.Member::of)
+                    .findFirst()
+                    .orElseThrow(
+                        () -> LogError.NO_LEADER.fault("This node has reported no status.")));
+  }
+
+  /** An application has no call that only compacts, so this sends the request that a peer would. */
+  private void compact(List<Report> members) {
+    List<String> failures = new ArrayList<>();
+    for (Report report : members) {
+      try {
+        peers.compact(report.member()).join();
+      } catch (CompletionException e) {
+        failures.add(report.member().node() + " is unreachable.");
+      }
+    }
+    if (!failures.isEmpty()) {
+      throw new Fault(ClusterError.COMPACTION_INCOMPLETE, String.join(" ", failures));
+    }
+  }
+
+  private static CompletableFuture<Void> inThisThread(Runnable action) {
+    return CompletableFuture.runAsync(action, Runnable::run);
+  }
+
+  private static void respond(HttpExchange exchange, int status, @Nullable Object body)
+      throws IOException {
+    byte[] json = Json.write(body).getBytes(UTF_8);
+    try (exchange) {
+      exchange.sendResponseHeaders(status, json.length);
+      exchange.getResponseBody().write(json);
+    }
+  }
+}
