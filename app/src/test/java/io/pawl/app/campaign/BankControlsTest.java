@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.campaign;
+
+import static org.junit.jupiter.api.condition.OS.LINUX;
+import static org.junit.jupiter.params.provider.Arguments.argumentSet;
+
+import io.pawl.app.replica.CoreBugs;
+import io.pawl.app.replica.Patch;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Runs the campaign against the bank with a bug in the core, which the matching oracle must report.
+ */
+@Tag("controls")
+@EnabledOnOs(value = LINUX, disabledReason = "Needs namespaces and loop devices")
+final class BankControlsTest {
+  private static final String NO_OUTAGE = "bank,1,steady-state,clock-ahead";
+  private static final String RETIREMENT = "bank,1,retirement,pause";
+
+  /** Not a bug on its own. One round of faults rarely loses just the response to a commit. */
+  private static final Patch LOST_RESPONSES =
+      Patch.of(
+          "database/Call",
+          "if (result instanceof Result.Refused refused) {",
+          """
+          if (Math.random() < 0.5) throw CoreError.OUTCOME_UNKNOWN.fault("");
+          if (result instanceof Result.Refused refused) {
+          """);
+
+  static Stream<Arguments> bugs() {
+    return Stream.of(
+        argumentSet(
+            "a read sees a mix of two states",
+            Patch.of("Readers", "!current.contains(this)", "false"),
+            NO_OUTAGE,
+            "The total of the balances"),
+        argumentSet(
+            "a read skips its barrier",
+            Patch.of(
+                "database/Call",
+                "return member.orElseThrow().catchUp();",
+                "return completedFuture(null);"),
+            "bank,3,steady-state,partition,follower",
+            "Acknowledged transfers that are missing"),
+        argumentSet(
+            "a retry is applied again",
+            CoreBugs.NO_DEDUPLICATION.and(LOST_RESPONSES),
+            NO_OUTAGE,
+            "took effect more than once"),
+        argumentSet(
+            "an unknown outcome is reported as a failure",
+            Patch.of("database/Call", "unsettled.isPresent() || mayHaveStepped", "false")
+                .and(LOST_RESPONSES),
+            NO_OUTAGE,
+            "Failed transfers that took effect"),
+        argumentSet(
+            "the commit rule does not check ranges",
+            Patch.of("Read", "current.digest().equals(digest)", "true"),
+            NO_OUTAGE,
+            "The unique emails"),
+        argumentSet(
+            "a removal is dropped",
+            Patch.of("database/Run", "recorded.addWrite(storedKey, Optional.empty());", ""),
+            NO_OUTAGE,
+            "The index on"),
+        argumentSet(
+            "a retired key stays in the key ring",
+            Patch.of("KeyChange", "KeyTable.put(tx, ring.get().without(key));", ""),
+            RETIREMENT,
+            "Retired keys in the key ring"),
+        argumentSet(
+            "a retired key stays in a snapshot",
+            Patch.of(
+                "database/Keys",
+                "member.cluster().compactAll().thenApply(all -> result)",
+                "completedFuture(result)"),
+            RETIREMENT,
+            "Retired keys in the snapshot"),
+        argumentSet(
+            "re-encryption damages a row",
+            CoreBugs.UNREADABLE_REENCRYPTION,
+            RETIREMENT,
+            "INTEGRITY"),
+        argumentSet(
+            "the keys of rows are not encrypted",
+            Patch.of("CommitSlice", ".withSecretKeys()", ""),
+            NO_OUTAGE,
+            "Files with plaintext"),
+        argumentSet(
+            "a restarted member reuses its epoch",
+            CoreBugs.REUSED_EPOCH,
+            "bank,1,steady-state,kill",
+            "NONCE_REPEATED"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("bugs")
+  void the_campaign_fails(Patch bug, String scenario, String message, @TempDir Path directory)
+      throws IOException {
+    CampaignControlsTest.assertFails(bug, scenario, message, directory);
+  }
+}
