@@ -56,6 +56,7 @@ import io.pawl.ports.system.Scheduler;
 import java.time.InstantSource;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
@@ -123,6 +124,24 @@ class ArchitectureTest {
                           Problems.SENTINELS.stream()
                               .map(Sentinel::getClass)
                               .anyMatch(type::isEquivalentTo))));
+
+  /**
+   * An application's callbacks may block the JDK's timer thread, so the core uses {@code Timers}.
+   */
+  @ArchTest
+  static final ArchRule the_core_does_not_use_the_jdks_timer =
+      noClasses()
+          .that()
+          .resideInAnyPackage(
+              "io.pawl.adapters..", "io.pawl.ports..", "io.pawl.app.(node|replica)..")
+          .should()
+          .callMethodWhere(
+              describe(
+                  "it is a timed method of CompletableFuture",
+                  call ->
+                      call.getTargetOwner().isEquivalentTo(CompletableFuture.class)
+                          && call.getName()
+                              .matches("orTimeout|completeOnTimeout|delayedExecutor")));
 
   /** Replicas stay identical only if every write comes from the log or a snapshot. */
   @ArchTest

@@ -2,6 +2,7 @@
 package io.pawl.adapters.ratis;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.pawl.ports.support.Timers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -48,7 +49,7 @@ final class ReadBarrier {
     }
     sendNext();
     // Set the timeout after sending, so that a round that completes immediately needs no timer.
-    return round.completeOnTimeout(false, timeoutMillis, TimeUnit.MILLISECONDS).copy();
+    return Timers.completeOnTimeout(round, false, timeoutMillis, TimeUnit.MILLISECONDS).copy();
   }
 
   private void sendNext() {

@@ -13,6 +13,7 @@ import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.log.LogError;
 import io.pawl.ports.log.Member;
+import io.pawl.ports.support.Timers;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Comparator;
@@ -207,7 +208,8 @@ final class MembershipChanges {
   synchronized CompletableFuture<?> renew() {
     List<RaftPeer> current = stableMembers();
     submit(current, withAddresses(current, current.get(0)));
-    return pending.copy().completeOnTimeout(null, RENEWAL_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    return Timers.completeOnTimeout(
+        pending.copy(), null, RENEWAL_TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   /**
@@ -225,7 +227,7 @@ final class MembershipChanges {
     if (soloTerms.needsReelection()) {
       LOG.info("Starting an election, because this member is no longer the only one.");
       // On another thread, because storing the vote waits for the disk.
-      pending = CompletableFuture.runAsync(soloTerms::reelect);
+      pending = CompletableFuture.runAsync(soloTerms::reelect, Timers.WORKERS);
       throw changeInProgress(members.getCurrentPeers());
     }
     return List.copyOf(members.getCurrentPeers());

@@ -9,6 +9,7 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.log.LogError;
 import io.pawl.ports.log.ReplicatedLog;
+import io.pawl.ports.support.Timers;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 final class ProposalBatcher {
   /** One periodic sweep enforces all timeouts, which is cheaper than a timer per proposal. */
   private static final Executor NEXT_SWEEP =
-      CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS, Runnable::run);
+      Timers.delayedExecutor(250, TimeUnit.MILLISECONDS, Runnable::run);
 
   /** The weight limit of a batch. A heavier proposal is sent on its own. */
   private static final int MAX_BATCH_WEIGHT = 1 << 20;

@@ -5,6 +5,7 @@ import io.pawl.adapters.ratis.timing.Timeouts;
 import io.pawl.adapters.ratis.transport.MessageLimits;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Member;
+import io.pawl.ports.support.Timers;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -54,8 +55,7 @@ final class RelayChannel implements AutoCloseable {
    */
   CompletableFuture<Bytes> send(MethodDescriptor<Bytes, Bytes> method, Bytes request) {
     RelayCall call = acquire(method);
-    return call.send(request)
-        .orTimeout(Timeouts.RELAY.toMillis(), TimeUnit.MILLISECONDS)
+    return Timers.orTimeout(call.send(request), Timeouts.RELAY.toMillis(), TimeUnit.MILLISECONDS)
         .whenComplete(
             (response, failure) -> {
               if (failure == null) {

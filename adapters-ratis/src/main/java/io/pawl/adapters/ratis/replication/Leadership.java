@@ -3,6 +3,7 @@ package io.pawl.adapters.ratis.replication;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.adapters.ratis.election.RaftState;
+import io.pawl.ports.support.Timers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,11 +40,11 @@ final class Leadership {
   private static final long FAN_OUT_DELAY_MILLIS = 5;
 
   private static final Executor AFTER_FAN_OUT_DELAY =
-      CompletableFuture.delayedExecutor(FAN_OUT_DELAY_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
+      Timers.delayedExecutor(FAN_OUT_DELAY_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
 
   /** Keeps an appender that fails at once from spinning. */
   private static final Executor AFTER_RESTART_DELAY =
-      CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
+      Timers.delayedExecutor(50, TimeUnit.MILLISECONDS, Timers.WORKERS);
 
   private final RaftServer.Division division;
   private final LeaderState state;
@@ -194,8 +195,8 @@ final class Leadership {
    * rounds a timer.
    */
   private void onSlowRound(Round round) {
-    round.result.completeOnTimeout(
-        false, division.properties().maxRpcTimeoutMs(), TimeUnit.MILLISECONDS);
+    Timers.completeOnTimeout(
+        round.result, false, division.properties().maxRpcTimeoutMs(), TimeUnit.MILLISECONDS);
     fanOut(round);
   }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.snapshot;
 
+import io.pawl.ports.support.Timers;
 import java.io.IOException;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class SnapshotReceiver {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceiver.class);
   private static final Executor AFTER_A_SECOND =
-      CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
+      Timers.delayedExecutor(1, TimeUnit.SECONDS, Timers.WORKERS);
 
   /**
    * Keeps the final sync short. It holds Ratis' lock, and a follower that does not respond to

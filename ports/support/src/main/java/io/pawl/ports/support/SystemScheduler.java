@@ -38,11 +38,11 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
     return System.nanoTime();
   }
 
-  /** Uses the JDK's timer thread, so that a timer fires even while the whole pool is blocked. */
+  /** Uses a separate thread, so that a timer fires even while the whole pool is blocked. */
   @Override
   public CompletableFuture<Void> after(Duration delay) {
-    return new CompletableFuture<Void>()
-        .completeOnTimeout(null, delay.toNanos(), TimeUnit.NANOSECONDS);
+    return Timers.completeOnTimeout(
+        new CompletableFuture<Void>(), null, delay.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,20 @@ final class SystemSchedulerTest {
     }
 
     assertThat(tasks).anyMatch(CompletableFuture::isDone);
+  }
+
+  /** The callbacks of {@code orTimeout} run on one thread, which the whole JVM shares. */
+  @Test
+  void a_timer_fires_while_an_applications_timeout_callback_waits_for_it() {
+    try (SystemScheduler scheduler = new SystemScheduler(InstantSource.system())) {
+      CompletableFuture<Void> call = new CompletableFuture<>();
+      CompletableFuture<Void> fallback =
+          call.exceptionally(timeout -> scheduler.after(Duration.ofMillis(1)).join());
+
+      var unused = call.orTimeout(1, TimeUnit.MILLISECONDS);
+
+      assertThat(fallback).succeedsWithin(Duration.ofSeconds(20));
+    }
   }
 
   private static boolean awaitInterrupt(CountDownLatch started) {

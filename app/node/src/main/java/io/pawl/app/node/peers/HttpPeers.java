@@ -19,6 +19,7 @@ import io.pawl.ports.peers.ClusterError;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Peers;
 import io.pawl.ports.peers.Promise;
+import io.pawl.ports.support.Timers;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -206,10 +207,11 @@ public final class HttpPeers implements Peers {
       return CompletableFuture.failedFuture(invalidAddress);
     }
     Duration backstop = built.timeout().orElseThrow().plus(CONNECT_TIMEOUT);
-    return http.sendAsync(built, BodyHandlers.ofByteArray())
-        .whenComplete((response, failure) -> logRefusal(built.uri().getAuthority(), failure))
-        .thenApply(response -> bodyOrThrow(type, response))
-        .orTimeout(backstop.toNanos(), TimeUnit.NANOSECONDS);
+    CompletableFuture<T> body =
+        http.sendAsync(built, BodyHandlers.ofByteArray())
+            .whenComplete((response, failure) -> logRefusal(built.uri().getAuthority(), failure))
+            .thenApply(response -> bodyOrThrow(type, response));
+    return Timers.orTimeout(body, backstop.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   private static <T extends Record> T bodyOrThrow(Class<T> type, HttpResponse<byte[]> response) {
