@@ -8,6 +8,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.pawl.app.replica.Readers;
 import io.pawl.app.replica.Replica;
+import io.pawl.app.replica.jobs.Threads;
 import io.pawl.app.replica.keys.StorageCipher;
 import io.pawl.domain.commit.SealedRows;
 import io.pawl.domain.fault.CoreError;
@@ -82,9 +83,24 @@ final class Run implements Transaction {
     try {
       return completedFuture(function.apply(this));
     } catch (Throwable thrown) {
-      return failedFuture(thrown);
+      return failedFuture(printable(thrown));
     } finally {
       ON_THIS_THREAD.remove();
+    }
+  }
+
+  /**
+   * A future calls {@code toString} to pass on an exception, and never completes if that throws.
+   */
+  private static Throwable printable(Throwable thrown) {
+    try {
+      var unused = Threads.causeOf(thrown).toString();
+      return thrown;
+    } catch (RuntimeException | Error broken) {
+      return new IllegalStateException(
+          "The function threw %s, whose message cannot be built. Correct that class."
+              .formatted(thrown.getClass().getName()),
+          broken);
     }
   }
 

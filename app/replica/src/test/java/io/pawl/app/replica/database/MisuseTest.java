@@ -53,6 +53,24 @@ final class MisuseTest {
   }
 
   @Test
+  void an_exception_whose_message_cannot_be_built() {
+    final class BrokenException extends Exception {
+      private static final long serialVersionUID = 1;
+
+      @Override
+      public String getMessage() {
+        throw new NullPointerException();
+      }
+    }
+
+    assertRejected(
+        tx -> {
+          throw new BrokenException();
+        },
+        "BrokenException");
+  }
+
+  @Test
   void a_transaction_that_touches_too_many_stored_bytes() {
     List<String> keys = IntStream.range(0, 8).mapToObj(Integer::toString).toList();
     keys.forEach(key -> run(tx -> tx.put(ENTRIES, key, LARGEST)));
