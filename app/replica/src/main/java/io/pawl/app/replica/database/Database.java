@@ -68,6 +68,7 @@ public final class Database {
    */
   public <T> CompletableFuture<T> transact(Duration timeout, Transaction.Function<T> function) {
     Run.requireNoneOnThisThread();
+    StackReserve.require(); // This thread starts a read barrier, which other calls share.
     return calls.transact(Comparators.min(timeout, MAX_TIMEOUT), requireNonNull(function));
   }
 

@@ -236,6 +236,7 @@ final class Run implements Transaction {
   }
 
   private synchronized void requireActive() {
+    StackReserve.require();
     checkState(
         !hasReturned,
         "The transaction's function has returned. Finish all reads and writes inside it, including those of streams and futures.");
