@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * log/              the Raft log, votes and snapshots
- * store-ENGINE/     the storage engine's files, with two siblings while they are being rewritten
+ * store-ENGINE/     the storage engine's files, with siblings for rewrites and temporary files
  * corrupt-store/    the previous store, until the snapshot and the log have been verified
  * </pre>
  *

@@ -32,7 +32,10 @@ public record EncryptedEngine(
     Engine engine, Catalog catalog, ClusterId cluster, Kek kek, Entropy entropy) implements Engine {
   private static final Logger LOG = LoggerFactory.getLogger(EncryptedEngine.class);
 
-  /** Returns a store's directory, and those that an interrupted rewrite may leave next to it. */
+  /**
+   * Returns a store's directory, and those that a scan or an interrupted rewrite may leave next to
+   * it.
+   */
   public static List<Path> directoriesOf(Path store) {
     return new StoreDirectory(store).all();
   }
@@ -70,11 +73,11 @@ public record EncryptedEngine(
               .filter(row -> row.length() <= WrappedDek.MAX_LENGTH)
               .map(WrappedDek::new);
       if (key.isEmpty()) {
-        return create(raw);
+        return create(raw, files);
       }
       RowCipher cipher = unwrap(key.get());
       if (!mayRewrite || isCurrent(raw, key.get(), cipher)) {
-        return EncryptedStore.open(raw, cipher);
+        return EncryptedStore.open(raw, cipher, files.scratch());
       }
       writeCopy(raw, cipher, files);
     } catch (IOException | RuntimeException | Error e) {
@@ -109,14 +112,14 @@ public record EncryptedEngine(
         "Rewriting the store for a new release or KEK. That needs disk space for a copy of {}.",
         files.path());
     try (WriterRegistryStore copy = engine.open(files.createCopy())) {
-      create(copy).copyFrom(raw, cipher);
+      create(copy, files).copyFrom(raw, cipher);
     } catch (RuntimeException e) {
       ResourceStack.closeAfter(e, files::deleteLeftovers);
       throw e;
     }
   }
 
-  private EncryptedStore create(WriterRegistryStore raw) {
+  private EncryptedStore create(WriterRegistryStore raw, StoreDirectory files) {
     raw.scan(
         Bytes.EMPTY,
         (key, row) -> {
@@ -124,7 +127,7 @@ public record EncryptedEngine(
         });
     try (SecretBytes key = SecretBytes.filledBy(entropy::fill)) {
       return EncryptedStore.create(
-          raw, new RowCipher(key, catalog), kek.wrapAndVerify(binding(), key));
+          raw, new RowCipher(key, catalog), kek.wrapAndVerify(binding(), key), files.scratch());
     }
   }
 

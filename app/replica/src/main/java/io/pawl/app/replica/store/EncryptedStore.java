@@ -8,6 +8,7 @@ import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.StoreError;
 import io.pawl.ports.store.WriterRegistryStore;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,8 @@ public final class EncryptedStore implements WriterRegistryStore {
 
   private final WriterRegistryStore store;
   private final RowCipher cipher;
-  private final SecretKeys secretKeys = new SecretKeys(this::get);
+  private final Path scratch;
+  private final SecretKeys secretKeys;
   private final RowIndex index = new RowIndex();
 
   /** The associated data of the digest. */
@@ -61,15 +63,18 @@ public final class EncryptedStore implements WriterRegistryStore {
   /** Confined to the thread that commits. */
   private long digest;
 
-  private EncryptedStore(WriterRegistryStore store, RowCipher cipher, Bytes layout) {
+  private EncryptedStore(WriterRegistryStore store, RowCipher cipher, Bytes layout, Path scratch) {
     this.store = store;
     this.cipher = cipher;
+    this.scratch = scratch;
+    this.secretKeys = new SecretKeys(this::getStored, () -> new SavedRows(scratch, cipher));
     this.digestContext = DIGEST.concat(layout);
   }
 
   /** Durably sets up an empty store. */
-  static EncryptedStore create(WriterRegistryStore store, RowCipher cipher, WrappedDek key) {
-    EncryptedStore created = new EncryptedStore(store, cipher, cipher.layout());
+  static EncryptedStore create(
+      WriterRegistryStore store, RowCipher cipher, WrappedDek key, Path scratch) {
+    EncryptedStore created = new EncryptedStore(store, cipher, cipher.layout(), scratch);
     store.commit(
         Map.of(
             DIGEST, created.digestRow(0),
@@ -80,8 +85,8 @@ public final class EncryptedStore implements WriterRegistryStore {
   }
 
   /** Verifies every row of a store that has the cipher's layout, and fills the index. */
-  static EncryptedStore open(WriterRegistryStore store, RowCipher cipher) {
-    EncryptedStore opened = new EncryptedStore(store, cipher, cipher.layout());
+  static EncryptedStore open(WriterRegistryStore store, RowCipher cipher, Path scratch) {
+    EncryptedStore opened = new EncryptedStore(store, cipher, cipher.layout(), scratch);
     opened.verify(opened::addToIndex);
     return opened;
   }
@@ -94,7 +99,7 @@ public final class EncryptedStore implements WriterRegistryStore {
   /** Adds the rows of a store of any layout. If that is corrupt, this one must be discarded. */
   void copyFrom(WriterRegistryStore source, RowCipher sourceCipher) {
     BatchWriter writer = new BatchWriter(this);
-    new EncryptedStore(source, sourceCipher, layoutOf(source))
+    new EncryptedStore(source, sourceCipher, layoutOf(source), scratch)
         .verify(
             (storedKey, storedRow, fingerprint) -> {
               Map.Entry<Bytes, Bytes> row = sourceCipher.decryptInAnyLayout(storedKey, storedRow);
@@ -162,6 +167,10 @@ public final class EncryptedStore implements WriterRegistryStore {
 
   @Override
   public Optional<Bytes> get(Bytes key) {
+    return getStored(key).map(row -> cipher.decryptRow(key, row));
+  }
+
+  private Optional<Bytes> getStored(Bytes key) {
     Bytes storedKey = cipher.encryptKey(key);
     long keyHash = cipher.hashKey(storedKey);
     // During a commit, a scan may have shown a row that the index does not have yet.
@@ -173,7 +182,7 @@ public final class EncryptedStore implements WriterRegistryStore {
     if (!matchesIndex(keyHash, storedKey, storedRow)) {
       storedRow = getBetweenCommits(keyHash, storedKey);
     }
-    return storedRow.map(row -> cipher.decryptRow(key, row));
+    return storedRow;
   }
 
   /** Clients can choose the keys that are looked up or removed, which therefore have any length. */
@@ -221,8 +230,12 @@ public final class EncryptedStore implements WriterRegistryStore {
       return;
     }
     try (SecretKeys.Cursor secretRows = secretKeys.openCursor(from)) {
-      var unused = secretRows.visitWhile(key -> key.compareTo(to) < 0, visitor);
+      var unused = secretRows.visitWhile(key -> key.compareTo(to) < 0, decrypting(visitor));
     }
+  }
+
+  private BiPredicate<Bytes, Bytes> decrypting(BiPredicate<Bytes, Bytes> visitor) {
+    return (key, storedRow) -> visitor.test(key, cipher.decryptRow(key, storedRow));
   }
 
   private void resumeCommits() {
@@ -364,7 +377,7 @@ public final class EncryptedStore implements WriterRegistryStore {
     }
 
     private void visitSecretRows(Predicate<Bytes> isInRange) {
-      isStopped = isStopped || !secretRows.visitWhile(isInRange, visitor);
+      isStopped = isStopped || !secretRows.visitWhile(isInRange, decrypting(visitor));
     }
   }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.replica.store;
 
-import static java.util.Objects.requireNonNullElseGet;
+import static java.util.Objects.requireNonNull;
 
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
@@ -14,11 +14,12 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The secret keys of a store, in memory and in order. The engine has only their ciphertexts, so a
- * scan takes the keys from here, and looks up their rows.
+ * scan takes the keys from here, and looks up their rows, which this class never decrypts.
  *
  * <p>Opening a cursor waits for a commit that changes secret keys. Open cursors need no lock.
  */
@@ -28,10 +29,12 @@ final class SecretKeys {
 
   private final Set<Cursor> cursors = ConcurrentHashMap.newKeySet();
   private final Function<Bytes, Optional<Bytes>> currentRows;
+  private final Supplier<SavedRows> newSavedRows;
   private long cursorsOpened;
 
-  SecretKeys(Function<Bytes, Optional<Bytes>> currentRows) {
+  SecretKeys(Function<Bytes, Optional<Bytes>> currentRows, Supplier<SavedRows> newSavedRows) {
     this.currentRows = currentRows;
+    this.newSavedRows = newSavedRows;
   }
 
   /**
@@ -69,7 +72,8 @@ final class SecretKeys {
    */
   final class Cursor implements AutoCloseable {
     private final long number;
-    private final NavigableMap<Bytes, Bytes> preserved = new ConcurrentSkipListMap<>();
+    private final SavedRows saved = newSavedRows.get();
+    private final NavigableMap<Bytes, Supplier<Bytes>> preserved = new ConcurrentSkipListMap<>();
     private volatile @Nullable Bytes next;
 
     private Cursor(long number, @Nullable Bytes first) {
@@ -77,10 +81,12 @@ final class SecretKeys {
       this.next = first;
     }
 
-    private void preserve(Bytes key) {
+    private synchronized void preserve(Bytes key) {
       Bytes unread = next;
       if (unread != null && key.compareTo(unread) >= 0 && keys.getOrDefault(key, number) < number) {
-        preserved.computeIfAbsent(key, same -> currentRows.apply(key).orElseThrow());
+        // Share the instance that is already in memory, instead of retaining a copy.
+        Bytes shared = requireNonNull(keys.ceilingKey(key));
+        preserved.computeIfAbsent(shared, same -> saved.save(currentRows.apply(key).orElseThrow()));
       }
     }
 
@@ -89,7 +95,8 @@ final class SecretKeys {
       for (Bytes key = next; key != null && isInRange.test(key); key = next) {
         Optional<Bytes> current = currentRows.apply(key);
         next = keyAfter(key);
-        Bytes row = requireNonNullElseGet(preserved.remove(key), current::orElseThrow);
+        Supplier<Bytes> earlier = preserved.remove(key);
+        Bytes row = earlier == null ? current.orElseThrow() : earlier.get();
         if (!visitor.test(key, row)) {
           return false;
         }
@@ -114,8 +121,10 @@ final class SecretKeys {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+      next = null; // A commit may still be iterating over the cursors.
       cursors.remove(this);
+      saved.close();
     }
   }
 }

@@ -13,19 +13,20 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 
 /**
- * A store's directory, and the two next to it with which it is replaced safely. The copy is written
- * first, and the original is then moved aside. A copy is therefore complete if both exist.
+ * A store's directory, and those next to it. To replace a store safely, a copy is written first,
+ * and the original is then moved aside. A copy is therefore complete if both exist.
  *
  * <pre>
  * PATH.pawl-new   the copy
  * PATH.pawl-old   the original
+ * PATH.pawl-tmp   the temporary files of scans, see {@link SavedRows}
  * </pre>
  */
 record StoreDirectory(Path path) {
 
   /** Every directory that may hold rows of this store. */
   List<Path> all() {
-    return List.of(original(), copy(), path);
+    return List.of(scratch(), original(), copy(), path);
   }
 
   private Path copy() {
@@ -34,6 +35,10 @@ record StoreDirectory(Path path) {
 
   private Path original() {
     return path.resolveSibling(path.getFileName() + ".pawl-old");
+  }
+
+  Path scratch() {
+    return path.resolveSibling(path.getFileName() + ".pawl-tmp");
   }
 
   Path createCopy() throws IOException {
@@ -63,10 +68,11 @@ record StoreDirectory(Path path) {
     return Files.notExists(path) || MoreFiles.listFiles(path).isEmpty();
   }
 
-  /** Deletes an unused copy or a replaced original. The store must be open, and so locked. */
+  /** Deletes the directories next to the store. The store must be open, and so locked. */
   void deleteLeftovers() throws IOException {
     delete(original());
     delete(copy());
+    delete(scratch());
   }
 
   private void move(Path from, Path to) throws IOException {
