@@ -18,6 +18,7 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.StateMachine;
 import io.pawl.ports.system.Entropy;
 import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
@@ -235,7 +236,13 @@ final class Call<T> implements Proposer {
     waitFor("The leader has not responded.");
     unsettled = Optional.of(id);
     checkNotEnded();
-    return resume(member.orElseThrow().propose(new Proposal(id, command)))
+    // A large proposal may take longer than the log waits for a response, and so would each copy.
+    CompletableFuture<Result> response =
+        earlier
+            .flatMap(it -> StateMachine.earlierResult(state(), it))
+            .map(CompletableFuture::completedFuture)
+            .orElseGet(() -> member.orElseThrow().propose(new Proposal(id, command)));
+    return resume(response)
         .thenApply(
             result -> {
               if (result instanceof Result.Refused refused) {

@@ -237,6 +237,17 @@ final class DatabaseTest {
   }
 
   @Test
+  void a_commit_is_confirmed_even_if_every_response_comes_too_late() {
+    for (int i = 0; i < 1000; i++) {
+      member.log.loseNextResponse(() -> {});
+    }
+
+    member.await(Ledger.put(member.database, "key", "new"));
+
+    assertThat(entry()).contains("new");
+  }
+
+  @Test
   void a_canceled_call_is_not_retried() {
     member.log.hasQuorum = false;
     Ledger.put(member.database, "key", "new").cancel(false);
