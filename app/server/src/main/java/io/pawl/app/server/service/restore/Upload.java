@@ -91,6 +91,7 @@ final class Upload implements AutoCloseable {
         part,
         isLast,
         (key, row) -> {
+          slices.requireTableOf(key);
           inspect(key, row);
           if (RestoreTable.belongsInBackup(key, row) && isRestored(key)) {
             rows.add(new Row(key, reencrypt(key, row, backup, sealer)));
@@ -140,7 +141,6 @@ final class Upload implements AutoCloseable {
     }
   }
 
-  /** A row of an unknown table counts as restored, so that it is rejected rather than dropped. */
   private boolean isRestored(Bytes key) {
     return slices.tableOf(key).stream()
         .allMatch(table -> Stage.isRestored(table, terms.keepCredentials()));
