@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -144,11 +145,11 @@ public final class Node implements AutoCloseable {
 
   /** Calls get their own threads, so that they cannot hold up the node's work. */
   private Calls startCalls(NodeResources node) {
-    ApplicationThreads application = closeables.add(new ApplicationThreads());
-    closeables.add(
-        node.scheduler().repeat(application::growIfStuck, ApplicationThreads.CHECK_INTERVAL));
+    Executor functions = closeables.add(new ApplicationThreads("pawl-function"));
+    Executor callbacks = closeables.add(new ApplicationThreads("pawl-callback"));
     Scheduler steps = closeables.add(new SystemScheduler(node.build().wallClock()));
-    Calls started = new Calls(() -> serving().replica(), steps, node.entropy(), application);
+    Calls started =
+        new Calls(() -> serving().replica(), steps, node.entropy(), functions, callbacks);
     closeables.add(() -> started.abort(supervisor.stopReason()));
     return started;
   }

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Predicate;
@@ -28,6 +29,10 @@ import java.util.function.Supplier;
  * slow reader delays no change.
  */
 public final class Readers {
+  /** Bounds the rows that are being loaded, and the reads that a change can have to wait for. */
+  private static final int MAX_CONCURRENT_READS = 8;
+
+  private final Semaphore turns = new Semaphore(MAX_CONCURRENT_READS, /* fair= */ true);
   private final ReadWriteLock lock = new ReentrantReadWriteLock();
 
   /** The open readers that are not stale. */
@@ -87,6 +92,11 @@ public final class Readers {
           });
     }
 
+    /** Returns the length of a row. A change to that row does not make this reader stale. */
+    public Optional<Integer> lengthOf(Bytes key) {
+      return read(() -> rows.get(key).map(Bytes::length));
+    }
+
     /** Reads the first rows of a range: at most {@code limit}, and no more than fill a page. */
     public Chunk scan(Bytes from, Bytes to, int limit) {
       return read(
@@ -100,12 +110,14 @@ public final class Readers {
     }
 
     private <T> T read(Supplier<T> read) {
+      turns.acquireUninterruptibly();
       lock.readLock().lock();
       try {
         requireCurrent();
         return read.get();
       } finally {
         lock.readLock().unlock();
+        turns.release();
       }
     }
 

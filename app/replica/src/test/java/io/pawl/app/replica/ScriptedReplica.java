@@ -49,6 +49,7 @@ public final class ScriptedReplica {
           () -> requireNonNull(replica),
           time,
           TestStates.ENTROPY,
+          task -> time.schedule(Duration.ZERO, task),
           task -> time.schedule(Duration.ZERO, task));
   public final Database database = new Database(calls);
 

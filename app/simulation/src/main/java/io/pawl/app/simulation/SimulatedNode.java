@@ -88,7 +88,13 @@ public final class SimulatedNode {
                 this::checkJobFailure),
             store,
             log -> consensus.start(self, log.applier(), log.cipher(), log.notReadyReason()));
-    calls = new Calls(() -> replica, system, system, system::executeEvenAfterExit);
+    calls =
+        new Calls(
+            () -> replica,
+            system,
+            system,
+            system::executeEvenAfterExit,
+            system::executeEvenAfterExit);
     database = new Database(calls);
 
     ClockMonitor clocks = new ClockMonitor(self, clock, system, replica.cluster());

@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -29,14 +28,12 @@ import java.util.function.Supplier;
 public final class Calls {
   static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  /** Limits the transactions that wait for the log. Proposing one takes several times its size. */
-  private static final int MAX_PENDING_BYTES = 4 * Transaction.MAX_COMMIT_BYTES;
-
   private final Supplier<Replica> serving;
   private final Scheduler scheduler;
   private final Entropy entropy;
-  private final Executor applicationThreads;
-  private final Semaphore pendingBytes = new Semaphore(MAX_PENDING_BYTES);
+  private final Executor functionThreads;
+  private final Executor callbackThreads;
+  private final TransactionMemory memory = new TransactionMemory();
 
   /** In the order of their start, so that a simulation aborts them in the same order every time. */
   private final Set<Call<?>> running = Collections.synchronizedSet(new LinkedHashSet<>());
@@ -45,28 +42,40 @@ public final class Calls {
 
   /**
    * @param serving returns the serving member, or throws why there is none
-   * @param applicationThreads runs the application's functions and callbacks, even after {@link
-   *     #abort}
+   * @param functionThreads runs the functions of transactions
+   * @param callbackThreads completes the application's futures, even after {@link #abort}. It is
+   *     separate, so that a backlog of functions delays no result and no timeout
    */
   public Calls(
       Supplier<Replica> serving,
       Scheduler scheduler,
       Entropy entropy,
-      Executor applicationThreads) {
+      Executor functionThreads,
+      Executor callbackThreads) {
     this.serving = serving;
     this.scheduler = scheduler;
     this.entropy = entropy;
-    this.applicationThreads = applicationThreads;
+    this.functionThreads = functionThreads;
+    this.callbackThreads = callbackThreads;
   }
 
   <T> CompletableFuture<T> transact(Duration timeout, Transaction.Function<T> function) {
-    return start(
+    Call.Policy policy =
         new Call.Policy(
             Set.of(CoreError.TRANSACTION_CONFLICT),
             timeout,
             Duration.ZERO,
-            CoreError.TRANSACTION_TIMED_OUT),
-        new TransactionAttempts<>(function, applicationThreads, pendingBytes));
+            CoreError.TRANSACTION_TIMED_OUT);
+    TransactionMemory.Share share = memory.newShare();
+    Call<T> call =
+        new Call<>(
+            serving,
+            scheduler,
+            entropy,
+            policy,
+            new TransactionAttempts<>(function, functionThreads, share));
+    call.onEnd(share::close);
+    return start(call);
   }
 
   /** Runs a query once the member has applied every acknowledged write. */
@@ -87,9 +96,12 @@ public final class Calls {
   }
 
   private <T> CompletableFuture<T> start(Call.Policy policy, Call.Body<T> body) {
-    Call<T> call = new Call<>(serving, scheduler, entropy, policy, body);
+    return start(new Call<>(serving, scheduler, entropy, policy, body));
+  }
+
+  private <T> CompletableFuture<T> start(Call<T> call) {
     CompletableFuture<T> result =
-        call.outcome().whenCompleteAsync((value, thrown) -> {}, applicationThreads);
+        call.outcome().whenCompleteAsync((value, thrown) -> {}, callbackThreads);
     // A caller who cancels the future stops the retries.
     var unused = result.whenComplete(call::end);
 

@@ -35,12 +35,22 @@ final class ReadWriteSet {
   /** The stored rows that {@link #readBytes} includes. */
   private final Set<Bytes> loaded = new HashSet<>();
 
+  private final Reservation reservation;
   private int commitBytes;
   private int readBytes;
 
+  /** Reserves the memory for a set of this size, or throws. */
+  interface Reservation {
+    void growTo(int commitBytes, int readBytes);
+  }
+
+  ReadWriteSet(Reservation reservation) {
+    this.reservation = reservation;
+  }
+
   void addLookup(Bytes key, Optional<Bytes> envelope) {
     if (!lookups.containsKey(key)) {
-      envelope.ifPresent(it -> addLoaded(key, it));
+      envelope.ifPresent(it -> addLoaded(key, it.length()));
       grow(sizeOf(key, Bytes.EMPTY), 0);
       lookups.put(key, Read.Row.of(key, envelope));
     }
@@ -56,9 +66,9 @@ final class ReadWriteSet {
   }
 
   /** Counts a stored row that the members will load, unless it has been counted. */
-  void addLoaded(Bytes key, Bytes envelope) {
+  void addLoaded(Bytes key, int length) {
     if (!loaded.contains(key)) {
-      grow(0, sizeOf(key, envelope));
+      grow(0, sizeOf(key, Bytes.EMPTY) + length);
       loaded.add(key);
     }
   }
@@ -66,6 +76,12 @@ final class ReadWriteSet {
   /** Whether the stored row with this key, if there is one, has been counted. */
   boolean hasTouched(Bytes key) {
     return loaded.contains(key) || lookups.containsKey(key) || writes.containsKey(key);
+  }
+
+  /** Reserves the memory for a value that may be written next. */
+  void expect(Bytes plaintext) {
+    reservation.growTo(
+        Math.min(commitBytes + plaintext.length(), Transaction.MAX_COMMIT_BYTES), readBytes);
   }
 
   void addWrite(Bytes key, Optional<Bytes> plaintext) {
@@ -108,6 +124,7 @@ final class ReadWriteSet {
           "The rows that the transaction reads, replaces or removes exceed %s bytes.",
           Transaction.MAX_READ_BYTES);
     }
+    reservation.growTo(commitBytes + (int) moreCommitBytes, readBytes + (int) moreReadBytes);
     commitBytes += (int) moreCommitBytes;
     readBytes += (int) moreReadBytes;
   }

@@ -37,12 +37,16 @@ final class Run implements Transaction {
   private final Readers.Reader reader;
   private final StorageCipher cipher;
   private final BooleanSupplier hasCallEnded;
-  private final ReadWriteSet recorded = new ReadWriteSet();
+  private final TransactionMemory.Share memory;
+  private final ReadWriteSet recorded = new ReadWriteSet(this::reserve);
 
   private boolean hasReturned;
 
-  /** Why a read has failed. It voids the run, whatever the function has made of the exception. */
-  private @Nullable RuntimeException readFailure;
+  /**
+   * Why a read or a reservation has failed. It voids the run, whatever the function has made of the
+   * exception.
+   */
+  private @Nullable RuntimeException failure;
 
   /**
    * A run that has seen a consistent state.
@@ -52,22 +56,31 @@ final class Run implements Transaction {
    */
   record Finished<T>(CompletableFuture<T> result, Optional<ReadWriteSet> toCommit) {}
 
-  private Run(Readers.Reader reader, StorageCipher cipher, BooleanSupplier hasCallEnded) {
+  private Run(
+      Readers.Reader reader,
+      StorageCipher cipher,
+      TransactionMemory.Share memory,
+      BooleanSupplier hasCallEnded) {
     this.reader = reader;
     this.cipher = cipher;
+    this.memory = memory;
     this.hasCallEnded = hasCallEnded;
   }
 
   /**
    * Runs a function on this thread.
    *
-   * @throws Fault if a read has failed, or the run is already known to conflict
+   * @throws Fault if a read has failed, memory is short, or the run is already known to conflict
    */
   static <T> Finished<T> of(
-      Transaction.Function<T> function, Replica member, BooleanSupplier hasCallEnded) {
+      Transaction.Function<T> function,
+      Replica member,
+      TransactionMemory.Share memory,
+      BooleanSupplier hasCallEnded) {
     try (Readers.Reader reader = member.applier().openReader()) {
-      Run run = new Run(reader, member.cipher(), hasCallEnded);
+      Run run = new Run(reader, member.cipher(), memory, hasCallEnded);
       run.requireActive();
+      memory.startRun();
       return run.finish(run.apply(function));
     }
   }
@@ -106,8 +119,8 @@ final class Run implements Transaction {
 
   private synchronized <T> Finished<T> finish(CompletableFuture<T> result) {
     hasReturned = true;
-    if (readFailure != null) {
-      throw readFailure;
+    if (failure != null) {
+      throw failure;
     }
     if (result.isCompletedExceptionally() || recorded.writes().isEmpty()) {
       // All reads were current at the time of the last one, which is this run's place in the serial
@@ -132,14 +145,14 @@ final class Run implements Transaction {
   public synchronized <K, V> void put(Table<K, V> table, K key, V value) {
     requireActive();
     Bytes storedKey = table.encodeKey(key);
+    if (!recorded.hasTouched(storedKey)) {
+      // Only the size of the old row matters, so a change to it is no conflict.
+      read(() -> reader.lengthOf(storedKey)).ifPresent(it -> recorded.addLoaded(storedKey, it));
+    }
     Bytes plaintext = table.encodeValue(value);
+    recorded.expect(plaintext);
     // A row that its own codecs reject must not replace a readable one.
     var unused = table.decode(storedKey, plaintext);
-
-    if (!recorded.hasTouched(storedKey)) {
-      // Only the size of the old row matters, so this bypasses the reader and cannot conflict.
-      read(() -> cipher.state().get(storedKey)).ifPresent(it -> recorded.addLoaded(storedKey, it));
-    }
     recorded.addWrite(storedKey, Optional.of(plaintext));
   }
 
@@ -230,8 +243,17 @@ final class Run implements Transaction {
     try {
       return read.get();
     } catch (RuntimeException e) {
-      readFailure = e;
+      failure = e;
       throw e;
+    }
+  }
+
+  private void reserve(int commitBytes, int readBytes) {
+    try {
+      memory.growTo(commitBytes, readBytes);
+    } catch (Fault overloaded) {
+      failure = overloaded;
+      throw overloaded;
     }
   }
 
@@ -241,8 +263,8 @@ final class Run implements Transaction {
         !hasReturned,
         "The transaction's function has returned. Finish all reads and writes inside it, including those of streams and futures.");
     checkState(!hasCallEnded.getAsBoolean(), "The transaction has timed out or was aborted.");
-    if (readFailure != null) {
-      throw readFailure;
+    if (failure != null) {
+      throw failure;
     }
   }
 }

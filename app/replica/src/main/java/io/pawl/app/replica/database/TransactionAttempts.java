@@ -7,10 +7,8 @@ import io.pawl.app.replica.Replica;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.log.Result;
-import io.pawl.ports.log.LogError;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class TransactionAttempts<T> implements Call.Body<T> {
   private final Transaction.Function<T> function;
   private final Executor applicationThreads;
-
-  /** The bytes that the node's transactions may still hold while they wait for the log. */
-  private final Semaphore memory;
+  private final TransactionMemory.Share memory;
 
   /** The run that is being committed. It holds its share of the memory. */
   private final AtomicReference<@Nullable Pending<T>> pending = new AtomicReference<>();
@@ -32,7 +28,9 @@ final class TransactionAttempts<T> implements Call.Body<T> {
   private record Pending<T>(CompletableFuture<T> result, ReadWriteSet recorded) {}
 
   TransactionAttempts(
-      Transaction.Function<T> function, Executor applicationThreads, Semaphore memory) {
+      Transaction.Function<T> function,
+      Executor applicationThreads,
+      TransactionMemory.Share memory) {
     this.function = function;
     this.applicationThreads = applicationThreads;
     this.memory = memory;
@@ -49,8 +47,9 @@ final class TransactionAttempts<T> implements Call.Body<T> {
     }
     call.waitFor("The function is still running.");
     return CompletableFuture.supplyAsync(
-            () -> Run.of(function, member, call::hasEnded), applicationThreads)
-        .thenCompose(run -> conclude(run, member, call));
+            () -> Run.of(function, member, memory, call::hasEnded), applicationThreads)
+        .thenCompose(run -> conclude(run, member, call))
+        .whenComplete((value, thrown) -> releaseUnlessPending());
   }
 
   private CompletableFuture<T> conclude(Run.Finished<T> run, Replica member, Call<T> call) {
@@ -59,9 +58,7 @@ final class TransactionAttempts<T> implements Call.Body<T> {
       return run.result().whenComplete(call::end);
     }
     ReadWriteSet recorded = run.toCommit().get();
-    if (!memory.tryAcquire(recorded.commitBytes())) {
-      throw LogError.OVERLOADED.fault("Too many writes are waiting for the log.");
-    }
+    memory.startCommit(recorded.commitBytes());
     Pending<T> next = new Pending<>(run.result(), recorded);
     pending.set(next);
     call.onEnd(this::discardRun);
@@ -91,9 +88,13 @@ final class TransactionAttempts<T> implements Call.Body<T> {
   }
 
   private void discardRun() {
-    Pending<T> discarded = pending.getAndSet(null);
-    if (discarded != null) {
-      memory.release(discarded.recorded().commitBytes());
+    pending.set(null);
+    memory.release();
+  }
+
+  private void releaseUnlessPending() {
+    if (pending.get() == null) {
+      memory.release();
     }
   }
 }
