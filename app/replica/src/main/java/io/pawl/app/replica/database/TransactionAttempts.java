@@ -4,9 +4,12 @@ package io.pawl.app.replica.database;
 import static com.google.common.base.Preconditions.checkState;
 
 import io.pawl.app.replica.Replica;
+import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.Result;
+import io.pawl.domain.seal.Sealer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
@@ -25,7 +28,26 @@ final class TransactionAttempts<T> implements Call.Body<T> {
   /** The run that is being committed. It holds its share of the memory. */
   private final AtomicReference<@Nullable Pending<T>> pending = new AtomicReference<>();
 
-  private record Pending<T>(CompletableFuture<T> result, ReadWriteSet recorded) {}
+  private static final class Pending<T> {
+    final CompletableFuture<T> result;
+    private final ReadWriteSet recorded;
+    private @Nullable Commit encrypted;
+    private @Nullable DekId storageKey;
+
+    Pending(CompletableFuture<T> result, ReadWriteSet recorded) {
+      this.result = result;
+      this.recorded = recorded;
+    }
+
+    /** Encrypts again only after a rotation, so that retries add little to an overloaded node. */
+    synchronized Commit toCommit(Sealer sealer) {
+      if (encrypted == null || !sealer.key().equals(storageKey)) {
+        encrypted = recorded.toCommit(sealer);
+        storageKey = sealer.key();
+      }
+      return encrypted;
+    }
+  }
 
   TransactionAttempts(
       Transaction.Function<T> function,
@@ -70,7 +92,7 @@ final class TransactionAttempts<T> implements Call.Body<T> {
     return member
         .cipher()
         .sealer(call)
-        .thenApply(run.recorded()::toCommit)
+        .thenApply(run::toCommit)
         .thenCompose(call::propose)
         .thenCompose(
             result -> {
@@ -78,7 +100,7 @@ final class TransactionAttempts<T> implements Call.Body<T> {
                 discardRun();
               }
               result.orThrow();
-              return run.result();
+              return run.result;
             });
   }
 
