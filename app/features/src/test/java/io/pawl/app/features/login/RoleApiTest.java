@@ -254,7 +254,7 @@ final class RoleApiTest {
     "1h, token_explicit_max_ttl, 1h, 400",
     "0, token_ttl, 10m, 400",
     "0, token_max_ttl, 1h, 400",
-    "1h, token_policies, 'a,b', 200",
+    "1h, token_policies, 'a,default', 200",
     "1h, token_period, 70m, 200",
     "0, token_max_ttl, 9h, 200",
     "0, secret_id_ttl, 1m, 200"
@@ -274,6 +274,20 @@ final class RoleApiTest {
     client.get("auth/token/lookup-self").expect(200);
     api.advance(Duration.ofMinutes(31));
     client.get("auth/token/lookup-self").expect(status == 200 ? 200 : 403);
+  }
+
+  @Test
+  void a_renewal_is_refused_if_the_role_is_narrowed_by_an_additional_policy() {
+    api.putPolicy("wide", Rule.of("sys/*", Capability.READ));
+    api.putPolicy("except", Rule.of("sys/mounts", Capability.DENY));
+    operator.post(WEB, "token_policies", "wide", "token_period", "1h").expect(204);
+    Client client = api.withToken(logIn());
+
+    operator.post(WEB, "token_policies", "wide,except").expect(204);
+
+    api.withToken(logIn()).get("sys/mounts").expect(403);
+    client.get("sys/mounts").expect(200);
+    client.post(RENEW_SELF).expect(400, "Log in again");
   }
 
   @Test

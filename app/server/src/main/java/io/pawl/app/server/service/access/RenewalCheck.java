@@ -33,9 +33,10 @@ final class RenewalCheck {
     checkArgument(
         identity.isPresent() && lifetime.isPresent(),
         "The role that issued this token has been deleted, so the token cannot be renewed.");
+    // An additional policy can narrow a role too, with a deny rule or a more specific path.
     checkArgument(
-        identity.get().policies().containsAll(token.identity().policies()),
-        "The role %s no longer grants all of this token's policies, so the token cannot be renewed. Log in again.",
+        identity.get().policies().equals(token.identity().policies()),
+        "The policies of the role %s have changed, so the token cannot be renewed. Log in again.",
         role.principal());
     long requested = token.spec().lifetime().expiry(token.createdAt(), now, increment);
     long allowed = lifetime.get().expiry(token.createdAt(), now, increment);
