@@ -252,6 +252,7 @@ final class RoleApiTest {
     "1h, token_period, 10m, 400",
     "1h, token_period, 0, 400",
     "1h, token_explicit_max_ttl, 1h, 400",
+    "1h, token_num_uses, 5, 400",
     "0, token_ttl, 10m, 400",
     "0, token_max_ttl, 1h, 400",
     "1h, token_policies, 'a,default', 200",

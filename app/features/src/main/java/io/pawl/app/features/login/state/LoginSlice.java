@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.features.login.state;
 
+import com.google.common.collect.ImmutableSortedMap;
 import io.pawl.app.server.state.Rules;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountData;
 import io.pawl.app.server.state.mount.MountTable;
 import io.pawl.app.server.state.policy.Identity;
-import io.pawl.app.server.state.token.Lifetime;
 import io.pawl.app.server.state.token.RoleOwner;
 import io.pawl.app.server.state.token.TokenSpec;
 import io.pawl.domain.machine.Schema;
@@ -43,9 +43,15 @@ public final class LoginSlice implements Slice, Rules.Owner, RoleOwner, MountDat
   }
 
   @Override
-  public Optional<Lifetime> lifetimeOf(State state, TokenSpec.Login login) {
+  public Optional<TokenSpec> tokenSpecOf(State state, TokenSpec.Login login) {
     return MountTable.get(state, login.mountPath())
-        .flatMap(mount -> role(state, login).map(role -> role.tokens().lifetime(mount.settings())));
+        .flatMap(
+            mount ->
+                role(state, login)
+                    .map(
+                        role ->
+                            role.tokenSpec(
+                                mount, role.identity(login), "", ImmutableSortedMap.of())));
   }
 
   @Override

@@ -3,8 +3,6 @@ package io.pawl.app.server.service.access;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.app.server.state.policy.Identity;
-import io.pawl.app.server.state.token.Lifetime;
 import io.pawl.app.server.state.token.RoleOwner;
 import io.pawl.app.server.state.token.Token;
 import io.pawl.app.server.state.token.TokenSpec;
@@ -28,18 +26,25 @@ final class RenewalCheck {
       return;
     }
     TokenSpec.Login role = token.spec().login().get();
-    Optional<Identity> identity = RoleOwner.find(state, role);
-    Optional<Lifetime> lifetime = RoleOwner.findLifetime(state, role);
+    Optional<TokenSpec> found = RoleOwner.findTokenSpec(state, role);
     checkArgument(
-        identity.isPresent() && lifetime.isPresent(),
+        found.isPresent(),
         "The role that issued this token has been deleted, so the token cannot be renewed.");
+    TokenSpec current = found.orElseThrow();
+
     // An additional policy can narrow a role too, with a deny rule or a more specific path.
     checkArgument(
-        identity.get().policies().equals(token.identity().policies()),
+        current.identity().policies().equals(token.identity().policies()),
         "The policies of the role %s have changed, so the token cannot be renewed. Log in again.",
         role.principal());
+    checkArgument(
+        current.maxUses() == 0
+            || (token.hasUseLimit() && token.spec().maxUses() <= current.maxUses()),
+        "The role %s now allows fewer uses per token, so this one cannot be renewed. Log in again.",
+        role.principal());
+
     long requested = token.spec().lifetime().expiry(token.createdAt(), now, increment);
-    long allowed = lifetime.get().expiry(token.createdAt(), now, increment);
+    long allowed = current.lifetime().expiry(token.createdAt(), now, increment);
     checkArgument(
         requested <= allowed,
         "Renewing this token would exceed the TTL that the role %s now allows. Log in again.",

@@ -14,8 +14,8 @@ public interface RoleOwner {
   /** Whom the tokens of a role act for, or empty if it has no such role. */
   Optional<Identity> identityOf(State state, TokenSpec.Login role);
 
-  /** The lifetime that a role gives to new tokens, or empty if it has no such role. */
-  Optional<Lifetime> lifetimeOf(State state, TokenSpec.Login role);
+  /** The settings that a role gives to new tokens, or empty if it has no such role. */
+  Optional<TokenSpec> tokenSpecOf(State state, TokenSpec.Login role);
 
   /** The roles of a login method. Scans the store. */
   Stream<TokenSpec.Login> rolesOf(State state, Mount method);
@@ -46,10 +46,10 @@ public interface RoleOwner {
         .anyMatch(slice -> slice.isDelegated(state, mountId));
   }
 
-  /** Asks every slice for the lifetime of a role's new tokens. */
-  static Optional<Lifetime> findLifetime(State state, TokenSpec.Login role) {
+  /** Asks every slice for the settings of a role's new tokens. */
+  static Optional<TokenSpec> findTokenSpec(State state, TokenSpec.Login role) {
     return state.slices().implementing(RoleOwner.class).stream()
-        .flatMap(slice -> slice.lifetimeOf(state, role).stream())
+        .flatMap(slice -> slice.tokenSpecOf(state, role).stream())
         .findFirst();
   }
 
