@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.joining;
 import com.google.common.base.Strings;
 import io.pawl.app.client.ClientSettings;
 import io.pawl.app.client.PawlClient;
+import io.pawl.app.protocol.error.ShellWords;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -70,12 +71,8 @@ public abstract class ClusterCommand extends PawlCommand {
   /** Formats a command for a POSIX shell, with the connection options that this one was given. */
   protected final String commandLine(List<String> arguments) {
     return Stream.concat(arguments.stream(), passedOptions(CONNECTION_OPTIONS).stream())
-        .map(ClusterCommand::quote)
+        .map(ShellWords::quote)
         .collect(joining(" ", "pawl ", ""));
-  }
-
-  private static String quote(String word) {
-    return word.matches("[\\w./:,=-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 
   /** Creates a client for the cluster, which the caller must close. */

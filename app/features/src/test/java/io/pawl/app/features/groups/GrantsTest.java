@@ -128,6 +128,16 @@ final class GrantsTest {
   }
 
   @Test
+  void advice_quotes_names_and_paths_for_the_shell() {
+    api.putPolicy("staff", Rule.of("secret/data/+/private/*", Capability.DENY));
+    var unused = company.signIn("auth0|1", "dana");
+
+    company
+        .allow("auth/sso/sub:auth0%7C1", "read", "$team/")
+        .expect(200, "`pawl disallow 'auth/sso/sub:auth0|1' 'secret/$team/'`");
+  }
+
+  @Test
   void a_denial_keeps_the_grants_but_not_one_that_is_removed_concurrently() {
     company.allow("app:web", "write", "a/").expect(200);
     company.allow("web", "write", "b/").expect(200);

@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.toSet;
 
 import io.pawl.app.api.AccessApi.Kind;
 import io.pawl.app.api.error.AccessError;
+import io.pawl.app.protocol.error.ShellWords;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.state.mount.Mount;
@@ -252,7 +253,7 @@ public final class AccessService {
     if (!kept.isEmpty()) {
       warnings.add(
           "The grants that it had when it was denied work again, even after a restore. Review them with `pawl access list %s`."
-              .formatted(principal.qualifiedName()));
+              .formatted(ShellWords.quote(principal.qualifiedName())));
     }
     return new PolicyEdit(principal, kept, tokens, warnings, refusal);
   }

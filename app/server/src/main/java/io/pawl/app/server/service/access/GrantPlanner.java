@@ -9,6 +9,7 @@ import com.google.common.collect.Multiset;
 import io.pawl.app.api.AccessApi.Kind;
 import io.pawl.app.api.Level;
 import io.pawl.app.api.error.AccessError;
+import io.pawl.app.protocol.error.ShellWords;
 import io.pawl.app.server.state.mount.Mount;
 import io.pawl.app.server.state.mount.MountTable;
 import io.pawl.app.server.state.policy.Acl;
@@ -114,7 +115,10 @@ final class GrantPlanner {
 
   private String outranking(Grant grant, Acl.Match denyRule) {
     return "The grant overrides %s, and permits what that rule denies. If that is not intended, run `pawl disallow %s %s`."
-        .formatted(describe(denyRule), grantee.qualifiedName(), grant.path());
+        .formatted(
+            describe(denyRule),
+            ShellWords.quote(grantee.qualifiedName()),
+            ShellWords.quote(grant.path()));
   }
 
   private Optional<Fault> denial() {
@@ -124,7 +128,8 @@ final class GrantPlanner {
     String name = grantee.qualifiedName();
     return Optional.of(
         AccessError.GRANT_CONFLICT.fault(
-            "%s is denied, so no grant would count. First run `pawl readmit %s`.", name, name));
+            "%s is denied, so no grant would count. First run `pawl readmit %s`.",
+            name, ShellWords.quote(name)));
   }
 
   private Optional<Fault> conflict(GrantEffect effect, List<Rule> added) {
@@ -157,7 +162,11 @@ final class GrantPlanner {
             describe(match))
         : AccessError.GRANT_CONFLICT.fault(
             "The %s has a read grant on %s, which would hide a part of this one. First run `pawl allow %s %s %s`, or choose prefixes that do not overlap.",
-            grantee, other.path(), grantee.qualifiedName(), grant.level(), other.path());
+            grantee,
+            other.path(),
+            ShellWords.quote(grantee.qualifiedName()),
+            grant.level(),
+            ShellWords.quote(other.path()));
   }
 
   /** Removes the grants on exactly this prefix, even those from before the mount was upgraded. */
@@ -196,7 +205,11 @@ final class GrantPlanner {
   private Fault widening(Grant grant, Acl.Match hidden) {
     return AccessError.GRANT_CONFLICT.fault(
         "Removing the grant on %s would give the %s more access, because it hides %s. Narrow or remove that rule first. If it should apply, run `pawl allow %s write %s` first.",
-        grant.path(), grantee, describe(hidden), grantee.qualifiedName(), grant.path());
+        grant.path(),
+        grantee,
+        describe(hidden),
+        ShellWords.quote(grantee.qualifiedName()),
+        ShellWords.quote(grant.path()));
   }
 
   private Stream<GrantEffect> effects(Grant grant, List<Rule> changed) {

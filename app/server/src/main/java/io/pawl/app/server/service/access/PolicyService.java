@@ -7,6 +7,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.Maps;
 import io.pawl.app.api.error.AccessError;
+import io.pawl.app.protocol.error.ShellWords;
 import io.pawl.app.server.pipeline.Context;
 import io.pawl.app.server.pipeline.Operation;
 import io.pawl.app.server.service.Listings;
@@ -116,7 +117,7 @@ public final class PolicyService {
           !PolicyTable.isSuspended(state, owner.name()),
           "The %s is denied, and this would lift the denial. If you mean to, run `pawl readmit %s` first.",
           owner,
-          owner.qualifiedName());
+          ShellWords.quote(owner.qualifiedName()));
     }
   }
 

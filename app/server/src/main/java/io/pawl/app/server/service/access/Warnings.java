@@ -2,6 +2,7 @@
 package io.pawl.app.server.service.access;
 
 import com.google.common.base.Ascii;
+import io.pawl.app.protocol.error.ShellWords;
 import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.app.server.state.policy.PolicyTable;
 import io.pawl.app.server.state.token.Lifetime;
@@ -29,7 +30,7 @@ public final class Warnings {
     if (PolicyTable.isSuspended(state, owner.name())) {
       messages.add(
           "The %s is denied, so the token permits nothing until `pawl readmit %s`."
-              .formatted(owner, owner.qualifiedName()));
+              .formatted(owner, ShellWords.quote(owner.qualifiedName())));
     }
     return this;
   }
