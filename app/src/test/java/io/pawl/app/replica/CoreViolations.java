@@ -8,6 +8,8 @@ import io.pawl.app.server.Server;
 import io.pawl.domain.machine.Slice;
 import java.net.http.HttpClient;
 import java.util.ServiceLoader;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** A part of the core that knows about HTTP, the client and a feature, and discovers plug-ins. */
 public interface CoreViolations {
@@ -22,4 +24,8 @@ public interface CoreViolations {
   KvFeature feature();
 
   ServiceLoader<Slice> plugIns();
+
+  default CompletableFuture<?> usesTheJdksTimer(CompletableFuture<?> future) {
+    return future.orTimeout(1, TimeUnit.SECONDS);
+  }
 }
