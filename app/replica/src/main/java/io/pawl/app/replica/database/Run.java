@@ -43,8 +43,8 @@ final class Run implements Transaction {
   private boolean hasReturned;
 
   /**
-   * Why a read or a reservation has failed. It voids the run, whatever the function has made of the
-   * exception.
+   * Why a read has failed or could not be recorded, or memory is short. It voids the run, whatever
+   * the function has made of the exception.
    */
   private @Nullable RuntimeException failure;
 
@@ -123,8 +123,7 @@ final class Run implements Transaction {
       throw failure;
     }
     if (result.isCompletedExceptionally() || recorded.writes().isEmpty()) {
-      // All reads were current at the time of the last one, which is this run's place in the serial
-      // order.
+      // The run is serialized at its last read, when all of its reads were current.
       return new Finished<>(result, Optional.empty());
     }
     reader.requireCurrent(); // Saves a proposal that the commit rule would refuse.
@@ -147,7 +146,8 @@ final class Run implements Transaction {
     Bytes storedKey = table.encodeKey(key);
     if (!recorded.hasTouched(storedKey)) {
       // Only the size of the old row matters, so a change to it is no conflict.
-      read(() -> reader.lengthOf(storedKey)).ifPresent(it -> recorded.addLoaded(storedKey, it));
+      read(() -> reader.lengthOf(storedKey))
+          .ifPresent(it -> voidOnFailure(() -> recorded.addLoaded(storedKey, it)));
     }
     Bytes plaintext = table.encodeValue(value);
     recorded.expect(plaintext);
@@ -207,13 +207,13 @@ final class Run implements Transaction {
 
   private Readers.Chunk readChunk(Bytes from, Bytes to, int limit) {
     Readers.Chunk chunk = read(() -> reader.scan(from, to, limit));
-    recorded.addScan(from, chunk);
+    voidOnFailure(() -> recorded.addScan(from, chunk));
     return chunk;
   }
 
   private Optional<Bytes> lookUp(Bytes key) {
     Optional<Bytes> envelope = read(() -> reader.get(key));
-    recorded.addLookup(key, envelope);
+    voidOnFailure(() -> recorded.addLookup(key, envelope));
     return envelope;
   }
 
@@ -249,11 +249,15 @@ final class Run implements Transaction {
   }
 
   private void reserve(int commitBytes, int readBytes) {
+    voidOnFailure(() -> memory.growTo(commitBytes, readBytes));
+  }
+
+  private void voidOnFailure(Runnable step) {
     try {
-      memory.growTo(commitBytes, readBytes);
-    } catch (Fault overloaded) {
-      failure = overloaded;
-      throw overloaded;
+      step.run();
+    } catch (Fault fault) {
+      failure = fault;
+      throw fault;
     }
   }
 

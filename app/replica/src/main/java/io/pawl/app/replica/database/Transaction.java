@@ -10,10 +10,9 @@ import java.util.Optional;
  * the transaction's own writes. It must not be used after the function has returned.
  *
  * <p>A method throws a {@code Fault} with {@code TRANSACTION_TOO_LARGE} if it would exceed a limit,
- * and with {@code CODEC_FAILED} if a codec rejects its input. That operation then has no effect,
- * but if the function catches the fault and returns, its other writes commit. A method may also
- * throw to end a run that has met a conflict. Catching that exception changes nothing: the function
- * runs again.
+ * and with {@code CODEC_FAILED} if a codec rejects its input. A function can catch the fault of a
+ * rejected key or value, and carry on. It cannot recover from a conflict, or from having read too
+ * much: whatever it does after that exception, none of its writes commit.
  */
 public interface Transaction {
   /**

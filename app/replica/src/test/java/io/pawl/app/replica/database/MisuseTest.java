@@ -80,6 +80,8 @@ final class MisuseTest {
     assertRejected(tx -> keys.forEach(key -> tx.put(ENTRIES, key, "")), advice);
     assertRejected(tx -> keys.forEach(key -> tx.remove(ENTRIES, key)), advice);
     assertRejected(tx -> tx.scan(ENTRIES, KeyRange.all()), advice);
+    // The fault tells the function that rows exist, which the commit rule could not check.
+    assertRejected(tx -> assertThatThrownBy(() -> tx.scan(ENTRIES, KeyRange.all())), advice);
     run(
         tx ->
             tx.scan(ENTRIES, KeyRange.all(), 7)
