@@ -68,8 +68,11 @@ final class TransactionAttempts<T> implements Call.Body<T> {
       return commit(undecided, member, call);
     }
     call.waitFor("The function is still running.");
-    return CompletableFuture.supplyAsync(
-            () -> Run.of(function, member, memory, call::hasEnded), applicationThreads)
+    CompletableFuture<Run.Finished<T>> finished =
+        CompletableFuture.supplyAsync(
+            () -> Run.of(function, member, memory, call::hasEnded), applicationThreads);
+    // Leave the function's thread, which the application may interrupt, before using the log.
+    return call.resume(finished)
         .thenCompose(run -> conclude(run, member, call))
         .whenComplete((value, thrown) -> releaseUnlessPending());
   }
@@ -83,7 +86,6 @@ final class TransactionAttempts<T> implements Call.Body<T> {
     memory.startCommit(recorded.commitBytes());
     Pending<T> next = new Pending<>(run.result(), recorded);
     pending.set(next);
-    call.onEnd(this::discardRun);
     return commit(next, member, call);
   }
 
