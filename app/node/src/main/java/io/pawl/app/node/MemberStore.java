@@ -64,9 +64,8 @@ record MemberStore(NodeResources node, MemberIdentity member) {
           return snapshot.lastApplied();
         };
     try (UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(member.clusterId()))) {
-      // An entry under a retired key is left for the rebuild to reject. It must have been planted
-      // by
-      // someone who could just as well have deleted the store.
+      // An entry under a retired key is left for the rebuild to reject. An attacker who can plant
+      // one could just as well delete the store.
       RaftCipher cipher =
           new RaftCipher(
               node.catalog(),

@@ -155,9 +155,7 @@ final class SerialModel {
         : Optional.empty();
   }
 
-  /**
-   * Each proposal has its own envelopes, so it has taken effect exactly if its marker is stored.
-   */
+  /** A commit has taken effect exactly if the envelope of its marker is stored. */
   private void observe(SimulatedNode node, Proposal proposal) {
     Bytes markers = SealedRows.prefixOf(MARKERS.name());
     if (proposal.command() instanceof Commit commit) {
