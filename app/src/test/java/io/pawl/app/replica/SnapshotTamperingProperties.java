@@ -56,7 +56,8 @@ class SnapshotTamperingProperties {
     file = Files.createTempFile("pawl-", ".snapshot");
     InMemoryStore store = new InMemoryStore();
     StoreApplier applier = TestStates.bootstrap(store);
-    store.commit(Map.of(Bytes.utf8("!padding"), Optional.of(Bytes.wrap(new byte[2 * SEGMENT]))));
+    // Pads the snapshot with a row whose table accepts any content.
+    store.commit(Map.of(Bytes.utf8("!forgotten"), Optional.of(Bytes.wrap(new byte[2 * SEGMENT]))));
     applier.writeSnapshot(file);
     earlier = Bytes.wrap(Files.readAllBytes(file));
     TestStates.apply(applier, new KeyChange.ScheduleRotation(0));

@@ -161,7 +161,8 @@ final class StoreLimitsTest {
   @Test
   void an_offline_restore_keeps_a_longer_key_from_before_cluster_version_4(
       @TempDir Path directory) {
-    Catalog catalog = new Catalog(List.of(new RegistrySlice()));
+    Catalog catalog =
+        TestStates.CATALOG.with(schema -> schema.tables(List.of(Table.index(Bytes.utf8("p")))));
     InMemoryStore source = new InMemoryStore();
     StoreApplier original = TestStates.bootstrap(catalog, source, KEK);
     source.commit(Map.of(OVERLONG, Optional.of(OVERLONG)));
