@@ -29,6 +29,7 @@ final class ApplicationThreads implements Executor, AutoCloseable {
   private final ScheduledThreadPoolExecutor timer;
   private final AtomicBoolean isCheckScheduled = new AtomicBoolean();
 
+  @SuppressWarnings("ErroneousThreadPoolConstructorChecker") // This class raises the core size.
   ApplicationThreads(String name) {
     ThreadFactory threads =
         new ThreadFactoryBuilder().setNameFormat(name + "-%d").setDaemon(true).build();

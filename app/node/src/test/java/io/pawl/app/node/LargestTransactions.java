@@ -71,8 +71,9 @@ final class LargestTransactions {
       steps.overrunRowLimit(Table.MAX_KEY_BYTES);
       steps.removeEmptyRows(Table.MAX_KEY_BYTES);
       steps.overrunRowLimit(Integer.BYTES);
+    } finally {
+      Reference.reachabilityFence(ballast);
     }
-    Reference.reachabilityFence(ballast);
   }
 
   private void writeLargestValues() {
