@@ -66,15 +66,10 @@ public final class Calls {
             timeout,
             Duration.ZERO,
             CoreError.TRANSACTION_TIMED_OUT);
-    TransactionMemory.Share share = memory.newShare();
-    Call<T> call =
-        new Call<>(
-            serving,
-            scheduler,
-            entropy,
-            policy,
-            new TransactionAttempts<>(function, functionThreads, share));
-    call.onEnd(share::close);
+    TransactionAttempts<T> attempts =
+        new TransactionAttempts<>(function, functionThreads, memory.newShare());
+    Call<T> call = new Call<>(serving, scheduler, entropy, policy, attempts);
+    call.onEnd(attempts::close);
     return start(call);
   }
 

@@ -2,6 +2,7 @@
 package io.pawl.app.replica.database;
 
 import static com.google.common.base.Preconditions.checkState;
+import static java.util.Objects.requireNonNull;
 
 import io.pawl.app.replica.Replica;
 import io.pawl.domain.commit.Commit;
@@ -65,16 +66,24 @@ final class TransactionAttempts<T> implements Call.Body<T> {
         "This node's catalog has no transactions.");
     Pending<T> undecided = pending.get();
     if (undecided != null) {
-      return commit(undecided, member, call);
+      return commit(undecided.result, member, call);
     }
     call.waitFor("The function is still running.");
     CompletableFuture<Run.Finished<T>> finished =
-        CompletableFuture.supplyAsync(
-            () -> Run.of(function, member, memory, call::hasEnded), applicationThreads);
+        CompletableFuture.supplyAsync(() -> runFunction(member, call), applicationThreads);
     // Leave the function's thread, which the application may interrupt, before using the log.
     return call.resume(finished)
         .thenCompose(run -> conclude(run, member, call))
         .whenComplete((value, thrown) -> releaseUnlessPending());
+  }
+
+  /**
+   * Counts the writes at once, because any number of finished runs could wait for the next step.
+   */
+  private Run.Finished<T> runFunction(Replica member, Call<T> call) {
+    Run.Finished<T> run = Run.of(function, member, memory, call::hasEnded);
+    run.toCommit().ifPresent(recorded -> memory.startCommit(recorded.commitBytes()));
+    return run;
   }
 
   private CompletableFuture<T> conclude(Run.Finished<T> run, Replica member, Call<T> call) {
@@ -82,19 +91,17 @@ final class TransactionAttempts<T> implements Call.Body<T> {
       // The function's own exception is final, even if it looks like one that Pawl retries.
       return run.result().whenComplete(call::end);
     }
-    ReadWriteSet recorded = run.toCommit().get();
-    memory.startCommit(recorded.commitBytes());
-    Pending<T> next = new Pending<>(run.result(), recorded);
-    pending.set(next);
-    return commit(next, member, call);
+    pending.set(new Pending<>(run.result(), run.toCommit().get()));
+    return commit(run.result(), member, call);
   }
 
-  private CompletableFuture<T> commit(Pending<T> run, Replica member, Call<T> call) {
+  /** Its stages do not capture the run, so that its writes are freed when the call ends. */
+  private CompletableFuture<T> commit(CompletableFuture<T> value, Replica member, Call<T> call) {
     call.waitFor("This member is still waiting for the KEK, or to register its epoch.");
     return member
         .cipher()
         .sealer(call)
-        .thenApply(run::toCommit)
+        .thenApply(sealer -> requireNonNull(pending.get(), "The call has ended.").toCommit(sealer))
         .thenCompose(call::propose)
         .thenCompose(
             result -> {
@@ -102,13 +109,19 @@ final class TransactionAttempts<T> implements Call.Body<T> {
                 discardRun();
               }
               result.orThrow();
-              return run.result;
+              return value;
             });
   }
 
   private static boolean isConflict(Result result) {
     return result instanceof Result.Refused refused
         && refused.sentinel() == CoreError.TRANSACTION_CONFLICT;
+  }
+
+  /** Frees the run and its memory. Call this once the call has ended. */
+  void close() {
+    pending.set(null);
+    memory.close();
   }
 
   private void discardRun() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.replica.database;
 
+import io.pawl.domain.fault.Fault;
 import io.pawl.ports.log.LogError;
 import java.util.concurrent.Semaphore;
 
@@ -35,31 +36,42 @@ final class TransactionMemory {
   final class Share {
     private int running;
     private int pending;
-    private boolean hasBeenRefused;
+    private int reservedAtStart;
     private boolean isClosed;
 
     private Share() {}
 
     /**
-     * After a refusal, reserves enough for any run. Otherwise, large runs could keep failing
-     * halfway, because each holds what another needs.
+     * After a refusal, reserves several times what was refused. Otherwise, large runs could keep
+     * failing halfway, because each holds what another needs.
      */
     synchronized void startRun() {
-      if (hasBeenRefused) {
-        growTo(Transaction.MAX_COMMIT_BYTES, Transaction.MAX_READ_BYTES);
+      if (!tryGrowTo(reservedAtStart)) {
+        throw overloaded();
       }
     }
 
     synchronized void growTo(int commitBytes, int readBytes) {
       int needed = footprint(commitBytes, readBytes);
+      if (!tryGrowTo(needed)) {
+        reservedAtStart = Math.min(LARGEST_RUN, 4 * needed);
+        throw overloaded();
+      }
+    }
+
+    private boolean tryGrowTo(int needed) {
       if (needed <= Math.max(running, FREE_BYTES)) {
-        return;
+        return true;
       }
       if (isClosed || !runBytes.tryAcquire(needed - running)) {
-        hasBeenRefused = true;
-        throw LogError.OVERLOADED.fault("Too many large transactions are running.");
+        return false;
       }
       running = needed;
+      return true;
+    }
+
+    private static Fault overloaded() {
+      return LogError.OVERLOADED.fault("Too many large transactions are running.");
     }
 
     /** Keeps only what the run needs while it waits for the log. */
