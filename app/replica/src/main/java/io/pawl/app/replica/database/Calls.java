@@ -62,7 +62,8 @@ public final class Calls {
   <T> CompletableFuture<T> transact(Duration timeout, Transaction.Function<T> function) {
     Call.Policy policy =
         new Call.Policy(
-            Set.of(CoreError.TRANSACTION_CONFLICT),
+            // A key may be rotated and retired while this member prepares to encrypt under it.
+            Set.of(CoreError.TRANSACTION_CONFLICT, CoreError.KEY_UNKNOWN),
             timeout,
             Duration.ZERO,
             CoreError.TRANSACTION_TIMED_OUT);

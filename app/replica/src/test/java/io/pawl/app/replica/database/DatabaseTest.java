@@ -21,6 +21,7 @@ import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.registry.KeyChange;
 import io.pawl.ports.log.LogError;
 import io.pawl.ports.store.StoreError;
 import java.io.IOException;
@@ -245,6 +246,21 @@ final class DatabaseTest {
     member.await(Ledger.put(member.database, "key", "new"));
 
     assertThat(entry()).contains("new");
+  }
+
+  @Test
+  void a_key_that_is_retired_while_the_member_registers_under_it_is_invisible() {
+    member.rotate(Purpose.STORAGE);
+    member.log.script.add(
+        registration -> {
+          member.commit(new KeyChange.Retire(member.rotate(Purpose.STORAGE)));
+          return member.log.commit(registration);
+        });
+
+    member.await(
+        member.database.run(tx -> tx.put(ENTRIES, "key", "run " + runs.incrementAndGet())));
+
+    assertThat(entry()).contains("run 1");
   }
 
   @Test
