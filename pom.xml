@@ -8,7 +8,7 @@
   <packaging>pom</packaging>
 
   <name>Pawl</name>
-  <description>A replicated store for secrets and configuration that encrypts every value before it reaches a disk.</description>
+  <description>A reference implementation of encryption at rest in a replicated system. Its writer registry prevents AES-GCM nonce reuse across crashes, restores and clones.</description>
 
   <licenses>
     <license>
@@ -25,16 +25,16 @@
     <module>adapters-rocksdb</module>
     <module>adapters-mvstore</module>
     <module>adapters-ratis</module>
-    <module>app/protocol</module>
-    <module>app/replica</module>
-    <module>app/simulation</module>
-    <module>app/kek</module>
-    <module>app/node</module>
-    <module>app/api</module>
-    <module>app/server</module>
-    <module>app/features</module>
-    <module>app/console</module>
-    <module>app/client</module>
+    <module>app/core/protocol</module>
+    <module>app/core/replica</module>
+    <module>app/core/simulation</module>
+    <module>app/core/kek</module>
+    <module>app/core/node</module>
+    <module>app/secrets/api</module>
+    <module>app/secrets/server</module>
+    <module>app/secrets/features</module>
+    <module>app/secrets/console</module>
+    <module>app/secrets/client</module>
     <module>app</module>
   </modules>
 
@@ -552,10 +552,8 @@
           <java>
             <includes>
               <include>*/src/*/java/**/*.java</include>
-              <include>adapters-ratis/*/src/*/java/**/*.java</include>
-              <include>app/*/src/*/java/**/*.java</include>
-              <include>app/bench/*/src/*/java/**/*.java</include>
-              <include>app/console/*/src/*/java/**/*.java</include>
+              <include>app/*/*/src/*/java/**/*.java</include>
+              <include>app/secrets/console/*/src/*/java/**/*.java</include>
               <include>docs/getting-started/notebook/src/*/java/**/*.java</include>
               <include>docs/how-to/sqlite-engine/src/*/java/**/*.java</include>
               <include>ports/*/src/*/java/**/*.java</include>
@@ -901,7 +899,7 @@
     <profile>
       <id>browser</id>
       <modules>
-        <module>app/console/browser</module>
+        <module>app/secrets/console/browser</module>
       </modules>
       <properties>
         <pawl.excluded.tags/>

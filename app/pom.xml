@@ -419,12 +419,12 @@
             <artifactId>pitest-maven</artifactId>
             <configuration>
               <crossModule>true</crossModule>
-              <targetClasses>io.pawl.app.*.state.*</targetClasses>
-              <targetTests>io.pawl.app.state.*,io.pawl.app.*.state.*</targetTests>
+              <targetClasses>io.pawl.secrets.*.state.*</targetClasses>
+              <targetTests>io.pawl.app.state.*,io.pawl.secrets.*.state.*</targetTests>
               <excludedTestClasses>*.StateMachineProperties</excludedTestClasses>
               <additionalClasspathElements>
-                <element>${project.basedir}/server/target/test-classes</element>
-                <element>${project.basedir}/features/target/test-classes</element>
+                <element>${project.basedir}/secrets/server/target/test-classes</element>
+                <element>${project.basedir}/secrets/features/target/test-classes</element>
               </additionalClasspathElements>
             </configuration>
           </plugin>

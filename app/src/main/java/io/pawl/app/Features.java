@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app;
 
-import io.pawl.app.server.Server;
-import io.pawl.app.server.spi.Feature;
 import io.pawl.domain.machine.Catalog;
+import io.pawl.secrets.server.Server;
+import io.pawl.secrets.server.spi.Feature;
 import java.util.List;
 
 /**
@@ -14,14 +14,14 @@ public final class Features {
   /** Every feature, listed after the features whose services it requires. */
   public static final List<Feature> ALL =
       List.of(
-          new io.pawl.app.features.kv.KvFeature(),
-          new io.pawl.app.features.transit.TransitFeature(),
-          new io.pawl.app.features.groups.GroupsFeature(),
-          new io.pawl.app.features.login.LoginFeature(),
-          new io.pawl.app.features.approle.AppRoleFeature(),
-          new io.pawl.app.features.jwt.JwtFeature(),
-          new io.pawl.app.features.oidc.OidcFeature(),
-          new io.pawl.app.features.kubernetes.KubernetesFeature());
+          new io.pawl.secrets.features.kv.KvFeature(),
+          new io.pawl.secrets.features.transit.TransitFeature(),
+          new io.pawl.secrets.features.groups.GroupsFeature(),
+          new io.pawl.secrets.features.login.LoginFeature(),
+          new io.pawl.secrets.features.approle.AppRoleFeature(),
+          new io.pawl.secrets.features.jwt.JwtFeature(),
+          new io.pawl.secrets.features.oidc.OidcFeature(),
+          new io.pawl.secrets.features.kubernetes.KubernetesFeature());
 
   public static final Catalog CATALOG = Server.catalogOf(ALL);
 

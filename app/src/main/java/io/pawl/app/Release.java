@@ -2,8 +2,8 @@
 package io.pawl.app;
 
 import io.pawl.adapters.ratis.RatisEngine;
-import io.pawl.app.node.Node;
-import io.pawl.app.node.NodeBuilder;
+import io.pawl.core.internal.node.Node;
+import io.pawl.core.internal.node.NodeBuilder;
 import java.util.Optional;
 
 /** Identifies this release of Pawl. */

@@ -3,15 +3,15 @@ package io.pawl.app;
 
 import static java.util.Objects.requireNonNull;
 
-import io.pawl.app.kek.KekSource;
-import io.pawl.app.node.Node;
-import io.pawl.app.node.NodeBuilder;
-import io.pawl.app.node.frontend.Frontend;
-import io.pawl.app.protocol.tls.TlsFiles;
-import io.pawl.app.server.audit.file.AuditDestination;
-import io.pawl.app.server.metrics.PrometheusMetrics;
+import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.node.Node;
+import io.pawl.core.internal.node.NodeBuilder;
+import io.pawl.core.internal.node.frontend.Frontend;
+import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.kek.KekError;
+import io.pawl.secrets.server.audit.file.AuditDestination;
+import io.pawl.secrets.server.metrics.PrometheusMetrics;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

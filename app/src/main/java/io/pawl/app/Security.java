@@ -3,7 +3,7 @@ package io.pawl.app;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.app.protocol.tls.TlsFiles;
+import io.pawl.core.internal.protocol.tls.TlsFiles;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Set;

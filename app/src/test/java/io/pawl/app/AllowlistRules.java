@@ -20,14 +20,14 @@ import java.util.regex.Pattern;
 final class AllowlistRules {
   /** The code that applies commands, and the errors with which it refuses them. */
   private static final DescribedPredicate<JavaClass> APPLIES_COMMANDS =
-      resideInAnyPackage("io.pawl.domain..", "io.pawl.app..state..", "io.pawl.app.*.error")
+      resideInAnyPackage("io.pawl.domain..", "io.pawl..state..", "io.pawl..error")
           .or(belongToAnyOf(ClusterError.class));
 
   private static final DescribedPredicate<JavaClass> PORTS =
       resideInAnyPackage("io.pawl.ports..").and(not(resideInAnyPackage("io.pawl.ports.support..")));
 
   private static final DescribedPredicate<JavaClass> LIFECYCLE =
-      resideInAnyPackage("io.pawl.app.node.lifecycle..");
+      resideInAnyPackage("io.pawl.core.internal.node.lifecycle..");
 
   /** The conversions of a format string that use the locale, the line separator or a hash code. */
   private static final Pattern PLATFORM_CONVERSION = Pattern.compile("%[-#+,(<$.\\d]*[defghntA-Z]");

@@ -22,20 +22,12 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.junit.LocationProvider;
 import com.tngtech.archunit.lang.ArchRule;
-import io.pawl.app.api.Problems;
 import io.pawl.app.cli.command.CliError;
-import io.pawl.app.features.jwt.io.NimbusJwtVerifier;
-import io.pawl.app.features.login.io.ProviderClient;
-import io.pawl.app.features.oidc.io.NimbusOidcProvider;
-import io.pawl.app.replica.Replica;
-import io.pawl.app.replica.StoreApplier;
-import io.pawl.app.replica.store.BatchWriter;
-import io.pawl.app.replica.store.CachedStore;
-import io.pawl.app.replica.store.EncryptedStore;
-import io.pawl.app.server.audit.AuditLog;
-import io.pawl.app.server.pipeline.Context;
-import io.pawl.app.server.state.policy.Acl;
-import io.pawl.app.server.state.policy.Permission;
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.StoreApplier;
+import io.pawl.core.internal.replica.store.BatchWriter;
+import io.pawl.core.internal.replica.store.CachedStore;
+import io.pawl.core.internal.replica.store.EncryptedStore;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
@@ -53,6 +45,14 @@ import io.pawl.ports.support.InterceptedStore;
 import io.pawl.ports.support.StreamingCipher;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.system.Scheduler;
+import io.pawl.secrets.api.Problems;
+import io.pawl.secrets.features.jwt.io.NimbusJwtVerifier;
+import io.pawl.secrets.features.login.io.ProviderClient;
+import io.pawl.secrets.features.oidc.io.NimbusOidcProvider;
+import io.pawl.secrets.server.audit.AuditLog;
+import io.pawl.secrets.server.pipeline.Context;
+import io.pawl.secrets.server.state.policy.Acl;
+import io.pawl.secrets.server.state.policy.Permission;
 import java.time.InstantSource;
 import java.util.Random;
 import java.util.Set;
@@ -82,10 +82,13 @@ class ArchitectureTest {
           "getProperty",
           "identityHashCode");
 
+  /** Everything in the directory {@code app}. */
+  private static final String[] APP = {"io.pawl.app..", "io.pawl.core..", "io.pawl.secrets.."};
+
   private static final String[] USE_CASES = {
-    "io.pawl.app..service..",
-    "io.pawl.app.replica.(clock|cluster|jobs|keys)",
-    "io.pawl.app.server.pipeline.."
+    "io.pawl..service..",
+    "io.pawl.core.internal.replica.(clock|cluster|jobs|keys)",
+    "io.pawl.secrets.server.pipeline.."
   };
 
   /** Given a package name instead, ArchUnit would list the contents of every library. */
@@ -133,7 +136,7 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideInAnyPackage(
-              "io.pawl.adapters..", "io.pawl.ports..", "io.pawl.app.(node|replica)..")
+              "io.pawl.adapters..", "io.pawl.ports..", "io.pawl.core.internal.(node|replica)..")
           .should()
           .callMethodWhere(
               describe(
@@ -195,8 +198,8 @@ class ArchitectureTest {
               "java.nio.channels..",
               "com.fasterxml..",
               "tools.jackson..",
-              "io.pawl.app.protocol.json..",
-              "io.pawl.app.server.http..");
+              "io.pawl.core.internal.protocol.json..",
+              "io.pawl.secrets.server.http..");
 
   /** Time, threads and randomness come from {@code Scheduler} and {@code Entropy}. */
   @ArchTest
@@ -227,11 +230,12 @@ class ArchitectureTest {
   static final ArchRule the_secret_store_proposes_only_through_a_guard =
       noClasses()
           .that()
-          .resideInAPackage("io.pawl.app..")
+          .resideInAnyPackage(APP)
           .and()
-          .resideOutsideOfPackages("io.pawl.app.replica..", "io.pawl.app.node..")
+          .resideOutsideOfPackages(
+              "io.pawl.core.internal.replica..", "io.pawl.core.internal.node..")
           .and()
-          .doNotHaveFullyQualifiedName("io.pawl.app.server.pipeline.Execution")
+          .doNotHaveFullyQualifiedName("io.pawl.secrets.server.pipeline.Execution")
           .should()
           .accessTargetWhere(
               JavaAccess.Predicates.target(
@@ -245,7 +249,7 @@ class ArchitectureTest {
   static final ArchRule only_the_listed_classes_run_jobs =
       noClasses()
           .that()
-          .resideOutsideOfPackage("io.pawl.app.replica..")
+          .resideOutsideOfPackage("io.pawl.core.internal.replica..")
           .and()
           .haveNameNotMatching(".*[.](Server|TransitFeature)")
           .should()
@@ -257,7 +261,7 @@ class ArchitectureTest {
   static final ArchRule routes_do_not_touch_the_state_or_the_log =
       noClasses()
           .that()
-          .resideInAPackage("io.pawl.app..http..")
+          .resideInAPackage("io.pawl..http..")
           .should()
           .dependOnClassesThat(
               belongToAnyOf(
@@ -274,7 +278,7 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule the_two_apis_are_independent =
-      slices().matching("io.pawl.app.server.http.(*)..").should().notDependOnEachOther();
+      slices().matching("io.pawl.secrets.server.http.(*)..").should().notDependOnEachOther();
 
   /** {@code Context} has no public constructor, so the compiler also prevents creating one. */
   @ArchTest
@@ -282,7 +286,7 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideOutsideOfPackages(
-              "io.pawl.app.server.pipeline..", "io.pawl.app.server.state.policy..")
+              "io.pawl.secrets.server.pipeline..", "io.pawl.secrets.server.state.policy..")
           .and()
           .areNotAssignableTo(AuditLog.class)
           .should()
@@ -331,7 +335,7 @@ class ArchitectureTest {
           .that()
           .doNotBelongToAnyOf(StreamingCipher.class)
           .and()
-          .doNotHaveFullyQualifiedName("io.pawl.app.replica.store.RowCipher")
+          .doNotHaveFullyQualifiedName("io.pawl.core.internal.replica.store.RowCipher")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("com.google.crypto.tink..");
@@ -351,7 +355,7 @@ class ArchitectureTest {
   static final ArchRule only_the_infrastructure_uses_nimbus =
       noClasses()
           .that()
-          .resideOutsideOfPackage("io.pawl.app.features.*.io")
+          .resideOutsideOfPackage("io.pawl.secrets.features.*.io")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("com.nimbusds..");
@@ -374,7 +378,7 @@ class ArchitectureTest {
   static final ArchRule caches_withstand_colliding_keys =
       noClasses()
           .that()
-          .resideInAPackage("io.pawl.app..")
+          .resideInAnyPackage(APP)
           .and()
           .doNotBelongToAnyOf(
               NimbusJwtVerifier.class, NimbusOidcProvider.class, ProviderClient.class)
@@ -384,7 +388,7 @@ class ArchitectureTest {
 
   private static boolean proposesDirectly(AccessTarget target) {
     JavaClass owner = target.getOwner();
-    return owner.getPackageName().equals("io.pawl.app.replica.database")
+    return owner.getPackageName().equals("io.pawl.core.internal.replica.database")
         || (target.getName().equals("propose")
             && (owner.isAssignableTo(ReplicatedLog.class) || owner.isEquivalentTo(Replica.class)));
   }

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 final class CommandRules {
 
   /** A name, so that these rules compile without the feature. */
-  private static final String VALUE_CHANGE = "io.pawl.app.features.kv.state.ValueChange";
+  private static final String VALUE_CHANGE = "io.pawl.secrets.features.kv.state.ValueChange";
 
   @ArchTest
   static final ArchRule only_the_state_machine_creates_a_transaction =

@@ -13,16 +13,16 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.pawl.app.server.spi.Feature;
+import io.pawl.secrets.server.spi.Feature;
 import java.util.ServiceLoader;
 
 /** Which modules and features may depend on which. Part of {@link ArchitectureTest}. */
 final class ModuleRules {
   private static final String[] CORE = {
-    "io.pawl.domain..", "io.pawl.ports..", "io.pawl.adapters..", "io.pawl.app.replica.."
+    "io.pawl.domain..", "io.pawl.ports..", "io.pawl.adapters..", "io.pawl.core.internal.replica.."
   };
 
-  private static final String FEATURES = "io.pawl.app.features..";
+  private static final String FEATURES = "io.pawl.secrets.features..";
 
   /** The rest of {@code app} is the top layer, so none of these may depend on it. */
   @ArchTest
@@ -38,23 +38,23 @@ final class ModuleRules {
           .optionalLayer("adapters")
           .definedBy("io.pawl.adapters..")
           .optionalLayer("replica")
-          .definedBy("io.pawl.app.replica..")
+          .definedBy("io.pawl.core.internal.replica..")
           .optionalLayer("protocol")
-          .definedBy("io.pawl.app.protocol..")
+          .definedBy("io.pawl.core.internal.protocol..")
           .optionalLayer("api")
-          .definedBy("io.pawl.app.api..")
+          .definedBy("io.pawl.secrets.api..")
           .optionalLayer("client")
-          .definedBy("io.pawl.app.client..")
+          .definedBy("io.pawl.secrets.client..")
           .optionalLayer("kek")
-          .definedBy("io.pawl.app.kek..")
+          .definedBy("io.pawl.core.internal.kek..")
           .optionalLayer("server")
-          .definedBy("io.pawl.app.server..")
+          .definedBy("io.pawl.secrets.server..")
           .optionalLayer("features")
-          .definedBy("io.pawl.app.features..")
+          .definedBy("io.pawl.secrets.features..")
           .optionalLayer("console")
-          .definedBy("io.pawl.app.console..")
+          .definedBy("io.pawl.secrets.console..")
           .optionalLayer("node")
-          .definedBy("io.pawl.app.node..")
+          .definedBy("io.pawl.core.internal.node..")
           .whereLayer("domain")
           .mayNotAccessAnyLayer()
           .whereLayer("ports")
@@ -107,17 +107,20 @@ final class ModuleRules {
       noClasses()
           .that()
           .resideOutsideOfPackages(
-              "io.pawl.app.client..", "io.pawl.app.cli..", "io.pawl.app.demo..")
+              "io.pawl.secrets.client..", "io.pawl.app.cli..", "io.pawl.app.demo..")
           .should()
           .dependOnClassesThat()
-          .resideInAPackage("io.pawl.app.client..");
+          .resideInAPackage("io.pawl.secrets.client..");
 
   /** The client shares the domain's jar with the state machine, so Maven cannot enforce this. */
   @ArchTest
   static final ArchRule the_client_does_not_reach_the_state_machine =
       noClasses()
           .that()
-          .resideInAnyPackage("io.pawl.app.client..", "io.pawl.app.api..", "io.pawl.app.protocol..")
+          .resideInAnyPackage(
+              "io.pawl.secrets.client..",
+              "io.pawl.secrets.api..",
+              "io.pawl.core.internal.protocol..")
           .should()
           .transitivelyDependOnClassesThat()
           .resideInAnyPackage("io.pawl.domain.machine..", "io.pawl.domain.registry..");
@@ -148,7 +151,7 @@ final class ModuleRules {
   @ArchTest
   static final ArchRule features_are_independent =
       slices()
-          .matching("io.pawl.app.features.(*)..")
+          .matching("io.pawl.secrets.features.(*)..")
           .should()
           .notDependOnEachOther()
           .ignoreDependency(partOf("approle|jwt|kubernetes|oidc"), partOf("login"))
@@ -160,13 +163,13 @@ final class ModuleRules {
       layeredArchitecture()
           .consideringOnlyDependenciesInLayers()
           .optionalLayer("state")
-          .definedBy("io.pawl.app.features.*.state..")
+          .definedBy("io.pawl.secrets.features.*.state..")
           .optionalLayer("service")
-          .definedBy("io.pawl.app.features.*.service..")
+          .definedBy("io.pawl.secrets.features.*.service..")
           .optionalLayer("http")
-          .definedBy("io.pawl.app.features.*.http..")
+          .definedBy("io.pawl.secrets.features.*.http..")
           .optionalLayer("io")
-          .definedBy("io.pawl.app.features.*.io..")
+          .definedBy("io.pawl.secrets.features.*.io..")
           .whereLayer("service")
           .mayOnlyBeAccessedByLayers("http", "io")
           .whereLayer("http")
@@ -187,6 +190,6 @@ final class ModuleRules {
   private ModuleRules() {}
 
   private static DescribedPredicate<JavaClass> partOf(String features) {
-    return resideInAnyPackage("io.pawl.app.features.(" + features + ")..");
+    return resideInAnyPackage("io.pawl.secrets.features.(" + features + ")..");
   }
 }

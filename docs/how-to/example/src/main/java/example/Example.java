@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package example;
 
-import io.pawl.app.client.FileCipher;
-import io.pawl.app.client.PawlClient;
+import io.pawl.secrets.client.FileCipher;
+import io.pawl.secrets.client.PawlClient;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

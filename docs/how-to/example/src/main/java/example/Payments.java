@@ -3,10 +3,10 @@ package example;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.pawl.app.client.ClientSettings;
-import io.pawl.app.client.Login;
-import io.pawl.app.client.PawlClient;
-import io.pawl.app.client.TransitCipher;
+import io.pawl.secrets.client.ClientSettings;
+import io.pawl.secrets.client.Login;
+import io.pawl.secrets.client.PawlClient;
+import io.pawl.secrets.client.TransitCipher;
 import java.nio.file.Path;
 
 /** Logs in with AppRole, reads a field of a secret, and encrypts with transit. */

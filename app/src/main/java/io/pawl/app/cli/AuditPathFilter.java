@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
-import io.pawl.app.api.ValueApi;
-import io.pawl.app.server.audit.AuditRecord;
+import io.pawl.secrets.api.ValueApi;
+import io.pawl.secrets.server.audit.AuditRecord;
 import java.util.Optional;
 
 /**

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
-import io.pawl.app.api.ClusterApi;
 import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
@@ -12,10 +11,11 @@ import io.pawl.app.cli.command.ValueOutput;
 import io.pawl.app.cli.offline.BackupCheck;
 import io.pawl.app.cli.offline.BackupValues;
 import io.pawl.app.cli.values.ValueReference;
-import io.pawl.app.client.PawlClient;
-import io.pawl.app.server.state.mount.ValueOwner.StoredVersion;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
+import io.pawl.secrets.api.ClusterApi;
+import io.pawl.secrets.client.PawlClient;
+import io.pawl.secrets.server.state.mount.ValueOwner.StoredVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

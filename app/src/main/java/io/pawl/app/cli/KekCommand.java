@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
-import io.pawl.app.api.KeyApi;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
-import io.pawl.app.client.PawlClient;
-import io.pawl.app.kek.KekSource;
-import io.pawl.app.replica.keys.KeyGenerator;
+import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.replica.keys.KeyGenerator;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.support.SystemEntropy;
+import io.pawl.secrets.api.KeyApi;
+import io.pawl.secrets.client.PawlClient;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

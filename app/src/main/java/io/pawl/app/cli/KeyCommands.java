@@ -3,15 +3,15 @@ package io.pawl.app.cli;
 
 import static java.util.Objects.requireNonNull;
 
-import io.pawl.app.api.KeyApi;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.app.cli.command.TimeArguments;
-import io.pawl.app.client.PawlClient;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
+import io.pawl.secrets.api.KeyApi;
+import io.pawl.secrets.client.PawlClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

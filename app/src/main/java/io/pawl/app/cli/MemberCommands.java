@@ -2,19 +2,19 @@
 package io.pawl.app.cli;
 
 import com.google.common.collect.Iterables;
-import io.pawl.app.api.AccessApi;
-import io.pawl.app.api.ClusterApi;
 import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.ExitCode;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TextTable;
-import io.pawl.app.client.PawlClient;
-import io.pawl.app.protocol.MemberApi;
+import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.log.LogError;
+import io.pawl.secrets.api.AccessApi;
+import io.pawl.secrets.api.ClusterApi;
+import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

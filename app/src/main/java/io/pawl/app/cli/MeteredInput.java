@@ -2,7 +2,7 @@
 package io.pawl.app.cli;
 
 import io.pawl.app.cli.command.Progress;
-import io.pawl.app.protocol.error.RequestError;
+import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
 import java.io.FilterInputStream;
 import java.io.IOException;

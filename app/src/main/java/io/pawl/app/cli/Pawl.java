@@ -29,7 +29,7 @@ import io.pawl.app.cli.offline.InspectCommand;
 import io.pawl.app.cli.values.ExecCommand;
 import io.pawl.app.cli.values.PatchCommand;
 import io.pawl.app.cli.values.ValueCommands;
-import io.pawl.app.protocol.error.RequestError;
+import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;

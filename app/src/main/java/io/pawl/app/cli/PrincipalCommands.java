@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
-import io.pawl.app.api.AccessApi;
-import io.pawl.app.api.Level;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.ExitCode;
-import io.pawl.app.client.PawlClient;
-import io.pawl.app.server.state.mount.TokenMount;
-import io.pawl.app.server.state.policy.Principal;
+import io.pawl.secrets.api.AccessApi;
+import io.pawl.secrets.api.Level;
+import io.pawl.secrets.client.PawlClient;
+import io.pawl.secrets.server.state.mount.TokenMount;
+import io.pawl.secrets.server.state.policy.Principal;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
-import io.pawl.app.api.ClusterApi;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
-import io.pawl.app.client.PawlClient;
-import io.pawl.app.protocol.MemberApi;
+import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.peers.ClusterError;
 import io.pawl.ports.peers.MemberStatus;
+import io.pawl.secrets.api.ClusterApi;
+import io.pawl.secrets.client.PawlClient;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
-import io.pawl.app.api.AccessApi;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.app.cli.command.TimeArguments;
-import io.pawl.app.client.PawlClient;
+import io.pawl.secrets.api.AccessApi;
+import io.pawl.secrets.client.PawlClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
-import io.pawl.app.api.ClusterApi;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
-import io.pawl.app.client.PawlClient;
+import io.pawl.secrets.api.ClusterApi;
+import io.pawl.secrets.client.PawlClient;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 

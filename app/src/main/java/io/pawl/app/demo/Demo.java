@@ -4,9 +4,9 @@ package io.pawl.app.demo;
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.collect.ImmutableMap;
-import io.pawl.app.client.PawlClient;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.writer.NodeName;
+import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

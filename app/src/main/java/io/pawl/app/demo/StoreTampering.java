@@ -4,9 +4,9 @@ package io.pawl.app.demo;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.pawl.app.Features;
-import io.pawl.app.node.directory.Engines;
-import io.pawl.app.protocol.MemberApi;
-import io.pawl.app.replica.store.EncryptedEngine;
+import io.pawl.core.internal.node.directory.Engines;
+import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.core.internal.replica.store.EncryptedEngine;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;

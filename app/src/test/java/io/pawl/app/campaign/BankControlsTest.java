@@ -4,8 +4,8 @@ package io.pawl.app.campaign;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
-import io.pawl.app.replica.CoreBugs;
-import io.pawl.app.replica.Patch;
+import io.pawl.core.internal.replica.CoreBugs;
+import io.pawl.core.internal.replica.Patch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
-import io.pawl.app.replica.CoreBugs;
-import io.pawl.app.replica.Patch;
+import io.pawl.core.internal.replica.CoreBugs;
+import io.pawl.core.internal.replica.Patch;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -8,7 +8,7 @@ import io.pawl.app.campaign.cluster.Disk;
 import io.pawl.app.campaign.cluster.Machine;
 import io.pawl.app.campaign.cluster.WallClock;
 import io.pawl.app.harness.Network;
-import io.pawl.app.replica.FileDamage;
+import io.pawl.core.internal.replica.FileDamage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;

@@ -13,7 +13,7 @@ import io.pawl.app.campaign.transition.Transition;
 import io.pawl.app.campaign.transition.Trigger;
 import io.pawl.app.harness.Attempt;
 import io.pawl.app.harness.Background;
-import io.pawl.app.protocol.MemberApi;
+import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;

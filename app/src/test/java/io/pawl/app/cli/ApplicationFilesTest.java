@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.adapters.ratis.RatisEngine;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.kek.KekSource;
-import io.pawl.app.node.Node;
-import io.pawl.app.node.directory.Engines;
-import io.pawl.app.replica.Ledger;
-import io.pawl.app.replica.PortRange;
+import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.node.Node;
+import io.pawl.core.internal.node.directory.Engines;
+import io.pawl.core.internal.replica.Ledger;
+import io.pawl.core.internal.replica.PortRange;
 import io.pawl.ports.testkit.Deadline;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.fuzz.FuzzTarget;
-import io.pawl.app.protocol.json.Json;
-import io.pawl.app.server.audit.AuditRecord;
+import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.server.audit.AuditRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

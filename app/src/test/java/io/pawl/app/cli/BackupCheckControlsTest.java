@@ -3,11 +3,11 @@ package io.pawl.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.replica.CoreBugs;
+import io.pawl.core.internal.replica.CoreBugs;
 import io.pawl.domain.key.Purpose;
 import io.pawl.ports.testkit.Deadline;
+import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

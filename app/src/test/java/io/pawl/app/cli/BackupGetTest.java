@@ -5,12 +5,12 @@ import static io.pawl.app.cli.Output.stderrOnTerminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ObjectArrays;
-import io.pawl.app.api.Condition;
-import io.pawl.app.client.PawlClient;
-import io.pawl.app.client.VaultApiClient;
 import io.pawl.app.harness.GoldenFiles;
 import io.pawl.app.harness.TestNode;
 import io.pawl.ports.testkit.Deadline;
+import io.pawl.secrets.api.Condition;
+import io.pawl.secrets.client.PawlClient;
+import io.pawl.secrets.client.VaultApiClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

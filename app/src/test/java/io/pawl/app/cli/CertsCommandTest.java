@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.app.protocol.tls.MemberCredentials;
-import io.pawl.app.protocol.tls.TlsFiles;
+import io.pawl.core.internal.protocol.tls.MemberCredentials;
+import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.domain.writer.NodeName;
 import java.io.IOException;
 import java.io.InputStream;

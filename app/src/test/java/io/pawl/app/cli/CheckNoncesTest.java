@@ -3,13 +3,13 @@ package io.pawl.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.DiskImage;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.replica.Patch;
-import io.pawl.app.replica.TestDirectories;
+import io.pawl.core.internal.replica.Patch;
+import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.ports.testkit.Deadline;
+import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

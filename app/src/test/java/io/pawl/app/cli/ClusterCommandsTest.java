@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import io.pawl.app.cli.command.Console;
-import io.pawl.app.client.ClientSettings;
-import io.pawl.app.client.PawlClient;
 import io.pawl.app.demo.LocalCluster;
 import io.pawl.app.harness.Jvm;
 import io.pawl.ports.testkit.Deadline;
+import io.pawl.secrets.client.ClientSettings;
+import io.pawl.secrets.client.PawlClient;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

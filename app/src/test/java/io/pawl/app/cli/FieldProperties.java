@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ObjectArrays;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.replica.TestDirectories;
+import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;

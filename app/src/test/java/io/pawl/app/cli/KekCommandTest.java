@@ -4,7 +4,7 @@ package io.pawl.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.replica.TestDirectories;
+import io.pawl.core.internal.replica.TestDirectories;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,9 @@ final class KekCommandTest {
     String output =
         new Shell(directory).run("_JAVA_OPTIONS=-Xlog:class+load pawl kek check --kek kek");
 
-    assertThat(output).contains(" io.pawl.app.kek.FileKek ").doesNotContain(" software.amazon.");
+    assertThat(output)
+        .contains(" io.pawl.core.internal.kek.FileKek ")
+        .doesNotContain(" software.amazon.");
   }
 
   @Test

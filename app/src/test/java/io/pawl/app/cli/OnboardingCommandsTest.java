@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.app.features.login.io.TestProvider;
-import io.pawl.app.features.oidc.TestOpenIdProvider;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.protocol.json.Json;
+import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.ports.testkit.Deadline;
+import io.pawl.secrets.features.login.io.TestProvider;
+import io.pawl.secrets.features.oidc.TestOpenIdProvider;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;

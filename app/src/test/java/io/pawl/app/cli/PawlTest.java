@@ -4,10 +4,10 @@ package io.pawl.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
-import io.pawl.app.api.Problems;
 import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.ExitCode;
+import io.pawl.secrets.api.Problems;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ObjectArrays;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.app.api.ValueApi;
-import io.pawl.app.client.ClientSettings;
-import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.protocol.json.Json;
-import io.pawl.app.replica.TestDirectories;
+import io.pawl.core.internal.protocol.json.Json;
+import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.ports.testkit.Deadline;
+import io.pawl.secrets.api.ValueApi;
+import io.pawl.secrets.client.ClientSettings;
+import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import com.google.common.collect.ObjectArrays;
 import com.google.common.net.HostAndPort;
 import io.pawl.app.SecretStore;
-import io.pawl.app.node.settings.NodeSettings;
+import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.ports.store.WriterRegistryStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

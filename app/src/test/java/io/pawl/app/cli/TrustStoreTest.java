@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.harness.Jvm;
 import io.pawl.app.harness.TestCluster;
-import io.pawl.app.protocol.tls.TestCa;
+import io.pawl.core.internal.protocol.tls.TestCa;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static net.jqwik.api.Combinators.combine;
 
 import com.google.common.base.Splitter;
-import io.pawl.app.protocol.json.Json;
+import io.pawl.core.internal.protocol.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -2,10 +2,10 @@
 package io.pawl.app.clients;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.app.protocol.json.Json;
-import io.pawl.app.server.http.InMemoryApi.Reply;
-import io.pawl.app.server.state.policy.Capability;
-import io.pawl.app.server.state.policy.Rule;
+import io.pawl.core.internal.protocol.json.Json;
+import io.pawl.secrets.server.http.InMemoryApi.Reply;
+import io.pawl.secrets.server.state.policy.Capability;
+import io.pawl.secrets.server.state.policy.Rule;
 import java.util.List;
 import java.util.Map;
 

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.Shell;
-import io.pawl.app.protocol.tls.TlsFiles;
+import io.pawl.core.internal.protocol.tls.TlsFiles;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

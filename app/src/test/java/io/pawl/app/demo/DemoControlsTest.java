@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import io.pawl.app.harness.Jvm;
-import io.pawl.app.replica.CoreBugs;
-import io.pawl.app.replica.Patch;
+import io.pawl.core.internal.replica.CoreBugs;
+import io.pawl.core.internal.replica.Patch;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;

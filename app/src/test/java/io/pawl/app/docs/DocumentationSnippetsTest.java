@@ -35,7 +35,7 @@ final class DocumentationSnippetsTest {
   @Test
   void the_guide_to_the_core_quotes_the_shop() throws IOException {
     String page = Files.readString(ROOT.resolve("docs/how-to/build-on-the-core.md"));
-    Path shop = ROOT.resolve("app/simulation/src/test/java/io/pawl/app/simulation/Shop.java");
+    Path shop = ROOT.resolve("app/core/simulation/src/test/java/io/pawl/core/simulation/Shop.java");
 
     assertThat(CODE_BLOCK.matcher(page).results())
         .flatMap(block -> List.of(block.group(1).split("\n\n", -1)))

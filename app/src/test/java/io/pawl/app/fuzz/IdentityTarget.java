@@ -4,8 +4,8 @@ package io.pawl.app.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.harness.DataDirectories;
-import io.pawl.app.node.directory.DataDirectory;
-import io.pawl.app.node.lifecycle.MemberIdentity;
+import io.pawl.core.internal.node.directory.DataDirectory;
+import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
-import io.pawl.app.protocol.tls.Credentials;
-import io.pawl.app.protocol.tls.TestCa;
-import io.pawl.app.protocol.tls.TlsFiles;
+import io.pawl.core.internal.protocol.tls.Credentials;
+import io.pawl.core.internal.protocol.tls.TestCa;
+import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;

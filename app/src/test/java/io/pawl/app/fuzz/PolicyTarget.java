@@ -5,13 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.Features;
-import io.pawl.app.server.http.vault.PolicyParser;
-import io.pawl.app.server.state.policy.Policy;
-import io.pawl.app.server.state.policy.PolicyChange;
-import io.pawl.app.server.state.policy.PolicyName;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.server.http.vault.PolicyParser;
+import io.pawl.secrets.server.state.policy.Policy;
+import io.pawl.secrets.server.state.policy.PolicyChange;
+import io.pawl.secrets.server.state.policy.PolicyName;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -3,9 +3,9 @@ package io.pawl.app.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.features.state.RowCodecs;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.features.state.RowCodecs;
 import java.util.List;
 import java.util.Map;
 

@@ -4,9 +4,9 @@ package io.pawl.app.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.Features;
-import io.pawl.app.replica.StoreApplier;
-import io.pawl.app.replica.snapshot.KeyUnwrapper;
-import io.pawl.app.replica.snapshot.SnapshotFile;
+import io.pawl.core.internal.replica.StoreApplier;
+import io.pawl.core.internal.replica.snapshot.KeyUnwrapper;
+import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.testkit.InMemoryStore;

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.fuzz;
 
-import io.pawl.app.features.transit.state.KeyMaterial;
-import io.pawl.app.features.transit.state.TransitChange;
-import io.pawl.app.features.transit.state.TransitKey;
-import io.pawl.app.features.transit.state.TransitName;
-import io.pawl.app.features.transit.state.TransitSlice;
-import io.pawl.app.server.state.mount.Mount;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.seal.SecretBytes;
+import io.pawl.secrets.features.transit.state.KeyMaterial;
+import io.pawl.secrets.features.transit.state.TransitChange;
+import io.pawl.secrets.features.transit.state.TransitKey;
+import io.pawl.secrets.features.transit.state.TransitName;
+import io.pawl.secrets.features.transit.state.TransitSlice;
+import io.pawl.secrets.server.state.mount.Mount;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -2,9 +2,9 @@
 package io.pawl.app.harness;
 
 import io.pawl.adapters.ratis.RatisEngine;
-import io.pawl.app.node.directory.DataDirectory;
-import io.pawl.app.node.directory.Engines;
-import io.pawl.app.node.settings.NodeSettings;
+import io.pawl.core.internal.node.directory.DataDirectory;
+import io.pawl.core.internal.node.directory.Engines;
+import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.domain.log.ClusterVersion;
 import java.nio.file.Path;
 

@@ -2,8 +2,8 @@
 package io.pawl.app.harness;
 
 import io.pawl.app.Features;
-import io.pawl.app.kek.KekSource;
-import io.pawl.app.replica.TestStates;
+import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.replica.TestStates;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;

@@ -3,11 +3,11 @@ package io.pawl.app.harness;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.pawl.app.replica.TestDirectories;
-import io.pawl.app.server.AccessFixtures;
-import io.pawl.app.server.state.token.Token;
+import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.secrets.server.AccessFixtures;
+import io.pawl.secrets.server.state.token.Token;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

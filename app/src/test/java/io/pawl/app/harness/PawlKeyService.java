@@ -3,7 +3,7 @@ package io.pawl.app.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.kek.KekSource;
+import io.pawl.core.internal.kek.KekSource;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;

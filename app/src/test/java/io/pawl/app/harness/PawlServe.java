@@ -4,7 +4,7 @@ package io.pawl.app.harness;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.net.HostAndPort;
-import io.pawl.app.protocol.tls.TlsFiles;
+import io.pawl.core.internal.protocol.tls.TlsFiles;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.harness;
 
-import io.pawl.app.kek.KekSource;
+import io.pawl.core.internal.kek.KekSource;
 import java.io.IOException;
 
 /**

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.harness;
 
-import io.pawl.app.node.frontend.Standby;
+import io.pawl.core.internal.node.frontend.Standby;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.peers.ClusterError;
 import java.util.Optional;

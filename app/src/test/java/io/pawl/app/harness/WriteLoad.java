@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
-import io.pawl.app.api.ValueApi;
-import io.pawl.app.client.PawlClient;
 import io.pawl.ports.testkit.Deadline;
+import io.pawl.secrets.api.ValueApi;
+import io.pawl.secrets.client.PawlClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,6 @@ import static io.pawl.domain.machine.WriteLimits.MAX_KEY_BYTES;
 import static io.pawl.domain.machine.WriteLimits.MAX_ROW_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.features.state.model.SystemUnderTest;
 import io.pawl.app.state.GoldenApplication.Fill;
 import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.commit.Commit;
@@ -23,6 +22,7 @@ import io.pawl.domain.machine.ExpireResults;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.features.state.model.SystemUnderTest;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;

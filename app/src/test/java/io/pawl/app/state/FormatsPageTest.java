@@ -1,24 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.state;
 
-import static io.pawl.app.features.kv.ValueFixtures.write;
-import static io.pawl.app.features.state.LoginFixtures.configure;
-import static io.pawl.app.features.state.LoginFixtures.createSecretId;
-import static io.pawl.app.features.state.LoginFixtures.deleteRole;
-import static io.pawl.app.features.state.LoginFixtures.putRole;
+import static io.pawl.secrets.features.kv.ValueFixtures.write;
+import static io.pawl.secrets.features.state.LoginFixtures.configure;
+import static io.pawl.secrets.features.state.LoginFixtures.createSecretId;
+import static io.pawl.secrets.features.state.LoginFixtures.deleteRole;
+import static io.pawl.secrets.features.state.LoginFixtures.putRole;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.Features;
-import io.pawl.app.features.kv.ValueFixtures;
-import io.pawl.app.features.kv.state.KvMounts;
-import io.pawl.app.features.state.SignOnFixtures;
-import io.pawl.app.features.state.TransitFixtures;
-import io.pawl.app.server.state.TestState;
-import io.pawl.app.server.state.mount.Mount;
-import io.pawl.app.server.state.mount.MountChange;
-import io.pawl.app.server.state.policy.Policy;
-import io.pawl.app.server.state.policy.PolicyChange;
-import io.pawl.app.server.state.token.Token;
 import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.commit.CommitSlice;
@@ -34,6 +24,16 @@ import io.pawl.domain.machine.Slices;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.features.kv.ValueFixtures;
+import io.pawl.secrets.features.kv.state.KvMounts;
+import io.pawl.secrets.features.state.SignOnFixtures;
+import io.pawl.secrets.features.state.TransitFixtures;
+import io.pawl.secrets.server.state.TestState;
+import io.pawl.secrets.server.state.mount.Mount;
+import io.pawl.secrets.server.state.mount.MountChange;
+import io.pawl.secrets.server.state.policy.Policy;
+import io.pawl.secrets.server.state.policy.PolicyChange;
+import io.pawl.secrets.server.state.token.Token;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,8 +2,6 @@
 package io.pawl.app.state;
 
 import io.pawl.app.Features;
-import io.pawl.app.server.spi.Feature;
-import io.pawl.app.server.spi.Host;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.StoredResult;
@@ -15,6 +13,8 @@ import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.server.spi.Feature;
+import io.pawl.secrets.server.spi.Host;
 import java.util.List;
 import java.util.stream.IntStream;
 

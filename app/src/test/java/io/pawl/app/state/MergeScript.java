@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.state;
 
-import static io.pawl.app.features.TestFeatures.KV;
-import static io.pawl.app.features.TestFeatures.TRANSIT;
+import static io.pawl.secrets.features.TestFeatures.KV;
+import static io.pawl.secrets.features.TestFeatures.TRANSIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.features.state.model.SystemUnderTest;
-import io.pawl.app.features.transit.state.TransitTable;
-import io.pawl.app.server.http.InMemoryApi;
-import io.pawl.app.server.http.InMemoryApi.Client;
-import io.pawl.app.server.http.InMemoryRestore;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.features.state.model.SystemUnderTest;
+import io.pawl.secrets.features.transit.state.TransitTable;
+import io.pawl.secrets.server.http.InMemoryApi;
+import io.pawl.secrets.server.http.InMemoryApi.Client;
+import io.pawl.secrets.server.http.InMemoryRestore;
 import java.util.List;
 
 /** A restore that merges transit keys. Names say what happens after the backup. */

@@ -3,9 +3,6 @@ package io.pawl.app.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.features.state.model.SystemUnderTest;
-import io.pawl.app.server.http.InMemoryApi;
-import io.pawl.app.server.http.InMemoryApi.Client;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.RequestId;
@@ -15,6 +12,9 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.features.state.model.SystemUnderTest;
+import io.pawl.secrets.server.http.InMemoryApi;
+import io.pawl.secrets.server.http.InMemoryApi.Client;
 import java.util.List;
 
 /** One of the {@link GoldenHistories} that is written by hand. It starts from an empty state. */

@@ -3,8 +3,8 @@ package example.notebook;
 
 import io.pawl.adapters.mvstore.MvEngine;
 import io.pawl.adapters.rocksdb.RocksEngine;
-import io.pawl.app.node.Node;
-import io.pawl.app.replica.database.Keys;
+import io.pawl.core.internal.node.Node;
+import io.pawl.core.internal.replica.database.Keys;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import java.nio.file.Path;

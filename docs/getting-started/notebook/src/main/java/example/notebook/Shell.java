@@ -2,10 +2,10 @@
 package example.notebook;
 
 import io.pawl.adapters.ratis.RatisEngine;
-import io.pawl.app.kek.KekSource;
-import io.pawl.app.node.Node;
-import io.pawl.app.node.directory.Engines;
-import io.pawl.app.replica.database.Keys;
+import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.node.Node;
+import io.pawl.core.internal.node.directory.Engines;
+import io.pawl.core.internal.replica.database.Keys;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package example.notebook;
 
-import static io.pawl.app.simulation.SimulatedCluster.Outcome.SUCCEEDED;
+import static io.pawl.core.simulation.SimulatedCluster.Outcome.SUCCEEDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.simulation.Scenario;
-import io.pawl.app.simulation.Simulation;
+import io.pawl.core.simulation.Scenario;
+import io.pawl.core.simulation.Simulation;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.admin;
 
-import io.pawl.app.api.error.AccessError;
-import io.pawl.app.api.error.GroupError;
 import io.pawl.app.cli.admin.Results.Changed;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.MountPaths;
 import io.pawl.app.cli.command.TextTable;
-import io.pawl.app.client.PawlClient;
-import io.pawl.app.client.VaultApiClient;
-import io.pawl.app.client.VaultApiClient.Data;
 import io.pawl.domain.fault.Fault;
+import io.pawl.secrets.api.error.AccessError;
+import io.pawl.secrets.api.error.GroupError;
+import io.pawl.secrets.client.PawlClient;
+import io.pawl.secrets.client.VaultApiClient;
+import io.pawl.secrets.client.VaultApiClient.Data;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,11 +2,11 @@
 package io.pawl.app.cli.admin;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.app.api.error.AccessError;
-import io.pawl.app.client.VaultApiClient;
-import io.pawl.app.client.VaultApiClient.Data;
-import io.pawl.app.protocol.error.RequestError;
+import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.secrets.api.error.AccessError;
+import io.pawl.secrets.client.VaultApiClient;
+import io.pawl.secrets.client.VaultApiClient.Data;
 import java.util.List;
 import java.util.Map;
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.admin;
 
-import io.pawl.app.api.error.AccessError;
 import io.pawl.app.cli.command.MountPaths;
-import io.pawl.app.client.VaultApiClient;
-import io.pawl.app.client.VaultApiClient.Data;
+import io.pawl.secrets.api.error.AccessError;
+import io.pawl.secrets.client.VaultApiClient;
+import io.pawl.secrets.client.VaultApiClient.Data;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.admin;
 
-import io.pawl.app.api.error.AccessError;
 import io.pawl.app.cli.admin.Results.Changed;
 import io.pawl.app.cli.admin.Results.Names;
 import io.pawl.app.cli.admin.Results.Text;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.ValueInput;
-import io.pawl.app.client.PawlClient;
+import io.pawl.secrets.api.error.AccessError;
+import io.pawl.secrets.client.PawlClient;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.admin;
 
-import io.pawl.app.client.VaultApiClient;
-import io.pawl.app.client.VaultApiClient.Data;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.secrets.client.VaultApiClient;
+import io.pawl.secrets.client.VaultApiClient.Data;
 
 /** Something at a path of Vault's API. A subclass is a mixin with the arguments that name it. */
 abstract class Resource {

@@ -2,7 +2,7 @@
 package io.pawl.app.cli.admin;
 
 import io.pawl.app.cli.command.TextTable;
-import io.pawl.app.protocol.json.Json;
+import io.pawl.core.internal.protocol.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;

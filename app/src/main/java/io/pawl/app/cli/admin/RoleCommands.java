@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.admin;
 
-import io.pawl.app.api.error.LoginError;
 import io.pawl.app.cli.admin.Results.Names;
 import io.pawl.app.cli.admin.Results.Text;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.MountPaths;
-import io.pawl.app.client.PawlClient;
-import io.pawl.app.client.VaultApiClient.Data;
 import io.pawl.domain.fault.CoreError;
+import io.pawl.secrets.api.error.LoginError;
+import io.pawl.secrets.client.PawlClient;
+import io.pawl.secrets.client.VaultApiClient.Data;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.admin;
 
-import io.pawl.app.api.ValueApi;
-import io.pawl.app.api.error.TransitError;
 import io.pawl.app.cli.admin.Results.Names;
 import io.pawl.app.cli.admin.Results.Text;
 import io.pawl.app.cli.command.ClusterCommand;
@@ -10,9 +8,11 @@ import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.MountPaths;
 import io.pawl.app.cli.command.ValueInput;
 import io.pawl.app.cli.command.ValueOutput;
-import io.pawl.app.client.PawlClient;
-import io.pawl.app.client.VaultApiClient.Data;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.api.ValueApi;
+import io.pawl.secrets.api.error.TransitError;
+import io.pawl.secrets.client.PawlClient;
+import io.pawl.secrets.client.VaultApiClient.Data;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;

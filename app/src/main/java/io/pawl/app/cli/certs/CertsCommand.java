@@ -11,7 +11,7 @@ import io.pawl.app.cli.certs.CertificateDirectory.Certificate;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TextTable;
-import io.pawl.app.protocol.error.RequestError;
+import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -5,9 +5,9 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Strings;
-import io.pawl.app.client.ClientSettings;
-import io.pawl.app.client.PawlClient;
-import io.pawl.app.protocol.error.ShellWords;
+import io.pawl.core.internal.protocol.error.ShellWords;
+import io.pawl.secrets.client.ClientSettings;
+import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

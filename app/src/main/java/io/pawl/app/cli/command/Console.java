@@ -2,7 +2,7 @@
 package io.pawl.app.cli.command;
 
 import com.google.common.base.CharMatcher;
-import io.pawl.app.protocol.json.Json;
+import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.fault.Fault;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

@@ -2,7 +2,7 @@
 package io.pawl.app.cli.command;
 
 import com.google.common.collect.ImmutableSet;
-import io.pawl.app.protocol.error.RequestError;
+import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.Sentinel;

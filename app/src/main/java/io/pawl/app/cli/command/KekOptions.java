@@ -3,7 +3,7 @@ package io.pawl.app.cli.command;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.app.kek.KekSource;
+import io.pawl.core.internal.kek.KekSource;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

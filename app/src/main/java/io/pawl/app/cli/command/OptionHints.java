@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.command;
 
-import io.pawl.app.api.error.AccessError;
-import io.pawl.app.api.error.KvError;
-import io.pawl.app.protocol.error.RequestError;
+import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.peers.ClusterError;
 import io.pawl.ports.store.StoreError;
+import io.pawl.secrets.api.error.AccessError;
+import io.pawl.secrets.api.error.KvError;
 import java.util.Map;
 
 /** Adds command-line hints to an error's remedy, which all clients share and so names no option. */

@@ -6,7 +6,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.base.CharMatcher;
 import com.google.common.net.HostAndPort;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.app.kek.KekSource;
+import io.pawl.core.internal.kek.KekSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

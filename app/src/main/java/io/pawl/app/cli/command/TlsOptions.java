@@ -4,8 +4,8 @@ package io.pawl.app.cli.command;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Strings;
-import io.pawl.app.protocol.tls.Credentials;
-import io.pawl.app.protocol.tls.TlsFiles;
+import io.pawl.core.internal.protocol.tls.Credentials;
+import io.pawl.core.internal.protocol.tls.TlsFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

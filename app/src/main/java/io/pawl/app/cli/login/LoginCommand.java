@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.login;
 
-import io.pawl.app.api.error.LoginError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.MountPaths;
 import io.pawl.app.cli.command.SavedToken;
 import io.pawl.app.cli.command.ValueInput;
-import io.pawl.app.client.Login;
-import io.pawl.app.client.PawlClient;
-import io.pawl.app.client.VaultApiClient;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.secrets.api.error.LoginError;
+import io.pawl.secrets.client.Login;
+import io.pawl.secrets.client.PawlClient;
+import io.pawl.secrets.client.VaultApiClient;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

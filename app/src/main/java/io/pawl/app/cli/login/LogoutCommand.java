@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.login;
 
-import io.pawl.app.api.error.AccessError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.SavedToken;
-import io.pawl.app.client.PawlClient;
-import io.pawl.app.protocol.error.RequestError;
+import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.secrets.api.error.AccessError;
+import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;

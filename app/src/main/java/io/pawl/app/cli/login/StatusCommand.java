@@ -3,9 +3,9 @@ package io.pawl.app.cli.login;
 
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
-import io.pawl.app.client.PawlClient;
-import io.pawl.app.client.VaultApiClient.Data;
-import io.pawl.app.protocol.MemberApi;
+import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.secrets.client.PawlClient;
+import io.pawl.secrets.client.VaultApiClient.Data;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package io.pawl.app.cli.migrate;
 
 import com.google.common.collect.Sets;
 import io.pawl.app.cli.migrate.Finding.Status;
-import io.pawl.app.client.VaultApiClient;
-import io.pawl.app.client.VaultApiClient.Data;
+import io.pawl.secrets.client.VaultApiClient;
+import io.pawl.secrets.client.VaultApiClient.Data;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;

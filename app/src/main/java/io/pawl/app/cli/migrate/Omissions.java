@@ -2,9 +2,9 @@
 package io.pawl.app.cli.migrate;
 
 import io.pawl.app.cli.migrate.Finding.Status;
-import io.pawl.app.client.VaultApiClient.Data;
-import io.pawl.app.protocol.error.RequestError;
+import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.secrets.client.VaultApiClient.Data;
 import java.util.Set;
 import java.util.function.BiConsumer;
 

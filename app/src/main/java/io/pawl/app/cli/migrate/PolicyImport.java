@@ -2,8 +2,8 @@
 package io.pawl.app.cli.migrate;
 
 import io.pawl.app.cli.migrate.Finding.Status;
-import io.pawl.app.server.http.vault.PolicyParser;
-import io.pawl.app.server.state.policy.PolicyName;
+import io.pawl.secrets.server.http.vault.PolicyParser;
+import io.pawl.secrets.server.state.policy.PolicyName;
 import java.util.Map;
 import java.util.Set;
 

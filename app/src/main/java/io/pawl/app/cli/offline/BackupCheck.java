@@ -3,8 +3,8 @@ package io.pawl.app.cli.offline;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
-import io.pawl.app.replica.keys.UnwrappedKeys;
-import io.pawl.app.replica.snapshot.SnapshotFile;
+import io.pawl.core.internal.replica.keys.UnwrappedKeys;
+import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.machine.State;

@@ -2,8 +2,8 @@
 package io.pawl.app.cli.offline;
 
 import io.pawl.adapters.ratis.disk.StoredLog;
-import io.pawl.app.kek.KekSource;
-import io.pawl.app.protocol.error.RequestError;
+import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.ports.kek.KekError;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
-import io.pawl.app.api.Problems;
 import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.ExitCode;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.secrets.api.Problems;
 import java.util.List;
 
 /** A defect found in the scanned files, or an error that prevented reading them completely. */

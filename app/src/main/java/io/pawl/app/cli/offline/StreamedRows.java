@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
-import io.pawl.app.replica.snapshot.SnapshotFile;
+import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;

@@ -3,14 +3,14 @@ package io.pawl.app.cli.values;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.pawl.app.api.Condition;
 import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.ValueInput;
-import io.pawl.app.client.PawlClient;
-import io.pawl.app.client.WriteResult;
-import io.pawl.app.protocol.json.Json;
+import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.fault.Fault;
+import io.pawl.secrets.api.Condition;
+import io.pawl.secrets.client.PawlClient;
+import io.pawl.secrets.client.WriteResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.values;
 
-import io.pawl.app.api.error.KvError;
 import io.pawl.app.cli.command.CliError;
-import io.pawl.app.client.PawlClient;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.api.error.KvError;
+import io.pawl.secrets.client.PawlClient;
 import java.util.Map;
 
 /**

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.campaign.bank;
 
-import io.pawl.app.protocol.json.Json;
-import io.pawl.app.replica.database.Codec;
-import io.pawl.app.replica.database.Database;
-import io.pawl.app.replica.database.KeyRange;
-import io.pawl.app.replica.database.Page;
-import io.pawl.app.replica.database.Pair;
-import io.pawl.app.replica.database.Table;
-import io.pawl.app.replica.database.Transaction;
+import io.pawl.core.internal.protocol.json.Json;
+import io.pawl.core.internal.replica.database.Codec;
+import io.pawl.core.internal.replica.database.Database;
+import io.pawl.core.internal.replica.database.KeyRange;
+import io.pawl.core.internal.replica.database.Page;
+import io.pawl.core.internal.replica.database.Pair;
+import io.pawl.core.internal.replica.database.Table;
+import io.pawl.core.internal.replica.database.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

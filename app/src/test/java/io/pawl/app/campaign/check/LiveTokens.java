@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.Queues;
-import io.pawl.app.api.AccessApi;
-import io.pawl.app.api.AccessApi.CreateTokenResponse;
 import io.pawl.app.harness.Attempt;
 import io.pawl.app.harness.TestHttpClient;
-import io.pawl.app.protocol.json.Json;
+import io.pawl.core.internal.protocol.json.Json;
+import io.pawl.secrets.api.AccessApi;
+import io.pawl.secrets.api.AccessApi.CreateTokenResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

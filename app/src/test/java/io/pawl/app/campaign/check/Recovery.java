@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Stopwatch;
 import io.pawl.app.campaign.cluster.Machine;
 import io.pawl.app.campaign.cluster.Operator;
-import io.pawl.app.protocol.MemberApi;
+import io.pawl.core.internal.protocol.MemberApi;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -12,7 +12,7 @@ import io.pawl.app.campaign.bank.Bank;
 import io.pawl.app.harness.Attempt;
 import io.pawl.app.harness.Background;
 import io.pawl.app.harness.TestHttpClient;
-import io.pawl.app.protocol.json.Json;
+import io.pawl.core.internal.protocol.json.Json;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.List;

@@ -4,12 +4,12 @@ package io.pawl.app.campaign.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Sets;
-import io.pawl.app.features.kv.state.KvSlice;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
-import io.pawl.app.kek.KekSource;
-import io.pawl.app.replica.snapshot.SnapshotFile;
+import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.ports.kek.Kek;
+import io.pawl.secrets.features.kv.state.KvSlice;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.pawl.app.campaign.bank.Bank;
 import io.pawl.app.harness.Attempt;
 import io.pawl.app.harness.Background;
 import io.pawl.app.harness.TestHttpClient;
-import io.pawl.app.protocol.json.Json;
+import io.pawl.core.internal.protocol.json.Json;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;

@@ -6,12 +6,12 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.util.concurrent.RateLimiter;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.app.api.KeyApi;
 import io.pawl.app.harness.Attempt;
 import io.pawl.app.harness.TestHttpClient;
-import io.pawl.app.protocol.json.Json;
+import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.key.Purpose;
 import io.pawl.ports.testkit.Deadline;
+import io.pawl.secrets.api.KeyApi;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;

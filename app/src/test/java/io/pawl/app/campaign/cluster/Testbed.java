@@ -2,14 +2,14 @@
 package io.pawl.app.campaign.cluster;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.GoldenFiles;
 import io.pawl.app.harness.Network;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.replica.TestDirectories;
+import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.ports.testkit.Deadline;
+import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

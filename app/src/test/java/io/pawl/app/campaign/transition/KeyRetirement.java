@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.campaign.transition;
 
-import io.pawl.app.api.KeyApi;
 import io.pawl.app.campaign.cluster.Operator;
 import io.pawl.domain.key.Purpose;
+import io.pawl.secrets.api.KeyApi;
 import java.time.Duration;
 import java.util.List;
 

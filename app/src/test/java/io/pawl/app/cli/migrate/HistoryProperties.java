@@ -4,7 +4,7 @@ package io.pawl.app.cli.migrate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.migrate.Finding.Status;
-import io.pawl.app.client.VaultApiClient.Data;
+import io.pawl.secrets.client.VaultApiClient.Data;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

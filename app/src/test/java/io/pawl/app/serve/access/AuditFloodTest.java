@@ -3,11 +3,11 @@ package io.pawl.app.serve.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.api.AccessApi.CreateTokenResponse;
-import io.pawl.app.api.Level;
-import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
+import io.pawl.secrets.api.AccessApi.CreateTokenResponse;
+import io.pawl.secrets.api.Level;
+import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.http.HttpResponse;

@@ -11,14 +11,14 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.google.common.base.Strings;
-import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.protocol.json.Json;
-import io.pawl.app.server.audit.AuditMarkers;
-import io.pawl.app.server.audit.AuditRecord;
+import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.ports.testkit.Deadline;
+import io.pawl.secrets.client.PawlClient;
+import io.pawl.secrets.server.audit.AuditMarkers;
+import io.pawl.secrets.server.audit.AuditRecord;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -203,7 +203,7 @@ final class AuditLogTest {
   @EnabledOnOs(value = LINUX, disabledReason = "Needs /dev/full")
   void a_member_with_a_full_audit_disk_steps_aside_but_still_revokes_access() throws IOException {
     ListAppender<ILoggingEvent> serverLog = new ListAppender<>();
-    Logger logger = (Logger) LoggerFactory.getLogger("io.pawl.app.server.pipeline");
+    Logger logger = (Logger) LoggerFactory.getLogger("io.pawl.secrets.server.pipeline");
     logger.setLevel(Level.WARN);
     logger.addAppender(serverLog);
     serverLog.start();

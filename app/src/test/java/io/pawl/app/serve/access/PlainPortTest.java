@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.app.Security;
-import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.protocol.tls.Credentials;
-import io.pawl.app.protocol.tls.TestCa;
+import io.pawl.core.internal.protocol.tls.Credentials;
+import io.pawl.core.internal.protocol.tls.TestCa;
+import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;

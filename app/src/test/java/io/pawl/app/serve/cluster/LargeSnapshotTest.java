@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import com.google.common.base.Stopwatch;
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.Network;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
 import io.pawl.app.harness.WriteLoad;
-import io.pawl.app.replica.TestDirectories;
+import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.ports.testkit.Deadline;
+import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

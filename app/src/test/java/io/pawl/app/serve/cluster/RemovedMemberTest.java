@@ -4,10 +4,10 @@ package io.pawl.app.serve.cluster;
 import static io.pawl.app.harness.TestCluster.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestCluster.Kind;
 import io.pawl.ports.log.LogError;
+import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;

@@ -7,10 +7,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestCluster.Kind;
 import io.pawl.domain.key.Purpose;
+import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

@@ -3,12 +3,12 @@ package io.pawl.app.serve.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.api.AccessApi;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.protocol.json.Json;
+import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.ports.testkit.Deadline;
+import io.pawl.secrets.api.AccessApi;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

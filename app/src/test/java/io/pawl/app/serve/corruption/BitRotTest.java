@@ -5,13 +5,13 @@ import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Ascii;
-import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
-import io.pawl.app.replica.FileDamage;
-import io.pawl.app.replica.TestDirectories;
+import io.pawl.core.internal.replica.FileDamage;
+import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
+import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

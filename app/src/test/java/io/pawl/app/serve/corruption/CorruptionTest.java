@@ -5,12 +5,12 @@ import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.MoreFiles;
-import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestCluster.Kind;
-import io.pawl.app.node.settings.NodeSettings.Limits;
-import io.pawl.app.replica.TestDirectories;
+import io.pawl.core.internal.node.settings.NodeSettings.Limits;
+import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,9 +5,9 @@ import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.node.settings.NodeSettings.Limits;
-import io.pawl.app.replica.FileDamage;
-import io.pawl.app.replica.TestDirectories;
+import io.pawl.core.internal.node.settings.NodeSettings.Limits;
+import io.pawl.core.internal.replica.FileDamage;
+import io.pawl.core.internal.replica.TestDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import com.google.common.base.Splitter;
 import com.google.common.io.Resources;
 import com.google.common.net.UrlEscapers;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.protocol.MemberApi;
+import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;

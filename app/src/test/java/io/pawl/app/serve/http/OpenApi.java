@@ -11,7 +11,7 @@ import com.google.common.collect.MoreCollectors;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.dialect.Dialects;
-import io.pawl.app.server.http.Routes;
+import io.pawl.secrets.server.http.Routes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.Shell;
 import io.pawl.app.harness.TestCluster;
-import io.pawl.app.kek.KekSource;
+import io.pawl.core.internal.kek.KekSource;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.ports.testkit.KekContract;

@@ -5,12 +5,12 @@ import static io.pawl.app.harness.TestCluster.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.Output;
-import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestKeyService;
-import io.pawl.app.kek.KekSource;
+import io.pawl.core.internal.kek.KekSource;
 import io.pawl.ports.testkit.Deadline;
+import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.pawl.app.cli.Shell;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestKeyService;
-import io.pawl.app.kek.KekSource;
+import io.pawl.core.internal.kek.KekSource;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -2,7 +2,7 @@
 package io.pawl.app.serve.keys;
 
 import io.pawl.app.harness.PawlKeyService;
-import io.pawl.app.kek.KekSource;
+import io.pawl.core.internal.kek.KekSource;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.ports.testkit.KekContract;

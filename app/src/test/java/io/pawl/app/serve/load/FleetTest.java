@@ -6,13 +6,13 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.Security;
-import io.pawl.app.api.Level;
-import io.pawl.app.client.ClientSettings;
-import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.protocol.tls.Credentials;
-import io.pawl.app.protocol.tls.TestCa;
+import io.pawl.core.internal.protocol.tls.Credentials;
+import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.ports.testkit.Deadline;
+import io.pawl.secrets.api.Level;
+import io.pawl.secrets.client.ClientSettings;
+import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

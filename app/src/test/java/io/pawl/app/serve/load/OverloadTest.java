@@ -4,10 +4,10 @@ package io.pawl.app.serve.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 
-import io.pawl.app.api.AccessApi;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
-import io.pawl.app.protocol.tls.Credentials;
+import io.pawl.core.internal.protocol.tls.Credentials;
+import io.pawl.secrets.api.AccessApi;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

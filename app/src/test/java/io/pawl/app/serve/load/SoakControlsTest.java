@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import io.pawl.app.campaign.cluster.Disk;
 import io.pawl.app.campaign.cluster.Operator;
-import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.replica.Patch;
+import io.pawl.core.internal.replica.Patch;
 import io.pawl.ports.testkit.Deadline;
+import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestCluster.Kind;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.protocol.json.Json;
+import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,15 +4,15 @@ package io.pawl.app.serve.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.app.api.ValueApi;
 import io.pawl.app.cli.Output;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.node.settings.NodeSettings.Limits;
-import io.pawl.app.protocol.json.Json;
+import io.pawl.core.internal.node.settings.NodeSettings.Limits;
+import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.ports.peers.RowCount;
 import io.pawl.ports.testkit.Deadline;
+import io.pawl.secrets.api.ValueApi;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

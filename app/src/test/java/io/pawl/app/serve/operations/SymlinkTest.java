@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.replica.TestDirectories;
+import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.fault.Fault;
 import java.io.IOException;
 import java.nio.file.Files;

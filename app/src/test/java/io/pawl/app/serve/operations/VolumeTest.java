@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import io.pawl.app.cli.Shell;
 import io.pawl.app.harness.DataDirectories;
-import io.pawl.app.node.directory.DataDirectory;
-import io.pawl.app.node.directory.Engines;
-import io.pawl.app.node.lifecycle.MemberIdentity;
+import io.pawl.core.internal.node.directory.DataDirectory;
+import io.pawl.core.internal.node.directory.Engines;
+import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.domain.key.ClusterId;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,12 +3,12 @@ package io.pawl.app.serve.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
-import io.pawl.app.protocol.tls.Credentials;
-import io.pawl.app.protocol.tls.TlsFiles;
+import io.pawl.core.internal.protocol.tls.Credentials;
+import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.ports.testkit.Deadline;
+import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

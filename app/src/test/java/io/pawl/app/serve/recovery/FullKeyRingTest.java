@@ -7,7 +7,7 @@ import com.google.common.collect.ObjectArrays;
 import io.pawl.app.cli.Output;
 import io.pawl.app.harness.KeyRings;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.replica.TestDirectories;
+import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.key.KeyRing;
 import java.io.IOException;
 import java.nio.file.Path;

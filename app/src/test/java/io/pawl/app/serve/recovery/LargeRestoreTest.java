@@ -4,12 +4,12 @@ package io.pawl.app.serve.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Stopwatch;
-import io.pawl.app.client.PawlClient;
-import io.pawl.app.client.RestoreListener;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
-import io.pawl.app.replica.TestDirectories;
+import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.ports.testkit.Deadline;
+import io.pawl.secrets.client.PawlClient;
+import io.pawl.secrets.client.RestoreListener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

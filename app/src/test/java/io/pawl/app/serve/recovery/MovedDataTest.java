@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.app.cli.Output;
-import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestCluster.Kind;
-import io.pawl.app.protocol.MemberApi;
-import io.pawl.app.replica.TestDirectories;
+import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.core.internal.replica.TestDirectories;
+import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -3,15 +3,15 @@ package io.pawl.app.serve.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.SmallDisk;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.replica.FileDamage;
-import io.pawl.app.replica.TestDirectories;
+import io.pawl.core.internal.replica.FileDamage;
+import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.key.Purpose;
 import io.pawl.ports.testkit.Deadline;
+import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,16 +4,16 @@ package io.pawl.app.serve.tampering;
 import static io.pawl.app.harness.TestCluster.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.LogFiles;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
-import io.pawl.app.replica.TestDirectories;
+import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.ports.testkit.Deadline;
+import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;

@@ -1,13 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve.upgrade;
 
-import io.pawl.app.api.Api;
-import io.pawl.app.server.http.Response;
-import io.pawl.app.server.pipeline.Operation;
-import io.pawl.app.server.spi.Feature;
-import io.pawl.app.server.spi.Host;
-import io.pawl.app.server.state.Rules;
-import io.pawl.app.server.state.policy.Permission;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.StoredResult;
@@ -16,6 +9,13 @@ import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.ByteWriter;
+import io.pawl.secrets.api.Api;
+import io.pawl.secrets.server.http.Response;
+import io.pawl.secrets.server.pipeline.Operation;
+import io.pawl.secrets.server.spi.Feature;
+import io.pawl.secrets.server.spi.Host;
+import io.pawl.secrets.server.state.Rules;
+import io.pawl.secrets.server.state.policy.Permission;
 
 /** The feature that only the {@link NextRelease} has. */
 public final class NextFeature implements Feature, Slice {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve.upgrade;
 
-import io.pawl.app.replica.Patch;
+import io.pawl.core.internal.replica.Patch;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -3,13 +3,13 @@ package io.pawl.app.serve.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.client.PawlClient;
 import io.pawl.app.harness.PlantedNames;
 import io.pawl.app.harness.Release;
 import io.pawl.app.harness.TestNode;
-import io.pawl.app.replica.FileDamage;
-import io.pawl.app.replica.TestDirectories;
+import io.pawl.core.internal.replica.FileDamage;
+import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.ports.testkit.Deadline;
+import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

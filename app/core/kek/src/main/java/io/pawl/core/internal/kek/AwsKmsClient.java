@@ -1,0 +1,252 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.kek;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import com.google.common.base.Splitter;
+import com.google.common.base.Throwables;
+import com.google.common.io.ByteStreams;
+import com.google.common.primitives.Ints;
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.pawl.core.internal.protocol.tls.Credentials;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.kek.KekError;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
+import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
+import software.amazon.awssdk.core.SdkBytes;
+import software.amazon.awssdk.core.interceptor.Context;
+import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
+import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
+import software.amazon.awssdk.http.ExecutableHttpRequest;
+import software.amazon.awssdk.http.HttpExecuteRequest;
+import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.kms.KmsClient;
+import software.amazon.awssdk.services.kms.KmsClientBuilder;
+import software.amazon.awssdk.services.kms.model.DecryptRequest;
+import software.amazon.awssdk.services.kms.model.DecryptResponse;
+import software.amazon.awssdk.services.kms.model.EncryptRequest;
+import software.amazon.awssdk.services.kms.model.EncryptResponse;
+import software.amazon.awssdk.services.kms.model.IncorrectKeyException;
+import software.amazon.awssdk.services.kms.model.InvalidCiphertextException;
+import software.amazon.awssdk.services.kms.model.KmsException;
+import software.amazon.awssdk.utils.AttributeMap;
+
+/**
+ * Encrypts and decrypts with one key in AWS KMS. Every failure is {@code KEK_UNAVAILABLE}, so that
+ * a member waits and retries. Errors omit the SDK's messages, which can quote a request or a
+ * credential. Thread-safe.
+ */
+final class AwsKmsClient implements AutoCloseable {
+  private static final int THREADS = 4;
+  private static final int MAX_RESPONSE_BYTES = 64 << 10;
+
+  private final String arn;
+  private final Duration timeout;
+  private final KmsClient kms;
+
+  /**
+   * Tries the whole credential chain every time. If it reused the last provider, one STS failure
+   * would leave a pod with its host's role until it restarts.
+   */
+  private final DefaultCredentialsProvider credentials =
+      DefaultCredentialsProvider.builder().reuseLastProviderEnabled(false).build();
+
+  private final ThreadPoolExecutor executor =
+      new ThreadPoolExecutor(
+          THREADS,
+          THREADS,
+          0,
+          NANOSECONDS,
+          new LinkedBlockingQueue<>(),
+          new ThreadFactoryBuilder().setNameFormat("pawl-kek-kms-%d").setDaemon(true).build());
+
+  AwsKmsClient(String arn, Optional<URI> endpoint, Duration timeout) {
+    this.arn = arn;
+    this.timeout = timeout;
+    KmsClientBuilder builder =
+        KmsClient.builder()
+            .region(Region.of(Splitter.on(':').splitToList(arn).get(3)))
+            .defaultsMode(DefaultsMode.STANDARD)
+            .credentialsProvider(this::resolveCredentials)
+            .httpClientBuilder(defaults -> new Transport(timeout, defaults))
+            .overrideConfiguration(
+                config -> config.apiCallTimeout(timeout).addExecutionInterceptor(new Safeguards()));
+    endpoint.ifPresent(builder::endpointOverride);
+    try {
+      this.kms = builder.build();
+    } catch (RuntimeException e) {
+      throw unavailable("the AWS configuration is invalid. Check ~/.aws and the AWS_* variables");
+    }
+  }
+
+  Bytes encrypt(Bytes plaintext, Map<String, String> context) {
+    EncryptRequest request =
+        EncryptRequest.builder()
+            .keyId(arn)
+            .plaintext(SdkBytes.fromByteArray(plaintext.toArray()))
+            .encryptionContext(context)
+            .build();
+    EncryptResponse response = call(() -> kms.encrypt(request));
+    return payload(response.keyId(), response.ciphertextBlob());
+  }
+
+  /** Returns empty only if KMS has examined the ciphertext and rejected it. */
+  Optional<Bytes> decrypt(Bytes ciphertext, Map<String, String> context) {
+    // Pin the ARN, or KMS would use whichever key the ciphertext names, even an attacker's.
+    DecryptRequest request =
+        DecryptRequest.builder()
+            .keyId(arn)
+            .ciphertextBlob(SdkBytes.fromByteArray(ciphertext.toArray()))
+            .encryptionContext(context)
+            .build();
+    return call(() -> tryDecrypt(request))
+        .map(response -> payload(response.keyId(), response.plaintext()));
+  }
+
+  private Optional<DecryptResponse> tryDecrypt(DecryptRequest request) {
+    try {
+      return Optional.of(kms.decrypt(request));
+    } catch (InvalidCiphertextException | IncorrectKeyException e) {
+      if (e.statusCode() != 400) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
+  private Bytes payload(@Nullable String usedKey, @Nullable SdkBytes payload) {
+    if (!arn.equals(usedKey) || payload == null) {
+      throw unavailable("KMS sent an unexpected response");
+    }
+    return Bytes.wrap(payload.asByteArray());
+  }
+
+  /** Uses another thread, because the SDK's own timeout cannot abort a credential lookup. */
+  private <T> T call(Callable<T> request) {
+    Future<T> response = executor.submit(request);
+    try {
+      return response.get(timeout.toNanos(), NANOSECONDS);
+    } catch (TimeoutException e) {
+      throw unavailable(
+          "KMS or the source of credentials did not respond within %s seconds"
+              .formatted(timeout.toSeconds()));
+    } catch (ExecutionException e) {
+      throw toFault(Throwables.getRootCause(e));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw unavailable("the request was interrupted");
+    } finally {
+      // Do not interrupt a slow credential lookup, so that the next call finds its result cached.
+      response.cancel(false);
+      executor.purge();
+    }
+  }
+
+  private AwsCredentials resolveCredentials() {
+    try {
+      return credentials.resolveCredentials();
+    } catch (RuntimeException e) {
+      throw unavailable("no AWS credentials. Test them with `aws sts get-caller-identity`");
+    }
+  }
+
+  private Fault toFault(Throwable cause) {
+    if (cause instanceof Fault fault) {
+      return fault;
+    }
+    if (cause instanceof KmsException refusal) {
+      String code =
+          Optional.ofNullable(refusal.awsErrorDetails().errorCode())
+              .filter(name -> name.matches("[A-Za-z]{1,64}"))
+              .orElse("");
+      return unavailable("KMS returned HTTP %s %s".formatted(refusal.statusCode(), code).strip());
+    }
+    return unavailable("the request failed (%s)".formatted(cause.getClass().getSimpleName()));
+  }
+
+  private Fault unavailable(String problem) {
+    return KekError.KEK_UNAVAILABLE.fault("Cannot use %s: %s.", arn, problem);
+  }
+
+  @Override
+  public void close() {
+    executor.shutdownNow();
+    try (credentials) {
+      kms.close();
+    }
+  }
+
+  /**
+   * Uses a configured proxy only for HTTPS. The SDK would also send it the requests for a loopback
+   * address, with their keys in plaintext.
+   */
+  private record Transport(SdkHttpClient proxied, SdkHttpClient direct) implements SdkHttpClient {
+    Transport(Duration timeout, AttributeMap defaults) {
+      this(
+          UrlConnectionHttpClient.builder().socketTimeout(timeout).buildWithDefaults(defaults),
+          UrlConnectionHttpClient.create(uri -> connectDirectly(uri, timeout)));
+    }
+
+    private static HttpURLConnection connectDirectly(URI uri, Duration timeout) {
+      try {
+        HttpURLConnection http = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
+        http.setConnectTimeout(Ints.saturatedCast(timeout.toMillis()));
+        http.setReadTimeout(Ints.saturatedCast(timeout.toMillis()));
+        return http;
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    @Override
+    public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
+      boolean isEncrypted = request.httpRequest().protocol().equals("https");
+      return (isEncrypted ? proxied : direct).prepareRequest(request);
+    }
+
+    @Override
+    public void close() {
+      proxied.close();
+      direct.close();
+    }
+  }
+
+  /** Requires HTTPS except on loopback, and limits response sizes, however the endpoint was set. */
+  private final class Safeguards implements ExecutionInterceptor {
+    @Override
+    public void beforeTransmission(
+        Context.BeforeTransmission context, ExecutionAttributes attributes) {
+      SdkHttpRequest request = context.httpRequest();
+      if (!request.protocol().equals("https") && !Credentials.isLoopback(request.host())) {
+        throw unavailable(request.host() + " is not a loopback address, so it requires HTTPS");
+      }
+    }
+
+    @Override
+    public Optional<InputStream> modifyHttpResponseContent(
+        Context.ModifyHttpResponse context, ExecutionAttributes attributes) {
+      return context.responseBody().map(body -> ByteStreams.limit(body, MAX_RESPONSE_BYTES));
+    }
+  }
+}

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.kek;
+
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.KeyWrap;
+import io.pawl.domain.seal.SecretAccess;
+import io.pawl.domain.seal.SecretBytes;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.kek.KekError;
+import io.pawl.ports.support.DurableFile;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.Optional;
+
+/** A KEK read from a file. The key stays in memory until {@link #close} zeroes it. */
+record FileKek(SecretBytes kek) implements Kek {
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  static FileKek open(Path file) {
+    // Read one extra byte to detect a file that is too long.
+    return new FileKek(
+        new PrivateFile(file).read(SecretBytes.LENGTH + 1, bytes -> secret(file, bytes)));
+  }
+
+  private static SecretBytes secret(Path file, byte[] bytes) {
+    if (bytes.length == SecretBytes.LENGTH) {
+      return SecretBytes.copyOf(bytes, SecretAccess.granted());
+    }
+    String problem =
+        bytes.length < SecretBytes.LENGTH
+            ? "%s bytes".formatted(bytes.length)
+            : bytes[SecretBytes.LENGTH] == '\n'
+                ? "a newline after the 32-byte key"
+                : "more than 32 bytes";
+    throw KekError.KEK_MALFORMED.fault("%s has %s.", file, problem);
+  }
+
+  static void generate(Path file) {
+    byte[] key = new byte[SecretBytes.LENGTH];
+    RANDOM.nextBytes(key);
+    try {
+      DurableFile.create(file, Bytes.copyOf(key));
+    } catch (FileAlreadyExistsException e) {
+      throw KekError.KEK_EXISTS.fault(e, "Refusing to overwrite %s.", file);
+    } catch (IOException e) {
+      throw KekError.KEK_UNAVAILABLE.fault(e, "Cannot create %s: %s.", file, PrivateFile.reason(e));
+    } finally {
+      Arrays.fill(key, (byte) 0);
+    }
+  }
+
+  /** Generates a random nonce, which is safe for 2^32 wraps. A cluster has a few thousand keys. */
+  static Bytes newNonce() {
+    byte[] nonce = new byte[KeyWrap.NONCE_LENGTH];
+    RANDOM.nextBytes(nonce);
+    return Bytes.wrap(nonce);
+  }
+
+  @Override
+  public String kind() {
+    return "file";
+  }
+
+  @Override
+  public WrappedDek wrap(KeyBinding binding, SecretBytes dek) {
+    return KeyWrap.wrap(kek, binding, dek, newNonce());
+  }
+
+  @Override
+  public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
+    return KeyWrap.unwrap(kek, binding, wrapped);
+  }
+
+  @Override
+  public String id() {
+    return KeyWrap.id(kek);
+  }
+
+  @Override
+  public void close() {
+    kek.close();
+  }
+}

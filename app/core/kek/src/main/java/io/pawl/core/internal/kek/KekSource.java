@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.kek;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.base.CharMatcher;
+import io.pawl.core.internal.protocol.tls.Credentials;
+import io.pawl.domain.fault.Fault;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.kek.KekError;
+import io.pawl.ports.kek.KekReplacement;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The location of a KEK. Nothing is read until {@link #open} is called. */
+public sealed interface KekSource {
+
+  /**
+   * Parses the path of a file, a {@code pkcs11:} URI, the URL of a transit key or the ARN of a KMS
+   * key, as described in {@code docs/how-to/kek.md}.
+   *
+   * @throws IllegalArgumentException if a URI is malformed or incomplete
+   */
+  static KekSource parse(String locator) {
+    return Locator.parse(locator);
+  }
+
+  /**
+   * Opens the KEK. The caller must close it. This succeeds even while a key service is down.
+   *
+   * @throws Fault if the KEK is missing, unavailable, malformed or insecure
+   */
+  Kek open();
+
+  /** Describes the location for use in messages. Never includes a secret. */
+  @Override
+  String toString();
+
+  /** No KEK was configured. */
+  record Unconfigured() implements KekSource {
+    @Override
+    public Kek open() {
+      throw KekError.KEK_REQUIRED.fault("No KEK is configured.");
+    }
+
+    @Override
+    public String toString() {
+      return "none";
+    }
+  }
+
+  /** A KEK stored in a file. */
+  record InFile(Path file) implements KekSource {
+    @Override
+    public Kek open() {
+      return FileKek.open(file);
+    }
+
+    /**
+     * Generates a KEK and durably writes it to a new file with mode 0600.
+     *
+     * @throws Fault {@code KEK_EXISTS} if the file exists, or {@code KEK_UNAVAILABLE} if it cannot
+     *     be written, in which case no file is left behind
+     */
+    public void generate() {
+      FileKek.generate(file);
+    }
+
+    @Override
+    public String toString() {
+      return file.toString();
+    }
+  }
+
+  /**
+   * A non-extractable KEK in a PKCS#11 token, such as an HSM.
+   *
+   * @param library the path of the PKCS#11 library
+   */
+  record InToken(Path library, long slot, String label, Pin pin) implements KekSource {
+    /** Characters with a special meaning in the provider's configuration. */
+    private static final CharMatcher NOT_QUOTABLE =
+        CharMatcher.anyOf("\"\\$").or(CharMatcher.javaIsoControl());
+
+    public InToken {
+      checkArgument(
+          library.isAbsolute() && NOT_QUOTABLE.matchesNoneOf(library.toString()),
+          "Invalid PKCS#11 library path '%s'. Use an absolute path without double quotes,"
+              + " backslashes, dollar signs or control characters.",
+          library);
+      checkArgument(slot >= 0, "PKCS#11 slot must not be negative: %s.", slot);
+      checkArgument(!label.isEmpty(), "PKCS#11 key label must not be empty.");
+    }
+
+    @Override
+    public Kek open() {
+      return Pkcs11Kek.open(Pkcs11Token.open(location(), pin));
+    }
+
+    @Override
+    public String toString() {
+      return location().toString();
+    }
+
+    Pkcs11Token.Location location() {
+      return new Pkcs11Token.Location(library, slot, label);
+    }
+  }
+
+  /**
+   * A key in a service with Vault's transit API, such as Vault or another Pawl cluster.
+   *
+   * @param key the key's URL, such as {@code https://vault:8200/v1/transit/keys/pawl}
+   * @param tokenFile a private file, which is read for each request
+   * @param caFile the CAs to trust, in place of the JDK's
+   */
+  record InService(String key, Path tokenFile, Optional<Path> caFile) implements KekSource {
+    public InService {
+      checkArgument(
+          key.matches("https?://[^/@?#]+/v1(/[\\w.-]+)+/keys/[\\w.-]+")
+              && URI.create(key).getHost() != null,
+          "The URL of a transit key must have the form https://HOST:PORT/v1/MOUNT/keys/NAME.");
+      checkArgument(
+          key.startsWith("https:") || Credentials.isLoopback(URI.create(key).getHost()),
+          "%s is not on a loopback address, so it requires HTTPS.",
+          key);
+    }
+
+    @Override
+    public Kek open() {
+      return open(TransitKek.DEFAULT_TIMEOUT);
+    }
+
+    /** Like {@link #open()}, with another timeout for each request to the service. */
+    public Kek open(Duration timeout) {
+      return new TransitKek(key, new KeyServiceClient(key, tokenFile, caFile, timeout));
+    }
+
+    @Override
+    public String toString() {
+      return key;
+    }
+  }
+
+  /**
+   * A symmetric key in AWS KMS, used with the SDK's default credential chain.
+   *
+   * @param arn the key's ARN. An alias is refused, because it can be pointed at another key
+   * @param endpoint replaces the public endpoint of the key's region
+   */
+  record InAwsKms(String arn, Optional<URI> endpoint) implements KekSource {
+    public InAwsKms {
+      checkArgument(
+          arn.matches("arn:aws[a-z-]*:kms:[a-z0-9-]+:\\d{12}:key/[a-z0-9-]+"),
+          "The ARN of a KMS key must have the form arn:aws:kms:REGION:ACCOUNT:key/ID."
+              + " For an alias, look it up with `aws kms describe-key`.");
+    }
+
+    @Override
+    public Kek open() {
+      return open(AwsKmsKek.DEFAULT_TIMEOUT);
+    }
+
+    /** Like {@link #open()}, with another timeout for each call to KMS. */
+    public Kek open(Duration timeout) {
+      return new AwsKmsKek(arn, new AwsKmsClient(arn, endpoint, timeout));
+    }
+
+    @Override
+    public String toString() {
+      return arn;
+    }
+  }
+
+  /** The new and the old KEK during a KEK rotation. They need not be of the same kind. */
+  record Replacing(KekSource current, KekSource old) implements KekSource {
+    @Override
+    public Kek open() {
+      Kek opened = current.open();
+      try {
+        return new KekReplacement(opened, old.open());
+      } catch (RuntimeException | Error e) {
+        opened.close();
+        throw e;
+      }
+    }
+
+    @Override
+    public String toString() {
+      return "%s (replacing %s)".formatted(current, old);
+    }
+  }
+}

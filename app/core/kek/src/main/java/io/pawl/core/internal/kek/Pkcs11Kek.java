@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.kek;
+
+import static com.google.common.base.Preconditions.checkState;
+
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.KeyWrap;
+import io.pawl.domain.seal.SecretBytes;
+import io.pawl.ports.kek.Kek;
+import java.security.GeneralSecurityException;
+import java.security.ProviderException;
+import java.util.Optional;
+import javax.crypto.Cipher;
+
+/**
+ * A KEK that never leaves its PKCS#11 token. It produces the same format as {@link FileKek}, so a
+ * file with the same key material can unwrap its keys.
+ */
+final class Pkcs11Kek implements Kek {
+  private final Pkcs11Token token;
+  private final String id;
+  private volatile boolean closed;
+
+  private Pkcs11Kek(Pkcs11Token token) {
+    this.token = token;
+    this.id = computeId();
+  }
+
+  /** Exercises both ciphers once, to fail fast if the token does not support one of them. */
+  static Pkcs11Kek open(Pkcs11Token token) {
+    Pkcs11Kek kek = new Pkcs11Kek(token);
+    try (SecretBytes probe = SecretBytes.filledBy(zeros -> {})) {
+      var unused = kek.wrap(KeyBinding.ofStoreKey(new ClusterId(0, 0)), probe);
+    }
+    return kek;
+  }
+
+  @Override
+  public String kind() {
+    return "pkcs11";
+  }
+
+  @Override
+  public WrappedDek wrap(KeyBinding binding, SecretBytes dek) {
+    return execute(key -> KeyWrap.wrap(gcm(), key, binding, dek, FileKek.newNonce()));
+  }
+
+  @Override
+  public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
+    Optional<SecretBytes> dek = execute(key -> KeyWrap.unwrap(gcm(), key, binding, wrapped));
+    if (dek.isEmpty()) {
+      // A token failure looks like a bad tag, so probe the token. This throws if it has failed.
+      var unused = computeId();
+    }
+    return dek;
+  }
+
+  @Override
+  public String id() {
+    requireOpen();
+    return id;
+  }
+
+  private String computeId() {
+    return execute(
+        key -> KeyWrap.id(Cipher.getInstance("AES/ECB/NoPadding", token.provider()), key));
+  }
+
+  private Cipher gcm() throws GeneralSecurityException {
+    return Cipher.getInstance("AES/GCM/NoPadding", token.provider());
+  }
+
+  private <T> T execute(KeyWrap.KeyOperation<T> operation) {
+    requireOpen();
+    try {
+      return operation.run(token.key());
+    } catch (GeneralSecurityException | ProviderException e) {
+      throw Pkcs11Token.unavailable(token.location(), e);
+    }
+  }
+
+  private void requireOpen() {
+    checkState(!closed, "The KEK is closed.");
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+  }
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.kek;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the values of {@code --kek}. */
+final class LocatorTest {
+
+  @Test
+  void anything_but_a_uri_is_a_file() {
+    assertThat(KekSource.parse("etc/a?b=c")).isEqualTo(new KekSource.InFile(Path.of("etc/a?b=c")));
+  }
+
+  @Test
+  void a_pkcs11_uri_is_percent_decoded() {
+    assertThat(KekSource.parse("pkcs11:slot-id=7;object=a%20b+c?module-path=/l.so&pin-source=pin"))
+        .hasToString("a b+c in slot 7 of /l.so");
+  }
+
+  @Test
+  void a_url_names_a_transit_key() {
+    assertThat(KekSource.parse("https://vault/v1/team/transit/keys/pawl?token-file=t&ca-file=/ca"))
+        .isEqualTo(
+            new KekSource.InService(
+                "https://vault/v1/team/transit/keys/pawl",
+                Path.of("t"),
+                Optional.of(Path.of("/ca"))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"localhost", "127.0.0.1:8200", "[::1]:8200"})
+  void plain_http_is_allowed_on_loopback(String host) {
+    assertThat(KekSource.parse("http://" + host + "/v1/transit/keys/k?token-file=t"))
+        .isInstanceOf(KekSource.InService.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "http://vault:8200/v1/transit/keys/k?token-file=t",
+        "http://127.0.0.1.example.com/v1/transit/keys/k?token-file=t",
+        "http://localhost:s3cret@vault/v1/transit/keys/k?token-file=t",
+        "https://vault/v1/transit/keys/k",
+        "https://vault/v1/transit/keys/k?ca-file=ca",
+        "https://vault/v1/transit/keys/k?token=s3cret",
+        "https://vault/v1/transit/keys/k?token-file=t&token-file=u",
+        "https://vault/v1/transit/encrypt/k?token-file=t",
+        "pkcs11:slot-id=0;object=k?module-path=/l.so&pin-value=s3cret",
+        "arn:aws:kms:eu-west-1:111122223333:alias/pawl",
+        "arn:aws:kms:eu-west-1:111122223333:key/1?secret-key=s3cret",
+        "arn:aws:kms:eu-west-1:111122223333:key/1?endpoint=kms",
+        "arn:aws:kms:eu-west-1:111122223333:key/1?endpoint=https://a:s3cret@kms",
+        "pkcs11:slot-id=first;object=k?module-path=/l.so&pin-source=pin",
+        "pkcs11:object=k?module-path=/l.so&pin-source=pin",
+      })
+  void an_unsafe_or_incomplete_uri_is_rejected_without_quoting_a_secret(String uri) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> KekSource.parse(uri))
+        .withMessageNotContaining("s3cret");
+  }
+}

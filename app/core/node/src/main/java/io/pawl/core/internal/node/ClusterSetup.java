@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node;
+
+import io.pawl.core.internal.node.frontend.Initializer;
+import io.pawl.core.internal.node.lifecycle.Event;
+import io.pawl.core.internal.node.lifecycle.Lifecycle;
+import io.pawl.core.internal.node.lifecycle.NodeState;
+import io.pawl.core.internal.node.lifecycle.Platform;
+import io.pawl.core.internal.node.lifecycle.Survey;
+import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Promise;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Turns the requests that start a new cluster into events. It consults the peers on the caller's
+ * thread, so that a slow peer does not hold up the lifecycle.
+ */
+record ClusterSetup(NodeResources node, Supervisor supervisor) implements Initializer {
+
+  @Override
+  public ClusterId initialize() {
+    return initialize(Optional.empty());
+  }
+
+  @Override
+  public ClusterId restore(boolean keepTokens, Function<State, List<Command>> amendments) {
+    return initialize(Optional.of(new Platform.Backup(keepTokens, amendments)));
+  }
+
+  private ClusterId initialize(Optional<Platform.Backup> backup) {
+    List<MemberStatus> others = node.peers().statuses(node.settings().otherNodes()).join();
+    return supervisor.request(new Event.Initialize(backup, others)).cluster().orElseThrow();
+  }
+
+  /** Writes a chunk of the backup that {@link #restore} reads. Offset 0 starts a new upload. */
+  @Override
+  public void receiveBackup(long offset, Bytes chunk) {
+    supervisor.run(
+        () -> {
+          Fault.throwIfPresent(supervisor.lifecycle().existingCluster());
+          new FirstMembers(node).writeChunk(offset, chunk);
+        });
+  }
+
+  @Override
+  public ClusterId recover(boolean force, Consumer<State> authorization) {
+    Event request = new Event.Recover(surveyLostCluster(), force, authorization);
+    return supervisor.request(request).cluster().orElseThrow();
+  }
+
+  @Override
+  public Promise leave(ClusterId cluster, NodeName recoverer) {
+    // Respond at once, because two nodes that recover together would wait for each other.
+    NodeState state = supervisor.lifecycle().state();
+    if (state instanceof NodeState.Replaying || state instanceof NodeState.Fencing) {
+      throw ClusterError.RECOVERY_REFUSED.fault("This node is recovering the cluster itself.");
+    }
+    return supervisor.request(new Event.Leave(cluster, recoverer.value(), hasQuorum())).promise();
+  }
+
+  /** Only a barrier proves that the leader is alive: members briefly remember a dead one. */
+  private boolean hasQuorum() {
+    return supervisor.runningMember().filter(it -> it.log().readBarrier().join()).isPresent();
+  }
+
+  /** Surveys this member's cluster. Refuses to recover one that can still elect a leader. */
+  private Survey surveyLostCluster() {
+    if (hasQuorum()) {
+      throw ClusterError.RECOVERY_REFUSED.fault("A quorum has just confirmed the leader.");
+    }
+    Lifecycle lifecycle = supervisor.lifecycle();
+    JoinClient client = new JoinClient(node);
+    Survey survey =
+        lifecycle
+            .state()
+            .suspended()
+            .map(it -> client.survey(node.status(it), it.log().members()))
+            .or(
+                () ->
+                    supervisor
+                        .runningMember()
+                        .map(it -> client.survey(it.status(), it.log().members())))
+            .orElseThrow(lifecycle::refusal)
+            .join()
+            .requireNotRecovered();
+    // Each running member judges by its own configuration, which may be newer than this node's.
+    for (MemberStatus running : survey.reachable().filter(it -> !it.isSuspended()).toList()) {
+      List<MemberApi.Member> members =
+          node.peers()
+              .members(running.member().clientAddress())
+              .thenApply(MemberApi.MemberList::members)
+              .exceptionally(unreachable -> List.of())
+              .join();
+      Fault.throwIfPresent(
+          Survey.runningMajority(
+              members.stream().map(it -> it.cluster().map(up -> it.toStatus())).toList()));
+    }
+    return survey;
+  }
+}

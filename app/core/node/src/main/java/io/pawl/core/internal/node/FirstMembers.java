@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import io.pawl.core.internal.node.directory.DataDirectory;
+import io.pawl.core.internal.node.directory.DiskFaults;
+import io.pawl.core.internal.node.lifecycle.Damage;
+import io.pawl.core.internal.node.lifecycle.MemberIdentity;
+import io.pawl.core.internal.node.lifecycle.Platform;
+import io.pawl.core.internal.replica.StoreApplier;
+import io.pawl.core.internal.replica.keys.RaftCipher;
+import io.pawl.core.internal.replica.keys.UnwrappedKeys;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.kek.KekError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.peers.DiskSpace;
+import io.pawl.ports.store.StoreError;
+import io.pawl.ports.store.WriterRegistryStore;
+import io.pawl.ports.support.OwnerOnly;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Creates the store and the log of a new cluster's first member. */
+record FirstMembers(NodeResources node) {
+  private static final Logger LOG = LoggerFactory.getLogger(FirstMembers.class);
+
+  /** Errors for which a recovery ignores the store. A wrong KEK still fails the log replay. */
+  private static final Set<Sentinel> UNUSABLE_STORE =
+      Set.of(LogError.SNAPSHOT_EMPTY, StoreError.STORE_UNSUPPORTED, KekError.KEK_MISMATCH);
+
+  /** Binds the key of a scratch store to an id that no cluster has. */
+  private static final ClusterId NO_CLUSTER = new ClusterId(0, 0);
+
+  /** How much of a log was replayed. */
+  private record Extent(LogPosition applied, boolean isComplete) {}
+
+  MemberIdentity empty() {
+    MemberIdentity first = allocate();
+    node.directory().logOf(first).create();
+    return first;
+  }
+
+  /** Builds a member from the backup that was uploaded. */
+  MemberIdentity fromBackup(Platform.Backup options) {
+    MemberIdentity first = allocate();
+    try {
+      convertBackup(first.clusterId(), options);
+      build(first);
+    } catch (RuntimeException e) {
+      node.directory().discard(first);
+      throw e;
+    } finally {
+      node.directory().deleteSource();
+    }
+    return first;
+  }
+
+  /** Implements {@link Platform#replay}. */
+  Platform.Rebuilt fromMember(
+      MemberIdentity stopped, boolean force, Consumer<State> authorization) {
+    Extent extent = writeBackup(stopped, force, authorization);
+    MemberIdentity first =
+        fromBackup(new Platform.Backup(/* keepTokens= */ true, state -> List.of()));
+    return new Platform.Rebuilt(first, extent.applied(), extent.isComplete());
+  }
+
+  private MemberIdentity allocate() {
+    long random = node.entropy().nextBytes(Long.BYTES).getLong();
+    return node.directory()
+        .allocateMember(ClusterId.initializedBy(node.settings().name().value(), random), true);
+  }
+
+  void writeChunk(long offset, Bytes chunk) {
+    Path file = node.directory().source();
+    try (FileChannel backup =
+        FileChannel.open(
+            file,
+            Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS),
+            OwnerOnly.fileAttributes(file))) {
+      checkArgument(
+          offset >= 0 && offset <= backup.size(),
+          "Invalid offset %s. The next chunk starts at %s.",
+          offset,
+          backup.size());
+      backup.truncate(offset);
+      DiskSpace space = node.settings().diskSpace();
+      if (space.isBelowReserve()) {
+        backup.truncate(0);
+        throw StoreError.DISK_SPACE_LOW.fault(
+            "The backup does not fit: this node has %s bytes of free disk space and reserves %s.",
+            space.free(), space.reserve());
+      }
+      Channels.newOutputStream(backup.position(offset)).write(chunk.toArray());
+    } catch (IOException e) {
+      throw DiskFaults.unavailable(file, e);
+    }
+  }
+
+  /**
+   * Turns the uploaded or locally written backup into the first snapshot of a new cluster. This
+   * uses a scratch store: if the dropped tokens had ever been rows of the member's own, someone
+   * with access to the disk could put them back.
+   */
+  private void convertBackup(ClusterId cluster, Platform.Backup options) {
+    Path file = node.directory().source();
+    MemberIdentity scratch = node.directory().allocateMember(NO_CLUSTER, false);
+    try (WriterRegistryStore store = node.openStore(scratch);
+        UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(cluster))) {
+      State state = node.catalog().state(store);
+      StoreApplier applier = new StoreApplier(node.catalog(), cluster, store, keys::find);
+      applier.restore(
+          file,
+          options.keepTokens(),
+          options.amendments(),
+          () -> node.keyGenerator(keys).bootstrap(state));
+
+      keys.load(KeyTable.ring(state).orElseThrow());
+      var unused = applier.writeSnapshot(file);
+    } finally {
+      node.directory().discard(scratch);
+    }
+  }
+
+  /** Builds a member's store and log from the converted backup. */
+  private void build(MemberIdentity first) {
+    try (WriterRegistryStore store = node.openStore(first)) {
+      StoreApplier applier =
+          new StoreApplier(node.catalog(), first.clusterId(), store, node.kek()::unwrap);
+      applier.readSnapshot(node.directory().source());
+      node.directory().logOf(first).createAfter(applier);
+    }
+  }
+
+  /**
+   * Writes a backup of a stopped member, including the entries that are only in its log. They are
+   * replayed into a scratch store: some may be uncommitted, and must not reach the member's own
+   * store in case the recovery does not go ahead.
+   *
+   * @param force whether to keep the entries before any damage in the log, instead of failing
+   * @param authorization checks the caller against the replayed state. After a crash, the store
+   *     alone may be missing a revocation
+   */
+  private Extent writeBackup(MemberIdentity member, boolean force, Consumer<State> authorization) {
+    DataDirectory directory = node.directory();
+    MemberIdentity scratch = directory.allocateMember(member.clusterId(), false);
+    try (WriterRegistryStore replayed = node.openStore(scratch);
+        UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(member.clusterId()))) {
+      StoreApplier replay =
+          new StoreApplier(node.catalog(), member.clusterId(), replayed, node.kek()::unwrap);
+      if (exportStore(member)) {
+        replay.readSnapshot(directory.source());
+      }
+      directory.deleteSource();
+      boolean isComplete = true;
+      RaftCipher cipher = RaftCipher.of(node.catalog(), keys, node.catalog().state(replayed));
+      try {
+        directory.logOf(member).replay(replay, cipher);
+      } catch (Fault fault) {
+        if (!force || !Damage.isDamage(fault) || replay.applied().index() == 0) {
+          throw fault;
+        }
+        LOG.warn("Recovering only up to entry {}. {}", replay.applied().index(), fault.detail());
+        isComplete = false;
+      }
+      State state = node.catalog().state(replayed);
+      authorization.accept(state);
+      var unused = replay.writeSnapshot(directory.source());
+      if (!isComplete) {
+        directory.disown(member);
+        LOG.warn(
+            "The entries that were not recovered remain in {}. Delete that directory when you no longer need them.",
+            directory.filesOf(member).home());
+      }
+      return new Extent(replay.applied(), isComplete);
+    } finally {
+      directory.discard(scratch);
+    }
+  }
+
+  /**
+   * Writes a stopped member's store to the backup file. Returns false if the store is empty or
+   * unusable, in which case the state has to come from the member's snapshot and log.
+   */
+  private boolean exportStore(MemberIdentity member) {
+    try (WriterRegistryStore store = node.openStore(member)) {
+      var unused =
+          new StoreApplier(node.catalog(), member.clusterId(), store, node.kek()::unwrap)
+              .writeSnapshot(node.directory().source());
+      return true;
+    } catch (Fault fault) {
+      if (UNUSABLE_STORE.contains(fault.sentinel()) || Damage.isDamage(fault)) {
+        return false;
+      }
+      throw fault;
+    }
+  }
+}

@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node;
+
+import com.google.common.base.Throwables;
+import io.pawl.core.internal.node.lifecycle.MemberIdentity;
+import io.pawl.core.internal.node.lifecycle.Survey;
+import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.core.internal.protocol.error.RequestError;
+import io.pawl.core.internal.replica.keys.UnwrappedKeys;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.seal.Keystore;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.peers.MemberStatus;
+import java.net.ConnectException;
+import java.net.http.HttpTimeoutException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.BiConsumer;
+import javax.net.ssl.SSLException;
+
+/** The requests with which a node finds its cluster and joins it. Most methods block. */
+record JoinClient(NodeResources node) {
+
+  /** Errors whose details are not relayed, because they would seem to describe this node. */
+  private static final Set<Sentinel> ABOUT_OTHER_NODE =
+      Set.of(ClusterError.MEMBER_SUSPENDED, RequestError.AUDIT_FAILED);
+
+  /** Errors that are reported even if a node that is asked later fails for another reason. */
+  private static final Set<Sentinel> MOST_TELLING =
+      Set.of(LogError.STATE_MISMATCH, ClusterError.REMOVAL_UNCONFIRMED);
+
+  /**
+   * Returns the status of some members and of the {@code --join} nodes, as far as they respond.
+   *
+   * @param onFailure receives the address of each other node, and why it has reported no status
+   */
+  List<MemberStatus> findPeers(List<Member> members, BiConsumer<String, String> onFailure) {
+    return node.peers()
+        .statuses(
+            node.addressesOf(members),
+            (address, failure) -> onFailure.accept(address, describe(failure)))
+        .join();
+  }
+
+  /** Asks the members, and also the {@code --join} nodes in case members have moved. */
+  CompletableFuture<Survey> survey(MemberStatus self, List<Member> members) {
+    return node.peers()
+        .statuses(node.addressesOf(members))
+        .thenApply(all -> Survey.of(self, members, all));
+  }
+
+  /** Describes a failure without quoting the other node, because the description is public. */
+  private static String describe(Throwable failure) {
+    for (Throwable cause : Throwables.getCausalChain(failure)) {
+      if (cause instanceof Fault refusal) {
+        return refusal.sentinel().name();
+      } else if (cause instanceof SSLException) {
+        return "TLS handshake failed";
+      } else if (cause instanceof HttpTimeoutException) {
+        return "timed out";
+      } else if (cause instanceof ConnectException) {
+        return "cannot connect";
+      }
+    }
+    return "no valid response";
+  }
+
+  /** Whether a peer's cluster has a quorum. */
+  boolean isServing(MemberStatus peer) {
+    return node.peers()
+        .keyRing(peer.member().clientAddress())
+        .handle((ring, failure) -> failure == null)
+        .join();
+  }
+
+  /**
+   * Checks that this node supports a peer's cluster version and can unwrap its keys. Returns false
+   * if the peer is not serving.
+   *
+   * @throws Fault if this node would be a useless member
+   */
+  boolean verify(MemberStatus peer) {
+    String subject = "The cluster at " + peer.member().clientAddress();
+    peer.versions().cluster().requireSupported(subject);
+    try (UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(peer.cluster()))) {
+      Optional<KeyRing> ring = node.peers().keyRing(peer.member().clientAddress()).join();
+      if (ring.isEmpty()) {
+        return false; // A new cluster has neither keys nor a version to check yet.
+      }
+      // Ask again, now that reading the keys has made the peer catch up.
+      node.peers()
+          .status(peer.member())
+          .join()
+          .versions()
+          .cluster()
+          .requireMinimum(subject, node.catalog().minimumVersion());
+      keys.load(ring.get());
+      return true;
+    } catch (CompletionException unreachable) {
+      return false;
+    }
+  }
+
+  /**
+   * Asks the leader to add this node, or to confirm that it is a member. Any member can forward the
+   * request.
+   *
+   * @return the index of the last log entry that the member has acknowledged
+   * @throws Fault until it is a member
+   */
+  long requestJoin(RunningMember local, MemberIdentity identity, List<Member> formerPeers) {
+    Member self = local.self();
+    MemberApi.JoinRequest request =
+        new MemberApi.JoinRequest(
+            identity.cluster(),
+            self.id(),
+            self.clientAddress(),
+            self.address(),
+            identity.accepted(),
+            ClusterVersion.SUPPORTED.value());
+    List<Member> members = new ArrayList<>();
+    // Try the leader first. If that is this node, use its current address, which may have changed.
+    local.log().leader().ifPresent(it -> members.add(it.id().equals(self.id()) ? self : it));
+    members.addAll(local.log().members());
+    members.addAll(formerPeers);
+    Set<String> addresses = node.addressesOf(members);
+    Fault last = LogError.NO_LEADER.fault("No leader is reachable through %s.", addresses);
+    for (String address : addresses) {
+      try {
+        return node.peers().join(address, request).join().acknowledged();
+      } catch (CompletionException e) {
+        if (Throwables.getRootCause(e) instanceof Fault refusal) {
+          if (refusal.sentinel() == LogError.MEMBER_REMOVED && !isRemoved(local, request)) {
+            last =
+                ClusterError.REMOVAL_UNCONFIRMED.fault(
+                    "%s reports that this member was removed, but too few members confirm it.",
+                    address);
+          } else if (!isSpecificToNode(refusal.sentinel())) {
+            throw refusal;
+          } else if (!MOST_TELLING.contains(last.sentinel())) {
+            last =
+                ABOUT_OTHER_NODE.contains(refusal.sentinel())
+                    ? LogError.NO_LEADER.fault("%s failed with %s.", address, refusal.sentinel())
+                    : refusal;
+          }
+        }
+      }
+    }
+    throw last;
+  }
+
+  /** Whether another node is worth trying, because it may respond differently. */
+  private static boolean isSpecificToNode(Sentinel refusal) {
+    return switch (refusal.kind().retry()) {
+      case ELSEWHERE, ONCE_RESOLVED -> true;
+      case SHORTLY -> refusal != LogError.MEMBERS_CHANGING;
+      case NEVER -> refusal == LogError.STATE_MISMATCH;
+      case IMMEDIATELY, WITH_BACKOFF -> false;
+    };
+  }
+
+  /**
+   * Whether so many of the member's peers confirm its removal that the rest are no majority. The
+   * quorum that commits a removal is enough for that. A single report is not, because it may come
+   * from a member that was rewound to an old configuration.
+   */
+  private boolean isRemoved(RunningMember local, MemberApi.JoinRequest request) {
+    List<Member> members = local.log().members();
+    List<CompletableFuture<Boolean>> responses =
+        members.stream()
+            .filter(member -> !member.id().equals(request.id()))
+            .map(peer -> confirmsRemoval(peer, request))
+            .toList();
+    long confirmations = responses.stream().filter(CompletableFuture::join).count();
+    return confirmations > 0 && 2 * confirmations >= members.size();
+  }
+
+  /** Another member at the peer's address does not count, because it may have joined a fork. */
+  private CompletableFuture<Boolean> confirmsRemoval(Member peer, MemberApi.JoinRequest request) {
+    return node.peers()
+        .status(peer)
+        .thenCompose(
+            status ->
+                status.member().id().equals(peer.id())
+                    ? node.peers().join(peer.clientAddress(), request).thenApply(accepted -> false)
+                    : CompletableFuture.completedFuture(false))
+        .exceptionally(
+            failure ->
+                Throwables.getRootCause(failure) instanceof Fault refusal
+                    && refusal.sentinel() == LogError.MEMBER_REMOVED);
+  }
+}

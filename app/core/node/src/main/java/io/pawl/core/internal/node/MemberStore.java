@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.core.internal.node.directory.MemberFiles;
+import io.pawl.core.internal.node.lifecycle.MemberIdentity;
+import io.pawl.core.internal.replica.keys.KeyGenerator;
+import io.pawl.core.internal.replica.keys.RaftCipher;
+import io.pawl.core.internal.replica.keys.UnwrappedKeys;
+import io.pawl.core.internal.replica.snapshot.SnapshotFile;
+import io.pawl.core.internal.replica.store.EncryptedStore;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.log.AppliedEntry;
+import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.seal.Keystore;
+import io.pawl.ports.kek.KekError;
+import io.pawl.ports.store.StoreError;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+
+/**
+ * Opens the store of a member that is about to run. A store that does not open is quarantined only
+ * once the KEK has decrypted what it would be rebuilt from, so a wrong KEK changes nothing. It is
+ * deleted only once the snapshot and the log are known to hold all of its data.
+ */
+record MemberStore(NodeResources node, MemberIdentity member) {
+
+  /**
+   * Opens the store.
+   *
+   * @throws Fault {@code STORE_CORRUPTED} if the store must be rebuilt
+   */
+  EncryptedStore open() {
+    MemberFiles files = node.directory().filesOf(member);
+    if (files.hasQuarantinedStore()) {
+      // Delete it before the rebuild, because the disk may not have room for two stores.
+      verifyRebuild();
+      files.deleteQuarantinedStore();
+    }
+    try {
+      return node.openStore(member);
+    } catch (Fault fault) {
+      if (fault.sentinel() == KekError.KEK_MISMATCH && requireKekUnlessEmpty()) {
+        // The store's key is damaged, or is from a KEK replacement that was abandoned.
+        throw new Fault(StoreError.STORE_CORRUPTED, fault.detail(), fault);
+      }
+      if (fault.sentinel() == StoreError.STORE_CORRUPTED) {
+        requireKekUnlessEmpty();
+      }
+      throw fault;
+    }
+  }
+
+  /** Throws unless the snapshot and the log are authentic and complete. */
+  private void verifyRebuild() {
+    AtomicReference<KeyRing> ring = new AtomicReference<>();
+    Function<Path, AppliedEntry> verifySnapshot =
+        file -> {
+          SnapshotFile snapshot = verify(file).requireOf(member.clusterId());
+          ring.set(snapshot.ring());
+          return snapshot.lastApplied();
+        };
+    try (UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(member.clusterId()))) {
+      // An entry under a retired key is left for the rebuild to reject. An attacker who can plant
+      // one could just as well delete the store.
+      RaftCipher cipher =
+          new RaftCipher(
+              node.catalog(),
+              keys,
+              () -> Optional.ofNullable(ring.get()),
+              /* isRetired= */ id -> false);
+      node.directory().logOf(member).verifyRebuild(verifySnapshot, cipher);
+    }
+  }
+
+  private SnapshotFile verify(Path snapshot) {
+    return SnapshotFile.verify(snapshot, node.kek()::unwrap).requireSupported();
+  }
+
+  /**
+   * Checks that the KEK decrypts the snapshot or the log, and could protect a new store.
+   *
+   * @return false if the member has neither, so that the KEK may still be wrong
+   * @throws Fault {@code KEK_MISMATCH}
+   */
+  @CanIgnoreReturnValue
+  private boolean requireKekUnlessEmpty() {
+    KeyGenerator.check(node.kek(), node.entropy());
+    try (UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(member.clusterId()))) {
+      return node.directory()
+          .logOf(member)
+          .verifyStart(
+              this::verify,
+              RaftCipher.of(node.catalog(), keys, node.catalog().state(OrderedBytes.EMPTY)));
+    }
+  }
+}

@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node;
+
+import static java.util.stream.Collectors.joining;
+
+import io.pawl.core.internal.node.lifecycle.Event;
+import io.pawl.core.internal.node.lifecycle.Interpreter;
+import io.pawl.core.internal.node.lifecycle.Lifecycle;
+import io.pawl.core.internal.node.lifecycle.NodeState;
+import io.pawl.core.internal.node.lifecycle.Survey;
+import io.pawl.core.internal.node.lifecycle.Suspension;
+import io.pawl.domain.fault.Fault;
+import io.pawl.ports.kek.KekError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.peers.MemberStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Polls the peers, and reports to the {@link Lifecycle} what it finds. While no member is running,
+ * it looks for a cluster to join. After that, it checks every few seconds that the member still
+ * belongs to the cluster, has lost no entries, and has not diverged from the others.
+ */
+final class Membership implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+  private static final Duration SETTLED_POLL_INTERVAL = Duration.ofSeconds(2);
+  private static final Duration KEK_RETRY_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration SURVEY_INTERVAL = Duration.ofSeconds(10);
+
+  private final NodeResources node;
+  private final Supervisor supervisor;
+  private final JoinClient client;
+  private final Thread thread = new Thread(this::run, "pawl-membership");
+
+  private volatile boolean isClosed;
+  private volatile int foreignPeers;
+
+  // Confined to the polling thread.
+  private long nextSurveyNanos;
+  private Optional<String> loggedAdvice = Optional.empty();
+
+  Membership(NodeResources node, Supervisor supervisor) {
+    this.node = node;
+    this.supervisor = supervisor;
+    this.client = new JoinClient(node);
+    this.nextSurveyNanos = node.scheduler().nanos();
+    thread.setDaemon(true);
+  }
+
+  /** Starts polling. The node must accept HTTP requests by now. */
+  void start() {
+    thread.start();
+  }
+
+  /** How many of the known nodes ran in another cluster, when they were last asked. */
+  int foreignPeers() {
+    return foreignPeers;
+  }
+
+  private void run() {
+    try {
+      while (!isClosed) {
+        Thread.sleep(poll().toMillis());
+      }
+    } catch (InterruptedException | Fault closed) {
+      // Only a supervisor that has been closed refuses a report.
+    }
+  }
+
+  /** Makes one observation, and returns how long to wait before the next. */
+  private Duration poll() {
+    Lifecycle lifecycle = supervisor.lifecycle();
+    NodeState state = lifecycle.state();
+    Optional<RunningMember> local =
+        supervisor.runningMember().filter(any -> state instanceof NodeState.Running);
+    try {
+      if (state instanceof NodeState.Running running && local.isPresent()) {
+        return confirmMembership(lifecycle, running, local.get());
+      } else if (state instanceof NodeState.AwaitingKek) {
+        supervisor.report(lifecycle, new Event.Retry());
+        return KEK_RETRY_INTERVAL;
+      } else if (state instanceof NodeState.Empty || state instanceof NodeState.Suspended) {
+        supervisor.report(lifecycle, findCluster(lifecycle));
+      }
+    } catch (RuntimeException e) {
+      // A member that has failed or stopped can cause any exception. Its first failure counts.
+      Fault fault = Interpreter.asFault(e);
+      local.ifPresentOrElse(
+          it -> it.failure().complete(fault),
+          () -> supervisor.report(lifecycle, new Event.Failed(fault)));
+    }
+    return POLL_INTERVAL;
+  }
+
+  private Event findCluster(Lifecycle lifecycle) {
+    Optional<Suspension> suspended = lifecycle.state().suspended();
+    List<Member> formerPeers = formerPeers(lifecycle.state());
+    Map<String, String> failures = new ConcurrentSkipListMap<>();
+    List<MemberStatus> peers = client.findPeers(formerPeers, failures::put);
+    try {
+      Optional<MemberStatus> peer =
+          peers.stream().filter(lifecycle::mayJoin).filter(client::verify).findFirst();
+      if (peer.isPresent()) {
+        return new Event.Found(peer.get());
+      }
+    } catch (Fault fault) {
+      if (fault.sentinel() != KekError.KEK_UNAVAILABLE) {
+        throw fault;
+      }
+      return new Event.NotFound("Waiting for the KEK. " + fault.detail());
+    }
+    if (suspended.isPresent()) {
+      Survey survey = Survey.of(node.status(suspended.get()), formerPeers, peers);
+      watchLineage(survey);
+      return new Event.NotFound(survey.advice().orElse(""));
+    }
+    peers.stream()
+        .filter(it -> it.leader().isEmpty())
+        .forEach(it -> failures.put(it.member().clientAddress(), "no leader"));
+    return new Event.NotFound(
+        node.settings().otherNodes().isEmpty()
+            ? "Started without --join. To initialize a new cluster, run `pawl init`."
+            : "None of the --join nodes is in a cluster with a leader. Check that --join"
+                + " lists the --http addresses of members."
+                + failures.entrySet().stream()
+                    .map(failure -> " %s: %s.".formatted(failure.getKey(), failure.getValue()))
+                    .collect(joining()));
+  }
+
+  /** Advances the join, or confirms that this node is still a member. */
+  private Duration confirmMembership(
+      Lifecycle lifecycle, NodeState.Running running, RunningMember local) {
+    long acknowledged;
+    try {
+      acknowledged = client.requestJoin(local, running.self(), formerPeers(running));
+    } catch (Fault refusal) {
+      boolean isOrphan =
+          refusal.sentinel() == LogError.STATE_MISMATCH
+              && survey(running, local).foreigners().stream().anyMatch(client::isServing)
+              && local.log().status().role() == MemberRole.JOINING;
+      supervisor.report(lifecycle, new Event.Refused(refusal, isOrphan));
+      surveyIfDue(running, local);
+      // During a membership change, the leader is waiting to hear from the others. Poll again soon.
+      return running.self().accepted() && refusal.sentinel() != LogError.MEMBERS_CHANGING
+          ? SETTLED_POLL_INTERVAL
+          : POLL_INTERVAL;
+    }
+    if (local.log().status().last().index() < acknowledged) {
+      throw ClusterError.MEMBER_LOST_DATA.fault(
+          "The log ends before acknowledged entry %s.", acknowledged);
+    }
+    local.requireMinimumVersion();
+    supervisor.report(lifecycle, new Event.Confirmed(node.scheduler().nanos()));
+    local.checkDivergence().ifPresent(local.failure()::complete);
+    surveyIfDue(running, local);
+    return SETTLED_POLL_INTERVAL;
+  }
+
+  private void surveyIfDue(NodeState.Running running, RunningMember local) {
+    if (node.scheduler().nanos() - nextSurveyNanos >= 0) {
+      var unused = survey(running, local);
+    }
+  }
+
+  private Survey survey(NodeState.Running running, RunningMember local) {
+    List<Member> known =
+        Stream.concat(local.log().members().stream(), formerPeers(running).stream()).toList();
+    Survey survey = client.survey(local.status(), known).join();
+    nextSurveyNanos = node.scheduler().nanos() + SURVEY_INTERVAL.toNanos();
+    watchLineage(survey);
+    return survey;
+  }
+
+  private void watchLineage(Survey survey) {
+    foreignPeers = survey.foreigners().size();
+    Optional<String> advice = survey.advice().filter(any -> foreignPeers > 0);
+    if (advice.isPresent() && !advice.equals(loggedAdvice)) {
+      LOG.error("A peer belongs to another cluster. {}", advice.get());
+    }
+    loggedAdvice = advice;
+  }
+
+  private static List<Member> formerPeers(NodeState state) {
+    return state.suspended().map(member -> member.log().members()).orElse(List.of());
+  }
+
+  @Override
+  public void close() {
+    isClosed = true;
+    thread.interrupt();
+  }
+}

@@ -1,0 +1,292 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.core.internal.node.backup.ScheduledBackups;
+import io.pawl.core.internal.node.directory.DataDirectory;
+import io.pawl.core.internal.node.directory.DiskFaults;
+import io.pawl.core.internal.node.frontend.Frontend;
+import io.pawl.core.internal.node.monitor.NodeObserver;
+import io.pawl.core.internal.node.peers.HttpPeers;
+import io.pawl.core.internal.node.settings.NodeSettings;
+import io.pawl.core.internal.protocol.error.RequestError;
+import io.pawl.core.internal.protocol.tls.MemberCredentials;
+import io.pawl.core.internal.protocol.tls.TlsFiles;
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.clock.TrustedClock;
+import io.pawl.core.internal.replica.database.Calls;
+import io.pawl.core.internal.replica.database.Database;
+import io.pawl.core.internal.replica.jobs.Failures;
+import io.pawl.domain.fault.Fault;
+import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.ResourceStack;
+import io.pawl.ports.support.SystemEntropy;
+import io.pawl.ports.support.SystemScheduler;
+import io.pawl.ports.system.Scheduler;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One process of an encrypted, replicated application. A node joins its peers, repairs and scrubs
+ * its files, and rotates and re-encrypts in the background. Thread-safe.
+ *
+ * <pre>{@code
+ * try (Node node =
+ *     Node.builder()
+ *         .name("n1")
+ *         .data(Path.of("n1"))
+ *         .kek(KekSource.parse("kek")::open)
+ *         .store(new RocksEngine())
+ *         .log(new RatisEngine())
+ *         .listen("127.0.0.1:7001", "127.0.0.1:8001")
+ *         .peers("127.0.0.1:8001", "127.0.0.1:8002", "127.0.0.1:8003")
+ *         .start()) {
+ *   node.initialize(Duration.ofMinutes(1));
+ *   node.database().run(tx -> tx.put(NOTES, title, text)).join();
+ * }
+ * }</pre>
+ *
+ * <p>The methods of this class block, and throw a {@link Fault} that says what to do.
+ */
+public final class Node implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+  private static final Duration TLS_CHECK_INTERVAL = Duration.ofSeconds(1);
+
+  private final ResourceStack closeables;
+  private final Supervisor supervisor;
+  private final ClusterSetup setup;
+  private final Bootstrapper bootstrapper;
+  private final Calls calls;
+  private final Database database;
+  private volatile Optional<String> shutdownNotice = Optional.empty();
+  private volatile Duration shutdownDelay = Duration.ZERO;
+
+  /** Starts to configure a node. */
+  public static NodeBuilder builder() {
+    return new NodeBuilder();
+  }
+
+  Node(Build build, NodeSettings settings, Consumer<Fault> onHalt, ResourceStack closeables) {
+    this.closeables = closeables;
+    NodeResources node = open(build, settings);
+    supervisor = new Supervisor(node);
+    setup = new ClusterSetup(node, supervisor);
+    bootstrapper = new Bootstrapper(node, supervisor, setup);
+    Membership membership = new Membership(node, supervisor);
+    Frontend.Context context =
+        new Frontend.Context(
+            settings,
+            node.ports(),
+            node.scheduler(),
+            node.memberCredentials(),
+            setup,
+            supervisor,
+            node.directory().backup(),
+            membership::foreignPeers);
+    Frontend frontend = closeables.add(build.frontend().create(context));
+    closeables.add(supervisor).open(frontend);
+    closeables.add(membership);
+    frontend.listen(closeables);
+    calls = startCalls(node);
+    database = new Database(calls);
+
+    membership.start();
+    closeables.add(new NodeObserver(supervisor::observe)).start();
+    closeables.add(() -> withdraw(frontend));
+    supervisor.onHalt(reason -> halt(reason, onHalt));
+  }
+
+  /** Opens the directory after all other checks, so that invalid settings do not create one. */
+  private NodeResources open(Build build, NodeSettings settings) {
+    build.log().check();
+    MemberCredentials credentials = loadCredentials(settings, build.frontend());
+    CachingKek kek = closeables.add(new CachingKek(build.kek().get()));
+    DataDirectory directory =
+        closeables.add(DataDirectory.open(settings, build.log(), build.catalog().minimumVersion()));
+    SystemScheduler scheduler = closeables.add(new SystemScheduler(build.wallClock()));
+    if (credentials != null) {
+      closeables.add(scheduler.repeat(credentials::refresh, TLS_CHECK_INTERVAL));
+    }
+    return new NodeResources(
+        build,
+        settings,
+        directory,
+        kek,
+        credentials,
+        new HttpPeers(credentials == null ? null : credentials.members().context()),
+        scheduler,
+        new TrustedClock(scheduler),
+        new SystemEntropy(),
+        Optional.ofNullable(settings.backups())
+            .map(
+                schedule ->
+                    new ScheduledBackups(
+                        schedule,
+                        settings.name(),
+                        directory.scheduledBackup(),
+                        directory.backupLedger(),
+                        scheduler)),
+        () -> shutdownNotice);
+  }
+
+  /** Calls get their own threads, so that they cannot hold up the node's work. */
+  private Calls startCalls(NodeResources node) {
+    Executor functions = closeables.add(new ApplicationThreads("pawl-function"));
+    Executor callbacks = closeables.add(new ApplicationThreads("pawl-callback"));
+    Scheduler steps = closeables.add(new SystemScheduler(node.build().wallClock()));
+    Calls started =
+        new Calls(() -> serving().replica(), steps, node.entropy(), functions, callbacks);
+    closeables.add(() -> started.abort(supervisor.stopReason()));
+    return started;
+  }
+
+  /** Returns null without TLS. */
+  private static @Nullable MemberCredentials loadCredentials(
+      NodeSettings settings, Frontend.Factory frontend) {
+    TlsFiles files = settings.tls();
+    if (files == null) {
+      if (!settings.isLoopbackOnly() && !frontend.isInsecure()) {
+        throw RequestError.TLS_REQUIRED.fault(
+            "%s would listen on a non-loopback address without TLS.", settings.name().value());
+      }
+      return null;
+    }
+    return new MemberCredentials(
+        new TlsFiles(files.certificate(), files.key(), frontend.clientAuthorities()),
+        files.authorities().get(0),
+        settings.name(),
+        List.of(settings.listen().advertised().getHost(), settings.http().advertised().getHost()),
+        frontend.publicCertificate());
+  }
+
+  /** The replicated state. It stays usable while this node repairs itself or rejoins. */
+  public Database database() {
+    return database;
+  }
+
+  /**
+   * Waits until this node is ready and, if it has peers, is not the only member. Starts an empty
+   * cluster if there is none. It is safe to call on every node at every start: only the peer whose
+   * address sorts first starts a cluster, and only once all others have responded that they have
+   * none. A node that has lost its data therefore rejoins.
+   */
+  public void initialize(Duration timeout) {
+    bootstrapper.initialize(timeout);
+  }
+
+  /** Waits until this node is ready, and never starts a cluster. */
+  public void awaitReady(Duration timeout) {
+    bootstrapper.awaitReady(timeout);
+  }
+
+  /** Why this node cannot serve at the moment. Empty if a quorum has just confirmed that it can. */
+  public List<String> problems() {
+    return supervisor.observe().problems();
+  }
+
+  /**
+   * Writes an encrypted backup with every acknowledged write to a new file, which appears once it
+   * is verified.
+   */
+  public void backUp(Path file) {
+    checkArgument(
+        Files.notExists(file, LinkOption.NOFOLLOW_LINKS), "%s exists. Choose another name.", file);
+    checkArgument(
+        Files.isDirectory(file.resolveSibling(".")), "Create the directory of %s first.", file);
+    ScheduledBackups.Source source = caughtUp().backupSource();
+    Path partial = file.resolveSibling(UUID.randomUUID() + ".partial");
+    try {
+      source.write(partial);
+      source.verify(partial);
+      Files.move(partial, file);
+      DurableFile.sync(file.resolveSibling("."));
+    } catch (IOException e) {
+      throw DiskFaults.unavailable(file, e);
+    } finally {
+      var unused = partial.toFile().delete();
+    }
+  }
+
+  /**
+   * Starts a cluster from a backup. Call this before {@link #initialize} on the peer whose address
+   * sorts first, once all peers are running with empty data directories. The others then join.
+   */
+  public void restore(Path backup) {
+    bootstrapper.restore(backup);
+  }
+
+  /**
+   * Starts a new cluster from this node's data, after a majority has been lost for good. The other
+   * nodes then join. Refused while the old cluster can elect a leader.
+   *
+   * @param force whether to proceed even if unreachable or damaged members may have later writes.
+   *     Those members must never run again
+   */
+  public void recover(boolean force) {
+    var unused = setup.recover(force, state -> {});
+  }
+
+  /** Waits out an election as a read does. One always follows the second member's join. */
+  private RunningMember caughtUp() {
+    try {
+      return calls.query(this::memberOf).join();
+    } catch (CompletionException e) {
+      throw Failures.faultOf(e);
+    }
+  }
+
+  /** Fails if a repair has just replaced the member, because its successor may be behind. */
+  private RunningMember memberOf(Replica replica) {
+    return supervisor
+        .serving()
+        .filter(it -> it.replica().equals(replica))
+        .orElseThrow(supervisor::refusal);
+  }
+
+  private RunningMember serving() {
+    return supervisor.serving().orElseThrow(supervisor::refusal);
+  }
+
+  /** Steers clients and leadership away, while this node keeps serving. */
+  private void withdraw(Frontend frontend) {
+    LOG.info("Shutting down.");
+    shutdownNotice = Optional.of("This member is shutting down.");
+    supervisor.runningMember().ifPresent(RunningMember::transferLeadership);
+    frontend.drain();
+    Uninterruptibles.sleepUninterruptibly(shutdownDelay);
+  }
+
+  private void halt(Fault reason, Consumer<Fault> onHalt) {
+    try {
+      onHalt.accept(reason);
+    } finally {
+      close();
+    }
+  }
+
+  /** Like {@link #close}, but first keeps serving while unready, so that load balancers notice. */
+  public void stop(Duration delay) {
+    shutdownDelay = delay;
+    close();
+  }
+
+  /** Transfers leadership, and stops the node. It remains a member of its cluster. */
+  @Override
+  public synchronized void close() {
+    closeables.close();
+  }
+}

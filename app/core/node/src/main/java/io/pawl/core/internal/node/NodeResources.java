@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node;
+
+import io.pawl.core.internal.node.backup.ScheduledBackups;
+import io.pawl.core.internal.node.directory.DataDirectory;
+import io.pawl.core.internal.node.lifecycle.MemberIdentity;
+import io.pawl.core.internal.node.lifecycle.Suspension;
+import io.pawl.core.internal.node.peers.HttpPeers;
+import io.pawl.core.internal.node.repair.DiagnosingEngine;
+import io.pawl.core.internal.node.settings.NodeSettings;
+import io.pawl.core.internal.protocol.tls.MemberCredentials;
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.clock.TrustedClock;
+import io.pawl.core.internal.replica.keys.KeyGenerator;
+import io.pawl.core.internal.replica.keys.UnwrappedKeys;
+import io.pawl.core.internal.replica.store.EncryptedEngine;
+import io.pawl.core.internal.replica.store.EncryptedStore;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.ReplicatedLog;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.RowCount;
+import io.pawl.ports.support.SystemScheduler;
+import io.pawl.ports.system.Entropy;
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The resources that a node holds whether or not it belongs to a cluster.
+ *
+ * @param kek keeps the keys that it has unwrapped across attempts to join or to start
+ * @param memberCredentials this node's certificate and CAs; null without TLS
+ * @param shutdownNotice present once the node is shutting down, and so must neither be ready nor
+ *     lead
+ */
+record NodeResources(
+    Build build,
+    NodeSettings settings,
+    DataDirectory directory,
+    CachingKek kek,
+    @Nullable MemberCredentials memberCredentials,
+    HttpPeers peers,
+    SystemScheduler scheduler,
+    TrustedClock clock,
+    Entropy entropy,
+    Optional<ScheduledBackups> backups,
+    Supplier<Optional<String>> shutdownNotice) {
+
+  Catalog catalog() {
+    return build.catalog();
+  }
+
+  Replica.Ports ports() {
+    return new Replica.Ports(kek, peers, entropy, scheduler, clock);
+  }
+
+  /** Opens a member's store, whose rows are encrypted. */
+  EncryptedStore openStore(MemberIdentity member) {
+    return new EncryptedEngine(
+            new DiagnosingEngine(settings.engine()), catalog(), member.clusterId(), kek, entropy)
+        .open(directory.filesOf(member).storeDirectory());
+  }
+
+  /** Why this node's certificate cannot be used at the moment. Always empty without TLS. */
+  Optional<String> certificateProblem() {
+    return Optional.ofNullable(memberCredentials)
+        .flatMap(credentials -> credentials.members().problemAt(clock.instant()));
+  }
+
+  KeyGenerator keyGenerator(UnwrappedKeys keys) {
+    return new KeyGenerator(settings.name(), keys, entropy, clock::millis);
+  }
+
+  /** Returns the client addresses of some members, followed by the {@code --join} addresses. */
+  Set<String> addressesOf(List<Member> members) {
+    Set<String> addresses = new LinkedHashSet<>();
+    members.forEach(member -> addresses.add(member.clientAddress()));
+    addresses.addAll(settings.otherNodes());
+    return addresses;
+  }
+
+  MemberStatus status(Suspension member) {
+    LogPosition last = member.log().last();
+    return status(
+        member.identity(),
+        new ReplicatedLog.Status(member.role(), last.term(), 0, 0, last),
+        /* leader= */ Optional.empty(),
+        /* revision= */ 0,
+        /* rows= */ Optional.empty(),
+        /* writesRefused= */ Optional.empty(),
+        /* keyRingWarning= */ Optional.empty(),
+        directory.version().get(),
+        Optional.of(member.reason()));
+  }
+
+  /** Returns the status that this node reports for a member, running or suspended. */
+  MemberStatus status(
+      MemberIdentity member,
+      ReplicatedLog.Status log,
+      Optional<String> leader,
+      long revision,
+      Optional<RowCount> rows,
+      Optional<String> writesRefused,
+      Optional<String> keyRingWarning,
+      ClusterVersion clusterVersion,
+      Optional<String> notReadyReason) {
+    Optional<String> clockProblem = clock.problem().map(Fault::detail);
+    return new MemberStatus(
+        settings.self(member.id()),
+        member.clusterId(),
+        log,
+        leader,
+        revision,
+        settings.engine().name(),
+        new MemberStatus.Versions(build.release(), ClusterVersion.SUPPORTED, clusterVersion),
+        kek.kind(),
+        kek.all().stream().map(Kek::id).toList(),
+        shutdownNotice.get().or(() -> notReadyReason).or(() -> clockProblem),
+        Optional.ofNullable(memberCredentials)
+            .map(it -> new MemberStatus.Certificate(it.expiry(), it.warning())),
+        Optional.of(
+            new MemberStatus.Clock(
+                Instant.ofEpochMilli(scheduler.millis()), clockProblem.isEmpty())),
+        settings.diskSpace(),
+        rows,
+        writesRefused,
+        keyRingWarning,
+        member.origin(),
+        backups.map(ScheduledBackups::status));
+  }
+}

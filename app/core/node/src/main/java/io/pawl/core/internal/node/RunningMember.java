@@ -1,0 +1,337 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node;
+
+import static java.util.stream.Collectors.joining;
+
+import com.google.common.base.Suppliers;
+import io.pawl.core.internal.node.backup.ScheduledBackups;
+import io.pawl.core.internal.node.capacity.CapacityCheck;
+import io.pawl.core.internal.node.frontend.Frontend;
+import io.pawl.core.internal.node.lifecycle.Lifecycle;
+import io.pawl.core.internal.node.lifecycle.MemberIdentity;
+import io.pawl.core.internal.node.lifecycle.NodeState;
+import io.pawl.core.internal.node.monitor.ClusterObservation;
+import io.pawl.core.internal.node.monitor.NodeObserver;
+import io.pawl.core.internal.node.monitor.PeriodicSurvey;
+import io.pawl.core.internal.node.monitor.Readiness;
+import io.pawl.core.internal.node.repair.Scrubber;
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.cluster.ClockMonitor;
+import io.pawl.core.internal.replica.snapshot.SnapshotFile;
+import io.pawl.core.internal.replica.store.CachedStore;
+import io.pawl.core.internal.replica.store.EncryptedStore;
+import io.pawl.core.internal.replica.store.MonitoredStore;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.machine.Restorer;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.ports.log.LogEngine;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.log.ReplicatedLog;
+import io.pawl.ports.log.RunningLog;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.RowCount;
+import io.pawl.ports.support.ResourceStack;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * A member of a cluster in this process: a {@link Replica} on the real adapters, with its timers.
+ */
+final class RunningMember implements AutoCloseable {
+  private static final Duration DISK_CHECK_INTERVAL = Duration.ofMillis(100);
+
+  private static final Duration KEK_CACHE_INTERVAL = Duration.ofSeconds(1);
+
+  private final MemberIdentity identity;
+  private final NodeResources node;
+  private final Supplier<Lifecycle> lifecycle;
+  private final ResourceStack closeables;
+  private final Member self;
+  private final CompletableFuture<Fault> failure = new CompletableFuture<>();
+  private final EncryptedStore store;
+  private final MonitoredStore monitored;
+  private final CapacityCheck capacity;
+  private final Replica replica;
+  private final RunningLog log;
+  private final Readiness readiness;
+  private final PeriodicSurvey survey;
+
+  /**
+   * Starts the member stored in the data directory. If that fails, everything opened so far is
+   * closed.
+   *
+   * @param lifecycle the node's current lifecycle, which knows whether the cluster has confirmed it
+   * @throws Fault if the member cannot start
+   */
+  static RunningMember open(
+      MemberIdentity identity,
+      NodeResources node,
+      Frontend frontend,
+      Supplier<Lifecycle> lifecycle) {
+    return ResourceStack.ownedBy(
+        closeables -> new RunningMember(identity, node, frontend, lifecycle, closeables));
+  }
+
+  private RunningMember(
+      MemberIdentity identity,
+      NodeResources node,
+      Frontend frontend,
+      Supplier<Lifecycle> lifecycle,
+      ResourceStack closeables) {
+    this.identity = identity;
+    this.node = node;
+    this.lifecycle = lifecycle;
+    this.closeables = closeables;
+    self = node.settings().self(identity.id());
+    Replica.Settings settings = replicaSettings(frontend);
+    store = new MemberStore(node, identity).open();
+    capacity =
+        new CapacityCheck(
+            self.node(),
+            Suppliers.memoizeWithExpiration(node.settings()::diskSpace, DISK_CHECK_INTERVAL),
+            this::rows);
+    monitored = new MonitoredStore(store, failure::complete, node.scheduler()::nanos);
+    replica = closeables.add(Replica.open(settings, new CachedStore(monitored), this::startLog));
+    log = replica.log();
+    node.directory().filesOf(identity).deleteOtherStores();
+
+    readiness =
+        new Readiness(
+            replica, node::certificateProblem, () -> frontend.problem().or(this::unconfirmedJoin));
+    survey = startSurveys();
+    frontend.attach(replica, readiness, closeables);
+    repeat(replica::maintainKeys, Replica.KEY_CHECK_INTERVAL);
+    repeat(this::clearKekCache, KEK_CACHE_INTERVAL);
+    replica.jobs().forEach(job -> repeat(job.action(), job.interval()));
+    node.backups().ifPresent(this::schedule);
+    closeables
+        .add(new Scrubber(store, log, frontend::onScrub, failure::complete))
+        .start(node.settings().limits().scrubInterval());
+  }
+
+  private void repeat(Runnable task, Duration interval) {
+    closeables.add(node.scheduler().repeat(task, interval));
+  }
+
+  /** Watches the other members' clocks and disks. */
+  private PeriodicSurvey startSurveys() {
+    ClockMonitor clocks = new ClockMonitor(self, node.clock(), node.scheduler(), replica.cluster());
+    PeriodicSurvey periodic =
+        new PeriodicSurvey(
+            replica.cluster()::memberStatuses,
+            log::status,
+            List.of(capacity::observe, clocks::observe));
+    repeat(clocks::surveyIfUnchecked, ClockMonitor.STARTUP_INTERVAL);
+    repeat(periodic, PeriodicSurvey.INTERVAL);
+    return periodic;
+  }
+
+  /**
+   * Zeroes the KEK's copies of the keys, so that none outlives its key's retirement. They are kept
+   * while this member lacks a key or is behind, because it may have to start over.
+   */
+  private void clearKekCache() {
+    if (!node.kek().isEmpty()) {
+      var unused =
+          log.readBarrier()
+              .thenAccept(
+                  isCurrent -> {
+                    if (isCurrent && replica.keys().problem().isEmpty()) {
+                      node.kek().clear();
+                    }
+                  });
+    }
+  }
+
+  private void schedule(ScheduledBackups backups) {
+    backups.recheck();
+    repeat(() -> backups.tick(backupSource()), ScheduledBackups.TICK_INTERVAL);
+  }
+
+  private Replica.Settings replicaSettings(Frontend frontend) {
+    // Check the flag against the cluster id, because the manifest is not authenticated.
+    boolean isFirstMember =
+        identity.bootstrapper()
+            && identity.clusterId().isInitializedBy(node.settings().name().value());
+    return new Replica.Settings(
+        node.catalog(),
+        identity.clusterId(),
+        self.name(),
+        isFirstMember,
+        node.ports(),
+        node.settings().diskSpace().floor(),
+        node.directory().version()::raiseTo,
+        this::status,
+        frontend::onDecryptionFailure,
+        /* onJobFailure= */ failure -> {});
+  }
+
+  private RunningLog startLog(Replica.LogContext context) {
+    LogEngine.Settings settings =
+        new LogEngine.Settings(
+            self,
+            node.settings().listen().bind(),
+            context.bootstraps(),
+            node.directory().logOf(identity),
+            node.settings().limits().snapshotEvery(),
+            () -> node.shutdownNotice().get().or(context.notReadyReason()),
+            node.memberCredentials() == null ? null : node.memberCredentials().members().context(),
+            proposal -> capacity.admit(proposal, context.stored()),
+            node.clock()::instant);
+    return node.build()
+        .log()
+        .start(settings, context.applier(), context.cipher(), failure::complete);
+  }
+
+  MemberStatus status() {
+    ReplicatedLog.Status progress = log.status();
+    Optional<String> leader = log.leader().map(Member::node);
+    Optional<String> removal =
+        lifecycle.get().unconfirmedRemoval().filter(any -> leader.isEmpty()).map(Fault::getMessage);
+    Optional<String> joining =
+        progress.role() == MemberRole.JOINING
+            ? Optional.of("Not a member yet. " + lifecycle.get().joinProgress())
+            : Optional.empty();
+    return node.status(
+        identity,
+        progress,
+        leader,
+        replica.applier().revision(),
+        Optional.of(rows()),
+        capacity.writesRefused(),
+        keyRingWarning(),
+        replica.applier().clusterVersion(),
+        replica
+            .keys()
+            .problem()
+            .map(Fault::getMessage)
+            .or(log::problem)
+            .or(monitored::problem)
+            .or(() -> removal)
+            .or(() -> joining));
+  }
+
+  /** Warns at the same size as the alert, which leaves six weeks at the fastest schedule. */
+  private Optional<String> keyRingWarning() {
+    int size = replica.keys().ringSize();
+    if (size <= KeyRing.MAX_KEYS / 2) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "The key ring holds %s of at most %s keys, and rotation stops when it is full. %s"
+            .formatted(size, KeyRing.MAX_KEYS, CoreError.KEY_RING_FULL.remedy()));
+  }
+
+  /** Until a node has learned that it was added, it would join again after its removal. */
+  private Optional<String> unconfirmedJoin() {
+    return lifecycle.get().state() instanceof NodeState.Active active && active.self().isJoining()
+        ? Optional.of("The cluster has not confirmed this member yet.")
+        : Optional.empty();
+  }
+
+  private RowCount rows() {
+    long limit = Math.min(store.rowLimit(), node.settings().limits().maxRows());
+    return RowCount.of(store.dataRows(), limit, store.overheadRows());
+  }
+
+  /** Observes this member. Blocks for as long as a readiness probe does. */
+  NodeObserver.Observation observe() {
+    List<String> problems = readiness.confirmed().join();
+    return new NodeObserver.Observation(
+        problems,
+        Optional.of(
+            new ClusterObservation(
+                status(), log.members(), survey.latest(), KeyTable.ring(replica.storedState()))));
+  }
+
+  /** Completes with the first reason why this member cannot continue. Callbacks must not block. */
+  CompletableFuture<Fault> failure() {
+    return failure;
+  }
+
+  Replica replica() {
+    return replica;
+  }
+
+  ScheduledBackups.Source backupSource() {
+    return new BackupSource();
+  }
+
+  Member self() {
+    return self;
+  }
+
+  RunningLog log() {
+    return log;
+  }
+
+  /** Blocks until another member has taken over as the leader, or none can. */
+  void transferLeadership() {
+    var unused = replica.cluster().transferLeadership().join();
+  }
+
+  /** Throws if the cluster is too old, which a reused or damaged data directory does not show. */
+  void requireMinimumVersion() {
+    // A low version is normal while replaying old entries, and until a new cluster has keys.
+    if (replica.catalog().minimumVersion().isAfter(replica.applier().clusterVersion())
+        && log.readBarrier().join()
+        && KeyTable.ring(replica.storedState()).isPresent()) {
+      replica
+          .applier()
+          .clusterVersion()
+          .requireMinimum("This member's cluster", replica.catalog().minimumVersion());
+    }
+  }
+
+  /** Returns a fault if this member's state has diverged from that of the others. */
+  Optional<Fault> checkDivergence() {
+    return replica.cluster().compareDigests(replica.applier().applied().index()).join();
+  }
+
+  @Override
+  public void close() {
+    closeables.close();
+  }
+
+  private final class BackupSource implements ScheduledBackups.Source {
+    @Override
+    public Optional<ClusterId> catchUp() {
+      State state = replica.storedState();
+      Restorer restorer = Restorer.of(state);
+      boolean isServing =
+          log.readBarrier().join()
+              && KeyTable.ring(state).isPresent()
+              && restorer.outage(state).isEmpty();
+      return isServing
+          ? Optional.of(restorer.originalCluster(state).orElse(identity.clusterId()))
+          : Optional.empty();
+    }
+
+    @Override
+    public long marginBytes() {
+      return node.settings().diskSpace().margin();
+    }
+
+    @Override
+    public void write(Path file) {
+      replica.applier().writeBackup(file, marginBytes());
+    }
+
+    @Override
+    public void verify(Path file) {
+      if (!SnapshotFile.verify(file, node.kek()::unwrap).cluster().equals(identity.clusterId())) {
+        throw LogError.SNAPSHOT_FOREIGN.fault("%s is not of the current cluster.", file);
+      }
+    }
+  }
+}

@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.base.Throwables;
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import com.google.common.util.concurrent.Uninterruptibles;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.core.internal.node.directory.DataDirectory;
+import io.pawl.core.internal.node.frontend.Frontend;
+import io.pawl.core.internal.node.frontend.Standby;
+import io.pawl.core.internal.node.lifecycle.Event;
+import io.pawl.core.internal.node.lifecycle.Interpreter;
+import io.pawl.core.internal.node.lifecycle.Lifecycle;
+import io.pawl.core.internal.node.lifecycle.MemberIdentity;
+import io.pawl.core.internal.node.lifecycle.NodeState;
+import io.pawl.core.internal.node.lifecycle.Survey;
+import io.pawl.core.internal.node.lifecycle.Suspension;
+import io.pawl.core.internal.node.monitor.NodeObserver;
+import io.pawl.core.internal.node.settings.NodeSettings;
+import io.pawl.domain.fault.Fault;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Report;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the node's {@link Lifecycle} on one thread. Queries only read the latest state, so probes
+ * respond while an event is being handled.
+ */
+final class Supervisor implements Standby, AutoCloseable {
+  private final NodeResources node;
+
+  private final LocalPlatform platform;
+  private final Interpreter interpreter;
+  private final CompletableFuture<Fault> halted = new CompletableFuture<>();
+  private final ExecutorService thread =
+      Executors.newSingleThreadExecutor(
+          new ThreadFactoryBuilder().setNameFormat("pawl-lifecycle").build());
+
+  private volatile boolean isClosed;
+
+  /** Null until {@link #open}, because creating a frontend takes this object. */
+  private volatile @Nullable Frontend frontend;
+
+  Supervisor(NodeResources node) {
+    NodeSettings settings = node.settings();
+    this.node = node;
+
+    this.platform = new LocalPlatform(node, this::launch);
+    this.interpreter =
+        new Interpreter(
+            Lifecycle.of(
+                new Lifecycle.Settings(
+                    settings.listen().advertised().toString(),
+                    !settings.otherNodes().isEmpty(),
+                    settings.limits().probation())),
+            platform);
+  }
+
+  /**
+   * Starts the member stored in the data directory, or suspends it if it must not run.
+   *
+   * @throws Fault if the node cannot continue
+   */
+  void open(Frontend served) {
+    frontend = served;
+    DataDirectory directory = node.directory();
+    directory.identity().ifPresent(self -> request(new Event.Opened(self, directory.isCopy())));
+  }
+
+  /** Calls back at most once, on a thread that may close this object, if the node must exit. */
+  void onHalt(Consumer<Fault> halt) {
+    var unused = halted.thenAcceptAsync(halt, task -> new Thread(task, "pawl-halt").start());
+  }
+
+  /** Why a node that is stopping does so. */
+  Fault stopReason() {
+    return halted.getNow(shuttingDown());
+  }
+
+  /** Throws if the node has halted or has been closed. */
+  void requireRunning() {
+    if (isClosed || halted.isDone()) {
+      throw stopReason();
+    }
+  }
+
+  Lifecycle lifecycle() {
+    return interpreter.lifecycle();
+  }
+
+  Optional<RunningMember> runningMember() {
+    return platform.runningMember();
+  }
+
+  @Override
+  public boolean isServing() {
+    return serving().isPresent();
+  }
+
+  @Override
+  public Fault refusal() {
+    return isClosed ? shuttingDown() : lifecycle().refusal();
+  }
+
+  /** Observes the serving member, or why there is none. */
+  NodeObserver.Observation observe() {
+    return serving()
+        .map(RunningMember::observe)
+        .orElseGet(
+            () ->
+                new NodeObserver.Observation(
+                    List.of(String.valueOf(refusal().getMessage())), Optional.empty()));
+  }
+
+  /**
+   * The member that may serve requests. One that has failed may not, even before it has stopped.
+   */
+  Optional<RunningMember> serving() {
+    return lifecycle().isServing()
+        ? runningMember().filter(it -> !it.failure().isDone())
+        : Optional.empty();
+  }
+
+  @Override
+  public Optional<StoredMember> storedMember() {
+    return lifecycle().state().suspended().map(member -> new SuspendedMember(node, member));
+  }
+
+  /**
+   * Handles a request, and returns the lifecycle after it.
+   *
+   * @throws Fault if it is refused
+   */
+  @CanIgnoreReturnValue
+  Lifecycle request(Event event) {
+    return await(submit(() -> respondTo(event)));
+  }
+
+  private Lifecycle respondTo(Event request) {
+    handle(request);
+    interpreter.throwIfRefused();
+    return lifecycle();
+  }
+
+  /** Handles an observation, unless the lifecycle has moved on since it was made. */
+  @SuppressWarnings("ReferenceEquality") // An equal state may belong to a later run of the member.
+  void report(Lifecycle observed, Event event) {
+    await(submit(() -> lifecycle() == observed ? handle(event) : observed));
+  }
+
+  /** Runs a task between two events, and waits for it. */
+  void run(Runnable task) {
+    await(submit(Executors.callable(task, true)));
+  }
+
+  private <T> Future<T> submit(Callable<T> task) {
+    try {
+      return thread.submit(
+          () -> {
+            if (isClosed) {
+              throw shuttingDown();
+            }
+            return task.call();
+          });
+    } catch (RejectedExecutionException closed) {
+      return CompletableFuture.failedFuture(shuttingDown());
+    }
+  }
+
+  @CanIgnoreReturnValue
+  private static <T> T await(Future<T> result) {
+    try {
+      return requireNonNull(Uninterruptibles.getUninterruptibly(result));
+    } catch (ExecutionException e) {
+      Throwables.throwIfUnchecked(requireNonNull(e.getCause()));
+      throw new AssertionError(e);
+    }
+  }
+
+  private static Fault shuttingDown() {
+    return ClusterError.MEMBER_SUSPENDED.fault("This member is shutting down.");
+  }
+
+  @CanIgnoreReturnValue
+  private Lifecycle handle(Event event) {
+    try {
+      interpreter.accept(event);
+      while (!interpreter.isIdle()) {
+        interpreter.step();
+      }
+    } catch (RuntimeException | Error bug) {
+      halted.complete(Interpreter.asFault(bug));
+      throw bug;
+    }
+    if (lifecycle().state() instanceof NodeState.Halted state && !isClosed) {
+      halted.complete(state.reason());
+    }
+    return lifecycle();
+  }
+
+  private RunningMember launch(MemberIdentity self) {
+    RunningMember started =
+        RunningMember.open(self, node, requireNonNull(frontend), this::lifecycle);
+    var unused = started.failure().thenApply(fault -> submit(() -> onFailure(started, fault)));
+    return started;
+  }
+
+  private Lifecycle onFailure(RunningMember failed, Fault fault) {
+    return runningMember().equals(Optional.of(failed))
+        ? handle(new Event.Failed(fault))
+        : lifecycle();
+  }
+
+  /** Waits for the current event, and then stops the running member. */
+  @Override
+  public void close() {
+    isClosed = true;
+    Future<Boolean> stopped = thread.submit(platform::stop, true);
+    thread.shutdown();
+    await(stopped);
+  }
+
+  private record SuspendedMember(NodeResources node, Suspension member) implements StoredMember {
+    @Override
+    public MemberStatus status() {
+      return node.status(member);
+    }
+
+    @Override
+    public CompletableFuture<List<Report>> survey() {
+      return new JoinClient(node)
+          .survey(status(), member.log().members())
+          .thenApply(Survey::requireNotRecovered)
+          .thenApply(Survey::reports);
+    }
+  }
+}

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.backup;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import java.nio.file.Path;
+import java.time.Duration;
+
+/**
+ * Where and how often a node writes backups.
+ *
+ * @param keep how many of its own backups it keeps
+ */
+public record BackupSchedule(Path directory, Duration interval, long keep) {
+  public BackupSchedule {
+    checkArgument(interval.toSeconds() >= 1, "--backup-interval must be at least 1s.");
+    checkArgument(keep >= 1, "--backup-keep must be at least 1.");
+  }
+}

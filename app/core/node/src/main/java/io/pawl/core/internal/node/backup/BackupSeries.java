@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.backup;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import com.google.common.collect.Lists;
+import com.google.common.collect.Streams;
+import com.google.common.hash.Hashing;
+import com.google.common.io.MoreFiles;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.OwnerOnly;
+import io.pawl.ports.support.SectorReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * One node's backups of one cluster, in a directory that others may share. They are named {@code
+ * NODE-CLUSTER-SEQUENCE-TIME.backup}.
+ *
+ * <p>A backup does not record when it was written, and anyone can give an old one a new name. So a
+ * <em>ledger</em> on the data disk lists the backups that this node has published, oldest first,
+ * each as a line {@code FINGERPRINT NAME}. Only a file that matches its line is the node's own.
+ */
+final class BackupSeries {
+  private static final long MAX_SEQUENCE = 999_999_999;
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+
+  /** Enough to tell any two backups apart, because each starts with a random salt. */
+  private static final int FINGERPRINTED_BYTES = 64 << 10;
+
+  private final Path directory;
+  private final Path ledger;
+  private final String prefix;
+  private final Pattern names;
+
+  record Entry(Path file, long sequence, Instant time) {}
+
+  BackupSeries(Path directory, Path ledger, NodeName node, ClusterId cluster) {
+    this.directory = directory;
+    this.ledger = ledger;
+    this.prefix = node.value() + "-" + cluster;
+    this.names = Pattern.compile(Pattern.quote(prefix) + "-(\\d{6,9})-(\\w+)\\.backup");
+  }
+
+  /** The newest of this node's own backups. */
+  Optional<Entry> latest() throws IOException {
+    return Streams.findLast(own().values().stream());
+  }
+
+  /**
+   * Copies a file into the series. It appears under its name only once it is durable and verified.
+   */
+  Path publish(Path source, Instant time, Consumer<Path> verifier) throws IOException {
+    long highest = all().stream().mapToLong(Entry::sequence).max().orElse(0);
+    long sequence = Math.min(highest + 1, MAX_SEQUENCE);
+    Path target =
+        directory.resolve(
+            String.format(Locale.ROOT, "%s-%06d-%s.backup", prefix, sequence, TIME.format(time)));
+    try (InputStream in = Files.newInputStream(source, LinkOption.NOFOLLOW_LINKS)) {
+      try (OutputStream out = OwnerOnly.newOutputStream(partial())) {
+        in.transferTo(out);
+      }
+      DurableFile.sync(partial());
+      verifier.accept(partial());
+      // Record the file before it appears, because a line without a file is ignored.
+      List<String> lines = new ArrayList<>(own().keySet());
+      lines.add(fingerprint(source) + " " + target.getFileName());
+      DurableFile.replace(ledger, Bytes.utf8(String.join("\n", lines) + "\n"));
+      Files.move(partial(), target, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(partial());
+    }
+    DurableFile.sync(directory);
+    return target;
+  }
+
+  /**
+   * Deletes all but the newest of this node's own backups, and any partial file left by a crash.
+   */
+  void prune(long keep) throws IOException {
+    Files.deleteIfExists(partial());
+    List<Entry> own = List.copyOf(own().values());
+    for (Entry old : Lists.reverse(own).stream().skip(keep).toList()) {
+      Files.deleteIfExists(old.file());
+    }
+  }
+
+  /**
+   * Deletes the oldest backup that precedes the ledger, such as one from before a disk was
+   * replaced, if there are too many. Call this once per new backup: planted files look the same,
+   * and must not reduce the number of good ones.
+   */
+  void pruneOneInherited(long keep) throws IOException {
+    Collection<Entry> own = own().values();
+    long first = own.stream().mapToLong(Entry::sequence).min().orElse(-1);
+    List<Entry> inherited =
+        all().stream().filter(it -> it.sequence() <= first && !own.contains(it)).toList();
+    if (!inherited.isEmpty() && own.size() + inherited.size() > keep) {
+      Files.deleteIfExists(inherited.get(0).file());
+    }
+  }
+
+  private Path partial() {
+    return directory.resolve("." + prefix + ".pawl-tmp");
+  }
+
+  /** This node's own backups, oldest first, by their lines in the ledger. */
+  private Map<String, Entry> own() throws IOException {
+    List<Entry> files = all();
+    Map<String, Entry> own = new LinkedHashMap<>();
+    // Every byte is valid in this charset, so damage only makes a line match no file.
+    String text = Files.exists(ledger) ? new String(SectorReader.readAll(ledger), ISO_8859_1) : "";
+    for (String line : text.lines().toList()) {
+      files.stream().filter(it -> matches(line, it.file())).forEach(it -> own.put(line, it));
+    }
+    return own;
+  }
+
+  private static boolean matches(String line, Path file) {
+    try {
+      return line.endsWith(" " + file.getFileName()) && line.startsWith(fingerprint(file));
+    } catch (IOException unreadable) {
+      return false;
+    }
+  }
+
+  private static String fingerprint(Path file) throws IOException {
+    return MoreFiles.asByteSource(file, LinkOption.NOFOLLOW_LINKS)
+        .slice(0, FINGERPRINTED_BYTES)
+        .hash(Hashing.sha256())
+        .toString();
+  }
+
+  /** The files that are named like backups of this series, by sequence number. */
+  private List<Entry> all() throws IOException {
+    return MoreFiles.listFiles(directory).stream()
+        .flatMap(file -> parse(file).stream())
+        .sorted(Comparator.comparingLong(Entry::sequence).thenComparing(Entry::time))
+        .toList();
+  }
+
+  private Optional<Entry> parse(Path file) {
+    Matcher name = names.matcher(String.valueOf(file.getFileName()));
+    if (!name.matches() || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+          new Entry(file, Long.parseLong(name.group(1)), TIME.parse(name.group(2), Instant::from)));
+    } catch (DateTimeParseException foreign) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.backup;
+
+import com.google.common.base.Throwables;
+import com.google.common.collect.Comparators;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.kek.KekError;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.system.Scheduler;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes a node's backups. All file operations run on a daemon thread that nothing waits for, so a
+ * hung backup disk stops neither requests nor a shutdown. Thread-safe.
+ */
+public final class ScheduledBackups {
+  /** How often to call {@link #tick}. */
+  public static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
+
+  private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
+  private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(5);
+  private static final Duration MAX_DURATION = Duration.ofHours(1);
+
+  private final BackupSchedule schedule;
+  private final NodeName node;
+  private final Path staging;
+  private final Path ledger;
+  private final Scheduler clock;
+
+  @GuardedBy("this")
+  private boolean isRunning;
+
+  @GuardedBy("this")
+  private boolean needsRecheck;
+
+  /** When to start the next attempt, or to report the running one as stuck. */
+  @GuardedBy("this")
+  private long deadlineNanos;
+
+  @GuardedBy("this")
+  private Optional<Instant> lastSuccess = Optional.empty();
+
+  @GuardedBy("this")
+  private long failures;
+
+  @GuardedBy("this")
+  private boolean isFailing;
+
+  /** The member whose state is backed up. Its methods block. */
+  public interface Source {
+    /**
+     * Waits for every acknowledged write, and returns the id that the cluster had before any
+     * restore. Empty if the member is not serving.
+     */
+    Optional<ClusterId> catchUp();
+
+    /** The space that must stay free on the data disk. */
+    long marginBytes();
+
+    void write(Path file);
+
+    /**
+     * Throws unless the file is an authentic backup of the current cluster, and the KEK alone is
+     * enough to read it.
+     */
+    void verify(Path file);
+  }
+
+  /**
+   * @param staging on the data disk, because the store cannot close while a backup is written from
+   *     it
+   * @param ledger the file on the data disk that lists the backups which this node has written
+   */
+  public ScheduledBackups(
+      BackupSchedule schedule, NodeName node, Path staging, Path ledger, Scheduler clock) {
+    this.schedule = schedule;
+    this.node = node;
+    this.staging = staging;
+    this.ledger = ledger;
+    this.clock = clock;
+    this.deadlineNanos = clock.nanos();
+  }
+
+  public synchronized MemberStatus.Backups status() {
+    return new MemberStatus.Backups(
+        schedule.interval().toSeconds(), lastSuccess, failures, isFailing);
+  }
+
+  /** Makes the next tick check the latest backup again. Call this when a new member starts. */
+  public synchronized void recheck() {
+    needsRecheck = true;
+  }
+
+  /** Starts a backup if one may be due. Does not block. */
+  public synchronized void tick(Source source) {
+    boolean isDue = clock.nanos() - deadlineNanos >= 0 || (needsRecheck && !isRunning);
+    if (!isDue) {
+      return;
+    }
+    waitFor(MAX_DURATION);
+    if (isRunning) {
+      fail("is taking too long. The disk may be hung, or the interval too short.");
+      return;
+    }
+    isRunning = true;
+    needsRecheck = false;
+    Thread thread = new Thread(() -> attempt(source), "pawl-backup");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private void attempt(Source source) {
+    Duration delay = MAX_RETRY_DELAY;
+    try {
+      Optional<ClusterId> cluster = source.catchUp();
+      delay = cluster.isPresent() ? backUpIfDue(source, cluster.get()) : Duration.ZERO;
+    } catch (IOException | RuntimeException e) {
+      fail("failed, and will be retried. " + Throwables.getRootCause(e));
+    } finally {
+      finish(delay);
+    }
+  }
+
+  /**
+   * Writes a backup if one is due, and returns the time until the next. The schedule is based on
+   * the newest backup in the ledger, so restarts neither postpone nor multiply backups.
+   */
+  private Duration backUpIfDue(Source source, ClusterId cluster) throws IOException {
+    DurableFile.createDirectories(schedule.directory());
+    BackupSeries series = new BackupSeries(schedule.directory(), ledger, node, cluster);
+    series.prune(schedule.keep());
+    Instant now = Instant.ofEpochMilli(clock.millis());
+    Optional<Instant> latest =
+        series
+            .latest()
+            .filter(it -> !it.time().isAfter(now) && isUsable(it.file(), source))
+            .map(BackupSeries.Entry::time);
+    latest.ifPresent(this::observe);
+    Instant due = latest.map(time -> time.plus(schedule.interval())).orElse(now);
+    if (due.isAfter(now)) {
+      succeed(latest.orElseThrow());
+      return Duration.between(now, due);
+    }
+    try {
+      source.write(staging);
+      requireSpace(source);
+      LOG.info("Wrote and verified the backup {}.", series.publish(staging, now, source::verify));
+    } finally {
+      Files.deleteIfExists(staging);
+    }
+    series.prune(schedule.keep());
+    series.pruneOneInherited(schedule.keep());
+    succeed(now);
+    return schedule.interval();
+  }
+
+  /**
+   * Whether a backup counts toward the schedule. It does not if it is damaged, is of another
+   * cluster, or needs a KEK that has been replaced.
+   */
+  private static boolean isUsable(Path backup, Source source) {
+    try {
+      source.verify(backup);
+      return true;
+    } catch (Fault e) {
+      if (e.sentinel() == KekError.KEK_UNAVAILABLE) {
+        throw e;
+      }
+      LOG.info("The latest backup does not count, so another one is due. {}", e.detail());
+      return false;
+    }
+  }
+
+  private void requireSpace(Source source) throws IOException {
+    boolean isDataDisk =
+        Files.getAttribute(staging, "unix:dev")
+            .equals(Files.getAttribute(schedule.directory(), "unix:dev"));
+    if (isDataDisk
+        && staging.toFile().getUsableSpace() - Files.size(staging) < source.marginBytes()) {
+      throw new IOException(
+          "The data disk is nearly full. Delete old backups and lower --backup-keep, or use another disk.");
+    }
+  }
+
+  private synchronized void observe(Instant backup) {
+    lastSuccess = Optional.of(backup);
+  }
+
+  private synchronized void succeed(Instant backup) {
+    observe(backup);
+    isFailing = false;
+  }
+
+  private synchronized void fail(String problem) {
+    failures++;
+    isFailing = true;
+    LOG.error("The backup to {} {}", schedule.directory(), problem);
+  }
+
+  private synchronized void finish(Duration delay) {
+    isRunning = false;
+    waitFor(delay);
+  }
+
+  @GuardedBy("this")
+  private void waitFor(Duration delay) {
+    deadlineNanos = clock.nanos() + Comparators.min(delay, schedule.interval()).toNanos();
+  }
+}

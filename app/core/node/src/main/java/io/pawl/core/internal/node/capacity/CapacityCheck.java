@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.capacity;
+
+import com.google.common.primitives.Longs;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.log.Result.Refused;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Guard;
+import io.pawl.domain.machine.Priority;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Restorer;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.domain.registry.Register;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.peers.DiskSpace;
+import io.pawl.ports.peers.Report;
+import io.pawl.ports.peers.RowCount;
+import io.pawl.ports.store.StoreError;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The leader's admission control, which keeps clients from filling any member's disk, or its heap
+ * with the fingerprints of rows. Every entry takes space, even one that is refused or changes
+ * nothing. So while a member is short of either, the leader appends a client's proposal only if it
+ * revokes or purges something that no earlier proposal will. A client cannot create such things in
+ * the meantime, so it runs out of exemptions. The {@linkplain RowCount row limit} also leaves a
+ * bounded headroom for logins and restores. Thread-safe.
+ */
+public final class CapacityCheck {
+  /** How many missed surveys expire a member's report, so that a dead member cannot stop writes. */
+  public static final int MAX_MISSED_SURVEYS = 20;
+
+  /** The smallest default reserve. It allows for bursts of writes by an engine or a snapshot. */
+  private static final long MIN_DEFAULT_BYTES = 512L << 20;
+
+  private static final long MAX_DEFAULT_BYTES = 4L << 30;
+
+  private final String self;
+  private final Supplier<DiskSpace> ownSpace;
+  private final Supplier<RowCount> ownRows;
+
+  /** The members that had a shortage when they last reported, by id. */
+  private volatile Map<String, Reported> shortages = Map.of();
+
+  private final Forecast forecast = new Forecast();
+
+  private record Reported(Shortage shortage, long revision, int missedSurveys) {}
+
+  /**
+   * Both suppliers are called for every proposal, so they must be fast.
+   *
+   * @param self this member's node name
+   */
+  public CapacityCheck(String self, Supplier<DiskSpace> ownSpace, Supplier<RowCount> ownRows) {
+    this.self = self;
+    this.ownSpace = ownSpace;
+    this.ownRows = ownRows;
+  }
+
+  /** A twentieth of the disk, between 512 MiB and 4 GiB, but at most half of a small disk. */
+  public static long defaultReserve(long diskBytes) {
+    return Math.min(
+        diskBytes / 2,
+        Longs.constrainToRange(diskBytes / 20, MIN_DEFAULT_BYTES, MAX_DEFAULT_BYTES));
+  }
+
+  /** Takes note of the members' shortages. Call this periodically. */
+  public synchronized void observe(List<Report> survey) {
+    Map<String, Reported> current = new HashMap<>();
+    for (Report report : survey) {
+      String member = report.member().id();
+      report
+          .status()
+          .map(
+              status ->
+                  Shortage.of(status).map(shortage -> new Reported(shortage, status.revision(), 0)))
+          .orElseGet(() -> lastReported(member))
+          .ifPresent(shortage -> current.put(member, shortage));
+    }
+    shortages = current;
+    forecast.expire();
+  }
+
+  private Optional<Reported> lastReported(String member) {
+    return Optional.ofNullable(shortages.get(member))
+        .filter(last -> last.missedSurveys() < MAX_MISSED_SURVEYS)
+        .map(last -> new Reported(last.shortage(), last.revision(), last.missedSurveys() + 1));
+  }
+
+  /** Runs on the leader, for every proposal. Returns a result if it must not be appended. */
+  public Optional<Result> admit(Proposal proposal, State state) {
+    return worstShortage()
+        .filter(shortage -> !isAlwaysAdmitted(proposal, state))
+        .flatMap(shortage -> admit(proposal, state, shortage));
+  }
+
+  /** Why the cluster refuses writes, and what to do about it. Followers know that too. */
+  public Optional<String> writesRefused() {
+    return worstShortage()
+        .map(it -> "Writes are refused: %s %s".formatted(it.describe(), it.error().remedy()));
+  }
+
+  private Optional<Shortage> worstShortage() {
+    Optional<Shortage> own = Shortage.of(self, ownSpace.get(), Optional.of(ownRows.get()));
+    if (shortages.isEmpty()) {
+      return own;
+    }
+    return Stream.concat(own.stream(), shortages.values().stream().map(Reported::shortage))
+        .max(Comparator.comparing(Shortage::lowestAdmitted));
+  }
+
+  /**
+   * Whether a proposal bypasses the check, because clients cannot cause it repeatedly. That
+   * includes a member's registration under a ring key, but not under keys that clients can add.
+   */
+  private static boolean isAlwaysAdmitted(Proposal proposal, State state) {
+    return proposal.command().priority() == Priority.ESSENTIAL
+        || (proposal.command() instanceof Register register
+            && proposal.guard().equals(Guard.NONE)
+            && KeyTable.get(state, register.registration().dek()).isPresent());
+  }
+
+  private Optional<Result> admit(Proposal proposal, State state, Shortage shortage) {
+    if (proposal.id().seenRevision() > state.revision()) {
+      // The idempotency key may still be valid: a follower can apply an entry before the leader.
+      return retryLater("The leader has not reached the revision in the key.");
+    }
+    // An earlier attempt may have taken effect while there was more space.
+    Optional<Result> settled = StateMachine.resultWithoutDeciding(state, proposal);
+    if (settled.isPresent()) {
+      return settled;
+    }
+    Command command = proposal.command();
+    Optional<Result> refusal = Optional.of(shortage.refusal());
+    if (!shortage.admits(command.priority())) {
+      return mayPrecedeRestore(shortage, state) ? retryLater(shortage.describe()) : refusal;
+    }
+    return switch (command.priority()) {
+      case LOGIN, RESTORE, SWEEP, ESSENTIAL -> Optional.empty();
+      case REVOCATION -> admitOnce(proposal, command::revokesSomethingIn, state);
+      case PURGE ->
+          removesRows(command, state)
+              ? admitOnce(proposal, expected -> removesRows(command, expected), state)
+              : refusal;
+      case ROUTINE -> refusal;
+    };
+  }
+
+  /** A restore can free many rows between two surveys. */
+  private boolean mayPrecedeRestore(Shortage shortage, State state) {
+    return shortage.error() == StoreError.ROW_LIMIT_REACHED
+        && shortages.values().stream()
+            .filter(it -> it.shortage().equals(shortage))
+            .anyMatch(it -> Restorer.of(state).mayHaveFinishedSince(it.revision(), state));
+  }
+
+  /** Admits a proposal if it has an effect after those in flight. Otherwise, asks for a retry. */
+  private Optional<Result> admitOnce(Proposal proposal, Predicate<State> hasEffect, State state) {
+    return forecast.addIf(hasEffect, proposal, state)
+        ? Optional.empty()
+        : retryLater(
+            "A member is short of space, and the leader is waiting for a conflicting change.");
+  }
+
+  private static boolean removesRows(Command command, State state) {
+    return StateMachine.dryRun(state, command).writes().containsValue(Optional.empty());
+  }
+
+  /** A refusal that members of every release retry, so a client sees it only if it persists. */
+  private static Optional<Result> retryLater(String reason) {
+    return Optional.of(new Refused(LogError.NO_LEADER, reason));
+  }
+}

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.directory;
+
+import com.google.common.io.MoreFiles;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.support.DurableFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a node requires of the file system before it uses a data directory. */
+public final class FileSystemChecks {
+  private static final Logger LOG = LoggerFactory.getLogger(FileSystemChecks.class);
+  private static final Set<PosixFilePermission> OWNER =
+      PosixFilePermissions.fromString("rwx------");
+
+  private FileSystemChecks() {}
+
+  /** Probes the file system in the directory, or in its nearest existing ancestor. */
+  public static void requireDurableRename(Path root) {
+    Path existing = root;
+    while (!Files.isDirectory(existing) && existing.getParent() != null) {
+      existing = existing.getParent();
+    }
+    try {
+      Path file = existing.resolve(".pawl-probe-" + UUID.randomUUID());
+      DurableFile.replace(file, Bytes.EMPTY);
+      Files.delete(file);
+    } catch (IOException e) {
+      throw ClusterError.FILESYSTEM_UNSUPPORTED.fault(
+          e, "A test write in %s failed: %s.", existing, e);
+    }
+  }
+
+  /**
+   * Rejects a symbolic link anywhere in a directory tree, which need not exist. Ratis and RocksDB
+   * follow links, so a planted one could overwrite or delete any file of the service user.
+   */
+  public static void requireNoLinks(Path tree) throws IOException {
+    requireNotLink(tree);
+    if (Files.isDirectory(tree)) {
+      for (Path entry : MoreFiles.listFiles(tree)) {
+        requireNoLinks(entry);
+      }
+    }
+  }
+
+  /**
+   * Removes the permissions of other users from a directory, unless it is missing or a link. A
+   * failure is only logged, because some volumes have fixed permissions or another owner.
+   */
+  public static void restrictToOwner(Path directory) {
+    if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+      return;
+    }
+    PosixFileAttributeView view =
+        Files.getFileAttributeView(
+            directory, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+    try {
+      if (!OWNER.containsAll(view.readAttributes().permissions())) {
+        view.setPermissions(OWNER);
+      }
+    } catch (IOException e) {
+      LOG.warn(
+          "Cannot set the mode of {} to 0700: {}. Make sure that other users cannot read it.",
+          directory,
+          e.toString());
+    }
+  }
+
+  public static void requireNotLink(Path path) {
+    if (Files.isSymbolicLink(path)) {
+      throw ClusterError.SYMLINK_FOUND.fault("%s is a symbolic link.", path);
+    }
+  }
+}

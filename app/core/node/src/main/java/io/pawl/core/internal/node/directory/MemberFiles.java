@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.directory;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import io.pawl.core.internal.replica.store.EncryptedEngine;
+import io.pawl.ports.store.WriterRegistryStore.Engine;
+import io.pawl.ports.support.DurableFile;
+import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One member's part of a {@link DataDirectory}.
+ *
+ * <pre>
+ * log/              the Raft log, votes and snapshots
+ * store-ENGINE/     the storage engine's files, with siblings for rewrites and temporary files
+ * corrupt-store/    the previous store, until the snapshot and the log have been verified
+ * </pre>
+ *
+ * <p>The store can be rebuilt from the latest snapshot and the log. This is how a node replaces a
+ * corrupted store, and how it switches storage engines.
+ */
+public record MemberFiles(Path home, Engine engine) {
+  private static final Logger LOG = LoggerFactory.getLogger(MemberFiles.class);
+
+  public Path log() {
+    return home.resolve("log");
+  }
+
+  private Path quarantine() {
+    return home.resolve("corrupt-store");
+  }
+
+  private Path store(Engine owner) {
+    return home.resolve("store-" + owner.name());
+  }
+
+  private Stream<Path> storePaths(Engine owner) {
+    return EncryptedEngine.directoriesOf(store(owner)).stream();
+  }
+
+  /** Returns the paths that Pawl may have created. */
+  private List<Path> ownedPaths() {
+    return Stream.concat(
+            Stream.of(log(), quarantine()),
+            Stream.concat(Stream.of(engine), Engines.installed().stream())
+                .flatMap(this::storePaths))
+        .toList();
+  }
+
+  void requireNoLinks() throws IOException {
+    FileSystemChecks.requireNotLink(home);
+    for (Path path : ownedPaths()) {
+      FileSystemChecks.requireNoLinks(path);
+    }
+  }
+
+  /** Returns the directory of a store, which it creates if necessary. */
+  public Path storeDirectory() {
+    Path store = store(engine);
+    DiskFaults.run(store, () -> DurableFile.createDirectories(store));
+    return store;
+  }
+
+  /**
+   * Moves a corrupt store aside, so that the next start rebuilds it. It is kept because the
+   * snapshot or the log may turn out to be damaged too. If one is being kept already, the current
+   * store is only an unfinished rebuild.
+   */
+  public void quarantineStore() {
+    Path store = store(engine);
+    try {
+      if (hasQuarantinedStore()) {
+        deleteTree(store);
+      } else {
+        Files.move(store, quarantine(), StandardCopyOption.ATOMIC_MOVE);
+      }
+      DurableFile.sync(home);
+    } catch (IOException e) {
+      throw DiskFaults.unavailable(store, e);
+    }
+  }
+
+  public boolean hasQuarantinedStore() {
+    return Files.exists(quarantine());
+  }
+
+  public void deleteQuarantinedStore() {
+    deleteTree(quarantine());
+  }
+
+  /** Deletes the stores of other engines, which would otherwise retain deleted values forever. */
+  public void deleteOtherStores() {
+    for (Engine other : Engines.installed()) {
+      if (!other.name().equals(engine.name())) {
+        storePaths(other).forEach(MemberFiles::deleteTree);
+      }
+    }
+  }
+
+  /** Deletes everything that Pawl created. */
+  void delete() throws IOException {
+    // Pawl never creates symbolic links, and following one could delete anything.
+    if (!Files.isDirectory(home, LinkOption.NOFOLLOW_LINKS)) {
+      return;
+    }
+    ownedPaths().forEach(MemberFiles::deleteTree);
+    try {
+      Files.delete(home);
+    } catch (DirectoryNotEmptyException e) {
+      LOG.info("Keeping {}: it contains files that Pawl did not create.", home);
+    }
+  }
+
+  static void deleteTree(Path tree) {
+    if (Files.exists(tree)) {
+      DiskFaults.run(
+          tree, () -> MoreFiles.deleteRecursively(tree, RecursiveDeleteOption.ALLOW_INSECURE));
+    }
+  }
+}

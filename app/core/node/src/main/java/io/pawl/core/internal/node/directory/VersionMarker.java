@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.directory;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.SectorReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A file with the highest cluster version that a data directory may contain, in decimal. It is
+ * written before any data of that version, and read before any other file, so that an older release
+ * stops before it can mistake a newer format for damage and repair it. There is no file for version
+ * 1.
+ *
+ * <p>The number is repeated on a second line, so that a flipped bit does not pass for a newer
+ * version. A damaged file is ignored, and then rewritten: the store and the snapshots contain the
+ * version too.
+ */
+public final class VersionMarker {
+  private static final Logger LOG = LoggerFactory.getLogger(VersionMarker.class);
+  private static final int MAX_BYTES = 32;
+
+  /** One number, as Pawl 1.1 writes it, or the same number twice. */
+  private static final Pattern CONTENT = Pattern.compile("([1-9]\\d{0,4})(\\s+\\1)?\\s*");
+
+  private final Path file;
+  private final ClusterVersion minimum;
+  private volatile ClusterVersion version = ClusterVersion.INITIAL;
+  private String content = "";
+
+  private VersionMarker(Path file, ClusterVersion minimum) {
+    this.file = file;
+    this.minimum = minimum;
+  }
+
+  /**
+   * Reads the file, which need not exist.
+   *
+   * @throws Fault {@code RELEASE_TOO_OLD} or {@code STORE_UNAVAILABLE}
+   */
+  public static VersionMarker open(Path file, ClusterVersion minimum) {
+    VersionMarker marker = new VersionMarker(file, minimum);
+    if (Files.exists(file)) {
+      marker.read();
+    }
+    marker.get().requireSupported("The data directory");
+    return marker;
+  }
+
+  private synchronized void read() {
+    try (InputStream in = SectorReader.open(file)) {
+      content = new String(in.readNBytes(MAX_BYTES), UTF_8);
+    } catch (IOException e) {
+      throw DiskFaults.unavailable(file, e);
+    }
+    Matcher matcher = CONTENT.matcher(content);
+    if (matcher.matches() && Integer.parseInt(matcher.group(1)) <= 0xffff) {
+      version = ClusterVersion.ofStored(Integer.parseInt(matcher.group(1)));
+    } else {
+      LOG.warn("{} is damaged, and will be rewritten. Check the disk.", file);
+    }
+  }
+
+  /** Returns the initial version if the file is missing or damaged. */
+  public ClusterVersion get() {
+    return version;
+  }
+
+  /** Never records less than the minimum, although a member may replay older entries. */
+  public synchronized void raiseTo(ClusterVersion target) {
+    ClusterVersion highest = version.max(target).max(minimum);
+    String expected = "%-15s\n%s\n".formatted(highest.value(), highest.value());
+    if (!expected.equals(content)) {
+      DiskFaults.run(file, () -> DurableFile.replace(file, Bytes.utf8(expected)));
+      version = highest;
+      content = expected;
+    }
+  }
+}

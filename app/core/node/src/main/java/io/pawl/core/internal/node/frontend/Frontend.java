@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.frontend;
+
+import io.pawl.core.internal.node.monitor.Readiness;
+import io.pawl.core.internal.node.repair.Scrubber;
+import io.pawl.core.internal.node.settings.NodeSettings;
+import io.pawl.core.internal.protocol.tls.MemberCredentials;
+import io.pawl.core.internal.protocol.tls.TlsFiles;
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.ports.support.ResourceStack;
+import io.pawl.ports.support.SystemScheduler;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves a node's HTTP address. The default one responds only to other members. An application that
+ * replaces it must serve their requests too, and is trusted with operations that are unsafe on
+ * their own.
+ *
+ * <p>A node runs one member at a time, and starts another after each repair. It closes its frontend
+ * after the last has stopped.
+ */
+public interface Frontend extends AutoCloseable {
+  /** Creates a frontend, once the node has locked its data directory. */
+  interface Factory {
+    Frontend create(Context node);
+
+    /** The CAs of the frontend's own clients. */
+    default List<Path> clientAuthorities() {
+      return List.of();
+    }
+
+    /** A certificate from another CA, for {@link MemberCredentials#publicPort}. */
+    default Optional<TlsFiles> publicCertificate() {
+      return Optional.empty();
+    }
+
+    /** Whether the node may listen on a non-loopback address without TLS. */
+    default boolean isInsecure() {
+      return false;
+    }
+  }
+
+  /**
+   * What a node offers to its frontend.
+   *
+   * @param credentials null without TLS
+   * @param spool a file on the data disk for a backup, which a restart deletes
+   * @param foreignPeers how many of the known nodes run in another cluster
+   */
+  record Context(
+      NodeSettings settings,
+      Replica.Ports ports,
+      SystemScheduler scheduler,
+      @Nullable MemberCredentials credentials,
+      Initializer initializer,
+      Standby standby,
+      Path spool,
+      IntSupplier foreignPeers) {}
+
+  /**
+   * Starts to accept requests.
+   *
+   * @param resources closed when the node stops, before its member does
+   */
+  void listen(ResourceStack resources);
+
+  /**
+   * Prepares to serve a member that is starting, once it {@linkplain Standby#isServing may}.
+   *
+   * @param resources closed when that member stops
+   */
+  void attach(Replica member, Readiness readiness, ResourceStack resources);
+
+  /** Why the frontend cannot serve requests, which makes the node unready. Anyone may read it. */
+  default Optional<String> problem() {
+    return Optional.empty();
+  }
+
+  default void onScrub(Scrubber.Outcome outcome) {}
+
+  default void onDecryptionFailure() {}
+
+  /** Steers clients away from a node that is about to stop. */
+  default void drain() {}
+
+  @Override
+  default void close() {}
+}

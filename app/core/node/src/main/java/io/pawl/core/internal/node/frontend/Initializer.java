@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.frontend;
+
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.peers.Promise;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** What turns this node into the first member of a cluster. Its methods block. */
+public interface Initializer {
+  /** Starts an empty cluster. */
+  ClusterId initialize();
+
+  /** Stores a part of the backup for {@link #restore}. */
+  void receiveBackup(long offset, Bytes part);
+
+  /**
+   * Starts a cluster from the backup that was received, with or without its tokens.
+   *
+   * @param amendments derives from the backup the commands that take effect before the cluster
+   *     serves
+   */
+  ClusterId restore(boolean keepTokens, Function<State, List<Command>> amendments);
+
+  /**
+   * Starts a cluster from this node's own data, unless its cluster can still elect a leader.
+   *
+   * @param force whether to proceed even if unreachable or damaged members may have later writes
+   * @param authorization must accept the state that would be recovered
+   */
+  ClusterId recover(boolean force, Consumer<State> authorization);
+
+  /** Stops this node's member for good, unless its cluster has a quorum. */
+  Promise leave(ClusterId cluster, NodeName recoverer);
+}

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.lifecycle;
+
+import com.google.common.collect.ImmutableSet;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.store.StoreError;
+
+/**
+ * Recognizes the faults that are specific to this member's files. An authentic entry or row that
+ * cannot be decoded is not among them: every member has the same one, so no repair would help.
+ */
+public final class Damage {
+  private static final ImmutableSet<Sentinel> CHECKED_AT_STARTUP =
+      ImmutableSet.of(
+          StoreError.STORE_CORRUPTED, LogError.SNAPSHOT_MALFORMED, LogError.LOG_DAMAGED);
+
+  private static final ImmutableSet<Sentinel> NEEDS_PEERS =
+      ImmutableSet.of(
+          LogError.SNAPSHOT_FOREIGN,
+          LogError.LOG_ENTRY_ALTERED,
+          LogError.LOG_ENTRY_PLAIN,
+          ClusterError.MEMBER_LOST_DATA,
+          LogError.VOTE_LOST);
+
+  private Damage() {}
+
+  public static boolean isDamage(Fault fault) {
+    return isCheckedAtStartup(fault) || NEEDS_PEERS.contains(fault.sentinel());
+  }
+
+  /** Whether a restart either repairs the damage or finds it again. */
+  public static boolean isCheckedAtStartup(Fault fault) {
+    return CHECKED_AT_STARTUP.contains(fault.sentinel());
+  }
+}

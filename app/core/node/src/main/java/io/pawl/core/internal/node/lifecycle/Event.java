@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.lifecycle;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.State;
+import io.pawl.ports.log.LogSummary;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Promise;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** A request to a node, something that it has observed, or the result of an {@link Effect}. */
+public sealed interface Event {
+
+  // Requests, which may arrive in any resting state.
+
+  /**
+   * An operator asks for a new cluster.
+   *
+   * @param backup present if its state comes from the uploaded backup
+   * @param others the members that run on the {@code --join} nodes
+   */
+  record Initialize(Optional<Platform.Backup> backup, List<MemberStatus> others) implements Event {}
+
+  /**
+   * An operator asks to start a new cluster from this node's data.
+   *
+   * @param force whether to proceed even if acknowledged writes could be lost
+   * @param authorization must accept the state that would be recovered
+   */
+  record Recover(Survey survey, boolean force, Consumer<State> authorization) implements Event {}
+
+  /**
+   * Another node is recovering a cluster, and asks this one to leave it.
+   *
+   * @param hasQuorum whether a quorum has just confirmed this member's leader
+   */
+  record Leave(ClusterId cluster, String recoverer, boolean hasQuorum) implements Event {}
+
+  // Observations, which are valid only in the state in which they were made.
+
+  /** The data directory contains a member. */
+  record Opened(MemberIdentity self, boolean isCopy) implements Event {}
+
+  /** A peer's cluster has a quorum, and this node can unwrap its keys. */
+  record Found(MemberStatus peer) implements Event {}
+
+  /** There is no cluster to join. */
+  record NotFound(String reason) implements Event {}
+
+  /** The KEK may be available by now. */
+  record Retry() implements Event {}
+
+  /**
+   * The leader counts the running member as part of its cluster.
+   *
+   * @param nanos a reading of the monotonic clock
+   */
+  record Confirmed(long nanos) implements Event {}
+
+  /**
+   * The running member was not confirmed.
+   *
+   * @param isOrphan whether it is in no configuration that it knows, while its peers serve another
+   *     cluster
+   */
+  record Refused(Fault refusal, boolean isOrphan) implements Event {}
+
+  /** The running member has failed, or an effect has. */
+  record Failed(Fault fault) implements Event {}
+
+  // Results of effects.
+
+  /** A new member has its files, but is not in the manifest yet. */
+  record Prepared(MemberIdentity member) implements Event {}
+
+  /** Like {@link Prepared}, for a member that was built from the given log. */
+  record Replayed(Platform.Rebuilt rebuilt, LogSummary log) implements Event {
+    /** The last entry recovered. After damage, that can be before or after the end of the log. */
+    LogPosition end() {
+      return rebuilt.isComplete()
+          ? Collections.max(List.of(rebuilt.applied(), log.last()), LogPosition.BY_RECENCY)
+          : rebuilt.applied();
+    }
+  }
+
+  record Started() implements Event {}
+
+  record Inspected(LogSummary log, boolean canRebuildStore) implements Event {}
+
+  /** A peer has made its promise, or has not. */
+  record Promised(Optional<Promise> promise) implements Event {}
+}

@@ -1,0 +1,388 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.lifecycle;
+
+import com.google.common.collect.ImmutableSet;
+import io.pawl.core.internal.node.lifecycle.Effect.Allocate;
+import io.pawl.core.internal.node.lifecycle.Effect.CleanUp;
+import io.pawl.core.internal.node.lifecycle.Effect.Create;
+import io.pawl.core.internal.node.lifecycle.Effect.Discard;
+import io.pawl.core.internal.node.lifecycle.Effect.Inspect;
+import io.pawl.core.internal.node.lifecycle.Effect.Log;
+import io.pawl.core.internal.node.lifecycle.Effect.QuarantineStore;
+import io.pawl.core.internal.node.lifecycle.Effect.Stop;
+import io.pawl.core.internal.node.lifecycle.Effect.WriteManifest;
+import io.pawl.core.internal.node.lifecycle.MemberIdentity.Fence;
+import io.pawl.core.internal.node.lifecycle.NodeState.Active;
+import io.pawl.core.internal.node.lifecycle.NodeState.AwaitingKek;
+import io.pawl.core.internal.node.lifecycle.NodeState.Empty;
+import io.pawl.core.internal.node.lifecycle.NodeState.Fencing;
+import io.pawl.core.internal.node.lifecycle.NodeState.Halted;
+import io.pawl.core.internal.node.lifecycle.NodeState.Initializing;
+import io.pawl.core.internal.node.lifecycle.NodeState.Inspecting;
+import io.pawl.core.internal.node.lifecycle.NodeState.Joining;
+import io.pawl.core.internal.node.lifecycle.NodeState.Repairing;
+import io.pawl.core.internal.node.lifecycle.NodeState.Replaying;
+import io.pawl.core.internal.node.lifecycle.NodeState.Running;
+import io.pawl.core.internal.node.lifecycle.NodeState.Starting;
+import io.pawl.core.internal.node.lifecycle.NodeState.Suspended;
+import io.pawl.core.internal.protocol.error.RequestError;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.ports.kek.KekError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Promise;
+import io.pawl.ports.store.StoreError;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.event.Level;
+
+/**
+ * A node's lifecycle, as a value. {@link #next} is a pure function from a state and an event to the
+ * next state and its effects. ADR 0092 has the diagram.
+ */
+public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
+  /** How many times to retry a name conflict. The other member may be shutting down. */
+  private static final int MAX_NAME_CONFLICTS = 25;
+
+  /** The refusals of a member that no retry can overcome. */
+  private static final ImmutableSet<Sentinel> FINAL_REFUSALS =
+      ImmutableSet.of(
+          LogError.MEMBER_REMOVED,
+          CoreError.RELEASE_TOO_OLD,
+          CoreError.CLUSTER_TOO_OLD,
+          CoreError.SLOT_TAKEN,
+          RequestError.NOT_PERMITTED);
+
+  /**
+   * The part of a node's configuration that its lifecycle depends on.
+   *
+   * @param listen the advertised Raft address
+   * @param probation how long a member must stay healthy until its repairs are forgotten
+   */
+  public record Settings(String listen, boolean hasJoinAddresses, Duration probation) {}
+
+  /** The lifecycle after an event, and the transition that led there. */
+  public record Step(Lifecycle next, Transition transition) {}
+
+  /** Returns the lifecycle of a node that has just been launched. */
+  public static Lifecycle of(Settings settings) {
+    return new Lifecycle(settings, new Empty(""), Repairs.NONE);
+  }
+
+  /**
+   * Handles an event.
+   *
+   * @throws IllegalStateException if the event cannot occur in this state
+   */
+  public Step next(Event event) {
+    Transition transition = transitionFor(event);
+    return new Step(
+        new Lifecycle(settings, transition.next(), repairsAfter(event, transition)), transition);
+  }
+
+  /** Handles the events that are not specific to one state. */
+  private Transition transitionFor(Event event) {
+    if (state instanceof Halted) {
+      return Transition.to(state);
+    } else if (event instanceof Event.Failed failed) {
+      return onFailure(failed.fault());
+    } else if (event instanceof Event.Initialize request) {
+      return initialize(request);
+    } else if (event instanceof Event.Recover request) {
+      return Recovery.begin(state, request);
+    } else if (event instanceof Event.Leave request) {
+      return Recovery.leave(state, request);
+    } else if (event instanceof Event.Started && state instanceof Active active) {
+      return Transition.to(new Running(active.self(), active.suspended(), Optional.empty(), 0));
+    }
+    return step(event);
+  }
+
+  /** Selects the state's step function. Most states wait for only one kind of event. */
+  private Transition step(Event event) {
+    if (state instanceof Empty) {
+      return stepEmpty(event);
+    } else if (state instanceof Suspended suspended) {
+      return stepSuspended(suspended, event);
+    } else if (state instanceof Running running) {
+      return stepRunning(running, event);
+    } else if (state instanceof AwaitingKek waiting && event instanceof Event.Retry) {
+      return Transition.to(waiting, new Effect.Start(waiting.self()));
+    } else if (state instanceof Initializing) {
+      return Transition.adopt(expect(Event.Prepared.class, event).member(), Optional.empty());
+    } else if (state instanceof Joining joining) {
+      return stepJoining(joining, expect(Event.Prepared.class, event));
+    } else if (state instanceof Inspecting inspecting) {
+      return stepInspecting(inspecting, expect(Event.Inspected.class, event));
+    } else if (state instanceof Repairing repairing) {
+      return stepRepairing(repairing, expect(Event.Inspected.class, event));
+    } else if (state instanceof Replaying replaying) {
+      return Recovery.stepReplaying(replaying, expect(Event.Replayed.class, event));
+    } else if (state instanceof Fencing fencing) {
+      return Recovery.stepFencing(fencing, expect(Event.Promised.class, event));
+    }
+    throw unexpected(event);
+  }
+
+  private Transition stepEmpty(Event event) {
+    if (event instanceof Event.Opened opened) {
+      return open(opened.self(), opened.isCopy());
+    }
+    return event instanceof Event.Found found && mayJoin(found.peer())
+        ? join(found.peer())
+        : Transition.to(new Empty(expect(Event.NotFound.class, event).reason()));
+  }
+
+  private Transition stepSuspended(Suspended suspended, Event event) {
+    return event instanceof Event.Found found && mayJoin(found.peer())
+        ? join(found.peer())
+        : Transition.to(
+            new Suspended(suspended.member(), expect(Event.NotFound.class, event).reason()));
+  }
+
+  private Transition stepRunning(Running running, Event event) {
+    return event instanceof Event.Confirmed
+        ? onConfirmed(running)
+        : onRefused(running, expect(Event.Refused.class, event));
+  }
+
+  private <E extends Event> E expect(Class<E> kind, Event event) {
+    if (!kind.isInstance(event)) {
+      throw unexpected(event);
+    }
+    return kind.cast(event);
+  }
+
+  private IllegalStateException unexpected(Event event) {
+    return new IllegalStateException(
+        "%s cannot occur while %s."
+            .formatted(event.getClass().getSimpleName(), state.getClass().getSimpleName()));
+  }
+
+  private Repairs repairsAfter(Event event, Transition transition) {
+    if (event instanceof Event.Confirmed confirmed) {
+      return repairs.healthyAt(confirmed.nanos(), settings.probation());
+    } else if (state instanceof Repairing) {
+      return transition.next() instanceof Starting
+          ? repairs.plusLocalRepair()
+          : repairs.plusSuspension();
+    }
+    return repairs;
+  }
+
+  private static Transition open(MemberIdentity self, boolean isCopy) {
+    return isCopy || self.predecessor().isPresent() || self.fence().isPresent()
+        ? Transition.to(new Inspecting(self, isCopy), new Inspect(self.original()))
+        : Transition.start(self, Optional.empty());
+  }
+
+  private Transition stepInspecting(Inspecting inspecting, Event.Inspected files) {
+    MemberIdentity self = inspecting.self();
+    Suspension member = Suspension.of(self, files.log(), settings.hasJoinAddresses());
+    return self.predecessor().isPresent() && !inspecting.isCopy()
+        ? Transition.start(self, Optional.of(member))
+        : Transition.to(new Suspended(member, ""));
+  }
+
+  private Transition initialize(Event.Initialize request) {
+    Optional<Fault> refusal =
+        existingCluster()
+            .or(() -> request.others().stream().findFirst().map(Lifecycle::alreadyInitialized));
+    return refusal.isPresent()
+        ? Transition.to(state).refusing(refusal.get())
+        : Transition.to(new Initializing(), new Create(request.backup()));
+  }
+
+  private static Fault alreadyInitialized(MemberStatus other) {
+    return ClusterError.ALREADY_INITIALIZED.fault(
+        "%s belongs to cluster %s.", other.member().clientAddress(), other.cluster());
+  }
+
+  /** Refuses to initialize a node that has a member. */
+  public Optional<Fault> existingCluster() {
+    return cluster()
+        .map(id -> ClusterError.ALREADY_INITIALIZED.fault("This node belongs to cluster %s.", id));
+  }
+
+  /** The cluster of this node's member, while the node rests. */
+  public Optional<ClusterId> cluster() {
+    return state instanceof Active active
+        ? Optional.of(active.self().clusterId())
+        : state.suspended().map(member -> member.identity().clusterId());
+  }
+
+  /**
+   * Whether this node may join a peer's cluster now. That must have a leader, because one without
+   * may be lost for good. It must also have everything that a suspended member has acknowledged: it
+   * is the member's own, or was recovered from a log at least as recent.
+   */
+  public boolean mayJoin(MemberStatus peer) {
+    if (state instanceof Suspended suspended) {
+      Suspension member = suspended.member();
+      return peer.leader().isPresent()
+          && repairs.allowsRejoin()
+          && (peer.cluster().equals(member.identity().clusterId())
+              || Survey.supersedes(peer, member.end()));
+    }
+    return state instanceof Empty && peer.leader().isPresent();
+  }
+
+  private Transition join(MemberStatus peer) {
+    return Transition.to(
+        new Joining(peer.origin(), state.suspended()), new Allocate(peer.cluster()));
+  }
+
+  private static Transition stepJoining(Joining joining, Event.Prepared prepared) {
+    Optional<MemberIdentity> predecessor = joining.suspended().map(Suspension::identity);
+    return Transition.adopt(
+        prepared.member().withOrigin(joining.origin()).succeeding(predecessor),
+        joining.suspended());
+  }
+
+  private static String progressOf(MemberIdentity self) {
+    return self.isJoining() ? "Joining cluster %s.".formatted(self.cluster()) : "";
+  }
+
+  private static String progressOf(Fault refusal) {
+    return refusal.sentinel() == LogError.MEMBERS_CHANGING
+        ? "Waiting for the leader to add this node."
+        : String.valueOf(refusal.getMessage());
+  }
+
+  /** Records the acceptance first, so that the manifest never names a deleted predecessor. */
+  private Transition onConfirmed(Running running) {
+    MemberIdentity self = running.self().acceptedAt(settings.listen());
+    Transition serve =
+        Transition.to(
+            new Running(self, Optional.empty(), Optional.empty(), 0),
+            new WriteManifest(self),
+            new CleanUp(self));
+    return running.suspended().isEmpty()
+        ? serve
+        : serve.after(new Log(Level.INFO, "This node has rejoined as %s.".formatted(self.id())));
+  }
+
+  private static Transition onRefused(Running running, Event.Refused refused) {
+    MemberIdentity self = running.self();
+    Sentinel reason = refused.refusal().sentinel();
+    int conflicts = running.nameConflicts() + (reason == LogError.NAME_IN_USE ? 1 : 0);
+    if (FINAL_REFUSALS.contains(reason) || conflicts > MAX_NAME_CONFLICTS) {
+      return Transition.to(new Halted(refused.refusal()));
+    }
+    if (refused.isOrphan() && self.isJoining()) {
+      // The cluster was lost before this node had joined, and was recovered under a new id.
+      return running.suspended().isPresent()
+          ? Transition.to(new Suspended(running.suspended().get(), ""), new Stop())
+          : Transition.to(
+              new Empty(""), new Stop(), new WriteManifest(Optional.empty()), new Discard(self));
+    }
+    return Transition.to(
+        new Running(self, running.suspended(), Optional.of(refused.refusal()), conflicts));
+  }
+
+  private Transition onFailure(Fault fault) {
+    if (state instanceof Initializing) {
+      return Transition.to(new Empty("")).refusing(fault);
+    } else if (state instanceof Replaying replaying) {
+      return Recovery.onReplayFailed(replaying, fault);
+    } else if (state instanceof Repairing || !(state instanceof Active active)) {
+      return Transition.to(new Halted(fault));
+    } else if (fault.sentinel() == KekError.KEK_UNAVAILABLE) {
+      // A running member needs the KEK too, if it is sent a snapshot under a new key.
+      return Transition.to(new AwaitingKek(active.self(), active.suspended(), fault), new Stop());
+    } else if (Damage.isDamage(fault)) {
+      // A start that has failed to repair the snapshot or the log would only fail again.
+      boolean mayRestart =
+          state instanceof Running
+              ? Damage.isCheckedAtStartup(fault)
+              : fault.sentinel() == StoreError.STORE_CORRUPTED;
+      return Transition.to(
+          new Repairing(active.self(), active.suspended(), fault, mayRestart),
+          new Stop(),
+          new Inspect(active.self()));
+    }
+    return Transition.to(new Halted(fault));
+  }
+
+  /**
+   * Restarts a damaged member, which rebuilds a missing store from the snapshot and the log, and
+   * replaces a corrupt snapshot or corrupt entries with a snapshot of the store. If that is not
+   * possible, suspends it (ADR 0056).
+   */
+  private Transition stepRepairing(Repairing repairing, Event.Inspected files) {
+    MemberIdentity self = repairing.self();
+    Sentinel damage = repairing.damage().sentinel();
+    // The detail is for the server log only, because it may name a value.
+    String cause = damage + ": " + repairing.damage().detail();
+    boolean isStore = damage == StoreError.STORE_CORRUPTED;
+    if (repairing.mayRestart()
+        && (!isStore || files.canRebuildStore())
+        && repairs.allowsLocalRepair()) {
+      Transition restart = Transition.start(self, repairing.suspended());
+      return (isStore ? restart.after(new QuarantineStore(self)) : restart)
+          .after(new Log(Level.WARN, "Repairing this member from its own files. " + cause));
+    }
+    // The files look intact, so only the manifest can keep a restart from running this member.
+    boolean mustRecord = damage == ClusterError.MEMBER_LOST_DATA && repairing.suspended().isEmpty();
+    MemberIdentity stopped = mustRecord ? self.fencedBy(Fence.LOST_DATA) : self;
+    Suspension member =
+        repairing
+            .suspended()
+            .orElse(Suspension.damaged(stopped, files.log(), damage, settings.hasJoinAddresses()));
+    Lifecycle next = new Lifecycle(settings, new Suspended(member, ""), repairs.plusSuspension());
+    Transition suspend =
+        Transition.to(next.state(), new Log(Level.ERROR, cause + " " + next.refusal().detail()));
+    return mustRecord ? suspend.after(new WriteManifest(stopped)) : suspend;
+  }
+
+  /** Whether the running member's routes are served. Otherwise, {@link #refusal} says why not. */
+  public boolean isServing() {
+    return state instanceof Running running && running.suspended().isEmpty();
+  }
+
+  /** Returns why the cluster has not confirmed the running member, or an empty string. */
+  public String joinProgress() {
+    return state instanceof Running running
+        ? running.refusal().map(Lifecycle::progressOf).orElse(progressOf(running.self()))
+        : "";
+  }
+
+  /** Returns the report of a removal that the running member has not acted on. */
+  public Optional<Fault> unconfirmedRemoval() {
+    return state instanceof Running running
+        ? running.refusal().filter(it -> it.sentinel() == ClusterError.REMOVAL_UNCONFIRMED)
+        : Optional.empty();
+  }
+
+  /** Returns why this node does not serve requests. Anyone may read it. */
+  public Fault refusal() {
+    if (state instanceof AwaitingKek waiting) {
+      return KekError.KEK_UNAVAILABLE.fault("Waiting for the KEK. " + waiting.outage().detail());
+    } else if (state instanceof Empty empty) {
+      return ClusterError.NOT_INITIALIZED.fault(empty.progress());
+    } else if (state instanceof Halted) {
+      return ClusterError.MEMBER_SUSPENDED.fault("This node is stopping. Its log says why.");
+    } else if (state instanceof Suspended && !repairs.allowsRejoin()) {
+      return ClusterError.MEMBER_SUSPENDED.fault(
+          "This member's data keeps being damaged. Replace its disk, and restart the node.");
+    } else if (state.suspended().isPresent()) {
+      String more = state instanceof Suspended suspended ? suspended.obstacle() : joinProgress();
+      return ClusterError.MEMBER_SUSPENDED.fault(
+          (state.suspended().get().reason() + " " + more).strip());
+    } else if (state instanceof Initializing || state instanceof Joining) {
+      return ClusterError.NOT_INITIALIZED.fault("This node is creating its member.");
+    } else if (state instanceof Active active && active.self().isJoining()) {
+      return ClusterError.NOT_INITIALIZED.fault(progressOf(active.self()));
+    }
+    return ClusterError.MEMBER_SUSPENDED.fault("This member is restarting.");
+  }
+
+  /** Returns the response to an {@link Event.Leave} that was not refused. */
+  public Promise promise() {
+    return state.suspended().orElseThrow().promise();
+  }
+}

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.lifecycle;
+
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.State;
+import io.pawl.ports.log.LogSummary;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.Promise;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.slf4j.event.Level;
+
+/**
+ * Everything that the lifecycle does to the outside world. The methods block, are called on one
+ * thread, and throw a {@code Fault} if they fail.
+ */
+public interface Platform {
+
+  /**
+   * How to restore the backup that was uploaded.
+   *
+   * @param amendments derives from the backup what to apply before the cluster serves, such as
+   *     denials
+   */
+  record Backup(boolean keepTokens, Function<State, List<Command>> amendments) {}
+
+  /** Creates the files of a member that will join a cluster. */
+  MemberIdentity allocate(ClusterId cluster);
+
+  /**
+   * The result of a {@link #replay}.
+   *
+   * @param applied the last entry that has changed the new member's state
+   * @param isComplete false if the replay stopped at damage
+   */
+  record Rebuilt(MemberIdentity first, LogPosition applied, boolean isComplete) {}
+
+  /** Creates the files of a new cluster's first member. */
+  MemberIdentity initialize(Optional<Backup> backup);
+
+  /**
+   * Creates the files of a new cluster's first member from all that a stopped member has stored.
+   *
+   * @param force whether to keep the entries before any damage in the log, instead of failing
+   * @param authorization must accept the replayed state
+   */
+  Rebuilt replay(MemberIdentity stopped, boolean force, Consumer<State> authorization);
+
+  /** Deletes the files of a member that is not in the manifest. */
+  void discard(MemberIdentity member);
+
+  /** Atomically and durably replaces the manifest, or deletes it. */
+  void writeManifest(Optional<MemberIdentity> member);
+
+  /** Deletes what the running member no longer needs, such as the files of its predecessors. */
+  void cleanUp(MemberIdentity accepted);
+
+  void start(MemberIdentity member);
+
+  /** Stops the running member, if there is one. From then on, its log does not change. */
+  void stop();
+
+  LogSummary summarize(MemberIdentity stopped);
+
+  boolean canRebuildStore(MemberIdentity stopped);
+
+  /** Moves a member's store aside, so that the next start rebuilds it. */
+  void quarantineStore(MemberIdentity stopped);
+
+  /** Asks a peer to leave a cluster. Returns empty if it refuses or does not respond in time. */
+  Optional<Promise> requestPromise(Member peer, ClusterId cluster);
+
+  void log(Level level, String message);
+}

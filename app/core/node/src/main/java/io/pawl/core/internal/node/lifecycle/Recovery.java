@@ -1,0 +1,307 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.lifecycle;
+
+import static java.util.stream.Collectors.joining;
+
+import com.google.common.collect.ImmutableList;
+import io.pawl.core.internal.node.lifecycle.Effect.Discard;
+import io.pawl.core.internal.node.lifecycle.Effect.Inspect;
+import io.pawl.core.internal.node.lifecycle.Effect.Log;
+import io.pawl.core.internal.node.lifecycle.Effect.Replay;
+import io.pawl.core.internal.node.lifecycle.Effect.RequestPromise;
+import io.pawl.core.internal.node.lifecycle.Effect.Stop;
+import io.pawl.core.internal.node.lifecycle.Effect.WriteManifest;
+import io.pawl.core.internal.node.lifecycle.MemberIdentity.Fence;
+import io.pawl.core.internal.node.lifecycle.NodeState.Active;
+import io.pawl.core.internal.node.lifecycle.NodeState.Fencing;
+import io.pawl.core.internal.node.lifecycle.NodeState.Inspecting;
+import io.pawl.core.internal.node.lifecycle.NodeState.Replaying;
+import io.pawl.core.internal.node.lifecycle.NodeState.Running;
+import io.pawl.core.internal.node.lifecycle.NodeState.Suspended;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.ReplicatedLog;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Promise;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.slf4j.event.Level;
+
+/**
+ * The transitions of {@code pawl recover}, which replaces a cluster that has lost its quorum with a
+ * new one that starts from one member's data (ADR 0055).
+ *
+ * <p>A recovery is an election that the old cluster never returns from. A member votes by stopping,
+ * and recording that it will never run again. Only then does it report the end of its log.
+ */
+final class Recovery {
+  /** Limits the size of the manifest. */
+  private static final int MAX_RECOVERERS = 32;
+
+  private Recovery() {}
+
+  /** Starts a recovery, unless the survey shows that it would fail. Nobody is fenced yet. */
+  static Transition begin(NodeState state, Event.Recover request) {
+    Survey survey = request.survey();
+    Optional<MemberIdentity> member =
+        memberOf(state).filter(it -> it.id().equals(survey.self().member().id()));
+    if (member.isEmpty()) {
+      return Transition.to(state)
+          .refusing(ClusterError.RECOVERY_REFUSED.fault("This node's member has just changed."));
+    }
+    Optional<Fault> refusal =
+        survey
+            .earlierRecovery()
+            .or(() -> member.get().fence().flatMap(survey::forcedRecovery))
+            .or(() -> predictRefusal(state, request).map(Recovery::unsafe));
+    return refusal.isPresent()
+        ? Transition.to(state).refusing(refusal.get())
+        : Transition.to(
+            new Replaying(state, request), new Stop(), new Replay(member.get(), request));
+  }
+
+  private static Optional<String> predictRefusal(NodeState state, Event.Recover request) {
+    Survey survey = request.survey();
+    if (request.force()) {
+      // Only a replay shows how much a damaged member has.
+      ReplicatedLog.Status own = survey.self().log();
+      return own.role().hasCompleteLog()
+          ? findNewerLog(own.last(), List.of(), survey)
+          : Optional.empty();
+    }
+    return isOnlyIn(survey.self().cluster(), state)
+        ? predictRisk(survey)
+        : Optional.of("This node is joining a cluster that was recovered already.");
+  }
+
+  /** Returns the risk that a recovery would find, as far as the nodes' reports show it. */
+  static Optional<String> predictRisk(Survey survey) {
+    return findNewerLog(survey.self().log().last(), List.of(), survey)
+        .or(() -> findRisk(survey.members(), List.of(), survey.expectedPromises()));
+  }
+
+  /** Fences this node's own member, now that the caller is authorized and the data is usable. */
+  static Transition stepReplaying(Replaying state, Event.Replayed replayed) {
+    Survey survey = state.request().survey();
+    // Record any damage that the replay has found, so that no peer refers the operator back here.
+    MemberIdentity member =
+        fence(state.before(), survey.self().member().node(), !replayed.rebuilt().isComplete());
+    Suspension fenced = Suspension.fenced(member, replayed.log());
+    // A recovery that must defer fences no peer, because they may yet regain a quorum.
+    List<Member> peers =
+        findNewerLog(replayed.end(), List.of(fenced.promise()), survey).isPresent()
+            ? List.of()
+            : survey.reachable().skip(1).map(MemberStatus::member).toList();
+    return proceed(new Fencing(state.request(), replayed, fenced, peers, List.of(fenced.promise())))
+        .after(new WriteManifest(member));
+  }
+
+  /** Resumes the member after a recovery that failed before it had fenced anybody. */
+  static Transition onReplayFailed(Replaying state, Fault fault) {
+    Transition back =
+        state.before() instanceof Running running
+            ? Transition.start(running.self(), running.suspended())
+            : Transition.to(state.before());
+    return back.refusing(fault);
+  }
+
+  static Transition stepFencing(Fencing state, Event.Promised response) {
+    List<Promise> promises =
+        Stream.concat(state.promises().stream(), response.promise().stream()).toList();
+    return proceed(state.with(state.unasked(), promises));
+  }
+
+  /** Asks the next peer, if there is one. */
+  private static Transition proceed(Fencing state) {
+    Suspension fenced = state.fenced();
+    if (!state.unasked().isEmpty()) {
+      List<Member> rest = state.unasked().stream().skip(1).toList();
+      return Transition.to(
+          state.with(rest, state.promises()),
+          new RequestPromise(state.unasked().get(0), fenced.identity().clusterId()));
+    }
+    return conclude(state);
+  }
+
+  /** Starts the new cluster if the promises suffice. Force waives every risk but a newer log. */
+  private static Transition conclude(Fencing state) {
+    Suspension fenced = state.fenced();
+    MemberIdentity rebuilt = state.replayed().rebuilt().first();
+    LogPosition end = state.replayed().end();
+    boolean force = state.request().force();
+    Optional<String> refusal = findNewerLog(end, state.promises(), state.request().survey());
+    if (refusal.isEmpty() && !force) {
+      refusal = findRisk(fenced.log().members(), fenced.log().oldMembers(), state.promises());
+    }
+    if (refusal.isPresent()) {
+      return Transition.to(
+              new Suspended(fenced, ""),
+              new Log(Level.WARN, "The recovery was abandoned. " + refusal.get()),
+              new Discard(rebuilt))
+          .refusing(unsafe(refusal.get()));
+    }
+    // Without an origin, no member discards its data for the new cluster.
+    MemberIdentity first = force ? rebuilt : rebuilt.withOrigin(Optional.of(fenced.end()));
+    String message =
+        "Recovering cluster %s as %s, up to %s. These members have left it: %s.%s"
+            .formatted(
+                fenced.identity().cluster(),
+                first.cluster(),
+                end.toShortString(),
+                state.promises().stream().map(Promise::id).collect(joining(", ")),
+                force ? " It was forced, so writes and revocations may have been lost." : "");
+    return Transition.adopt(first, Optional.empty()).after(new Log(Level.WARN, message));
+  }
+
+  /** Fences this node's member for another node's recovery. */
+  static Transition leave(NodeState state, Event.Leave request) {
+    if (!isOnlyIn(request.cluster(), state)) {
+      return Transition.to(state)
+          .refusing(
+              LogError.STATE_MISMATCH.fault("This node is not in cluster %s.", request.cluster()));
+    }
+    if (request.hasQuorum()) {
+      return Transition.to(state)
+          .refusing(ClusterError.RECOVERY_REFUSED.fault("A quorum has just confirmed the leader."));
+    }
+    MemberIdentity member = fence(state, request.recoverer(), /* foundDamage= */ false);
+    if (member.fence().orElseThrow().recoverers().size() > MAX_RECOVERERS) {
+      return Transition.to(state)
+          .refusing(unsafe("Too many nodes have tried to recover this cluster."));
+    }
+    String message = "Leaving cluster %s, because %s is recovering it.";
+    return Transition.to(
+        new Inspecting(member, /* isCopy= */ false),
+        new Log(Level.WARN, message.formatted(member.cluster(), request.recoverer())),
+        new Stop(),
+        new WriteManifest(member),
+        new Inspect(member));
+  }
+
+  /** The member whose data a recovery would use or count. */
+  private static Optional<MemberIdentity> memberOf(NodeState state) {
+    return state instanceof Running running
+        ? Optional.of(running.self().original())
+        : state.suspended().map(Suspension::identity);
+  }
+
+  /** Whether this node has a member in a cluster, and is not replacing it in another. */
+  private static boolean isOnlyIn(ClusterId cluster, NodeState state) {
+    return memberOf(state).filter(it -> it.clusterId().equals(cluster)).isPresent()
+        && !(state instanceof Active active && !active.self().clusterId().equals(cluster));
+  }
+
+  /** Returns this node's member, with a promise to one more recoverer. */
+  private static MemberIdentity fence(NodeState state, String recoverer, boolean foundDamage) {
+    MemberIdentity member = memberOf(state).orElseThrow();
+    List<String> earlier = member.fence().map(Fence::recoverers).orElse(List.of());
+    List<String> recoverers =
+        earlier.contains(recoverer)
+            ? earlier
+            : ImmutableList.<String>builder().addAll(earlier).add(recoverer).build();
+    boolean isComplete = state.suspended().map(it -> it.role().hasCompleteLog()).orElse(true);
+    return member.fencedBy(new Fence(recoverers, isComplete && !foundDamage));
+  }
+
+  /**
+   * Refers the operator to the newest complete log, if a recovery up to {@code end} would discard a
+   * part of it. The node with that log finds no newer one, unless it turns out to be damaged.
+   *
+   * @param survey stands in for the members that have made no promise
+   */
+  private static Optional<String> findNewerLog(
+      LogPosition end, List<Promise> promises, Survey survey) {
+    Stream<Promise> reported =
+        survey.expectedPromises().stream()
+            .filter(report -> promises.stream().noneMatch(it -> it.id().equals(report.id())));
+    String advice =
+        "This node's log ends at %s, but %s has a newer one, which ends at %s. Recover on %2$s instead,"
+            + " at %s. If that node cannot be recovered, stop it and try again here.";
+    return Stream.concat(promises.stream(), reported)
+        .filter(it -> it.completeLog() && LogPosition.BY_RECENCY.compare(it.last(), end) > 0)
+        .max(Comparator.comparing(Promise::last, LogPosition.BY_RECENCY))
+        .map(
+            it ->
+                advice.formatted(
+                    end.toShortString(),
+                    it.node(),
+                    it.last().toShortString(),
+                    survey.addressOf(it.id())));
+  }
+
+  /**
+   * Returns why a recovery from the newest complete log could lose an acknowledged write, or leave
+   * two clusters.
+   *
+   * <ul>
+   *   <li>A committed entry is in a majority of the logs. So the newest log has it, unless a
+   *       majority is left out of the comparison. This is Raft's election restriction.
+   *   <li>Once a majority has left, the old cluster commits nothing more.
+   *   <li>Any two majorities overlap, so of two recoveries, one learns of the other. It goes ahead
+   *       only if the other's node promises too, which that does only if its own attempt is over
+   *       and has failed.
+   * </ul>
+   *
+   * @param members the latest configuration in the recoverer's log
+   * @param oldMembers the one that it is replacing, under which the others may have gone on
+   * @param promises the recoverer's own comes first
+   */
+  private static Optional<String> findRisk(
+      List<Member> members, List<Member> oldMembers, List<Promise> promises) {
+    Promise own = promises.get(0);
+    Promise newest =
+        promises.stream()
+            .max(Comparator.comparing(Promise::last, LogPosition.BY_RECENCY))
+            .orElseThrow();
+    if (!newest.last().equals(own.last())) {
+      return Optional.of(
+          "%s is damaged, but its log ends at %s, and this one at %s. A recovery there may save more."
+              .formatted(newest.node(), newest.last().toShortString(), own.last().toShortString()));
+    }
+    if (members.isEmpty()) {
+      return Optional.of("The log of %s does not list the members.".formatted(own.node()));
+    }
+    for (List<Member> voters : List.of(members, oldMembers)) {
+      List<String> leftOut = membersWithout(voters, promises, Promise::completeLog);
+      if (2 * leftOut.size() > voters.size()) {
+        return Optional.of(
+            "A majority of the members is unreachable or damaged, and may have had later writes: %s."
+                .formatted(String.join(", ", leftOut)));
+      }
+    }
+    List<String> unfenced = membersWithout(members, promises, any -> true);
+    if (2 * unfenced.size() >= members.size()) {
+      return Optional.of(
+          "Half of the members cannot be reached, and could be recovered separately: %s."
+              .formatted(String.join(", ", unfenced)));
+    }
+    return promises.stream()
+        .flatMap(promise -> promise.recoverers().stream())
+        .filter(recoverer -> promises.stream().noneMatch(it -> it.node().equals(recoverer)))
+        .findFirst()
+        .map("%s has started a recovery too, and may have completed it."::formatted);
+  }
+
+  /** Returns the names of the members that have made no promise that meets a condition. */
+  private static List<String> membersWithout(
+      List<Member> members, List<Promise> promises, Predicate<Promise> condition) {
+    return members.stream()
+        .filter(
+            member ->
+                promises.stream().filter(condition).noneMatch(it -> it.id().equals(member.id())))
+        .map(Member::node)
+        .sorted()
+        .toList();
+  }
+
+  private static Fault unsafe(String risk) {
+    return ClusterError.RECOVERY_UNSAFE.fault(risk);
+  }
+}

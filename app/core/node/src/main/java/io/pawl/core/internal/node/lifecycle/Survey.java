@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.lifecycle;
+
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toMap;
+
+import io.pawl.core.internal.node.lifecycle.MemberIdentity.Fence;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.MemberStatus.Origin;
+import io.pawl.ports.peers.Promise;
+import io.pawl.ports.peers.Report;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What the reachable nodes report about their members. A report binds nobody, so it can only show
+ * that a recovery is not worth starting.
+ *
+ * @param members the latest configuration in this member's log
+ * @param others the responses of the other nodes, which may belong to any cluster
+ */
+public record Survey(MemberStatus self, List<Member> members, List<MemberStatus> others) {
+
+  /** Creates a survey from responses that may include this member's own, and duplicates. */
+  public static Survey of(MemberStatus self, List<Member> members, List<MemberStatus> responses) {
+    return new Survey(
+        self,
+        members,
+        responses.stream()
+            .filter(it -> !it.member().equals(self.member()))
+            .collect(toMap(MemberStatus::member, it -> it, (a, b) -> a, LinkedHashMap::new))
+            .values()
+            .stream()
+            .toList());
+  }
+
+  /** Whether a node's cluster was recovered from a log at least as new as the given one. */
+  static boolean supersedes(MemberStatus other, Origin log) {
+    return recoveredUpTo(other, log.cluster())
+        .filter(last -> LogPosition.BY_RECENCY.compare(log.last(), last) <= 0)
+        .isPresent();
+  }
+
+  /** The last entry recovered, if the other node's cluster was recovered from the given one. */
+  private static Optional<LogPosition> recoveredUpTo(MemberStatus other, String cluster) {
+    return other.origin().filter(origin -> origin.cluster().equals(cluster)).map(Origin::last);
+  }
+
+  /**
+   * Refuses to recover a cluster twice. The earlier recovery lost no acknowledged write, so
+   * whatever this log has beyond it was never committed.
+   */
+  Optional<Fault> earlierRecovery() {
+    return others.stream()
+        .flatMap(other -> describeRecovery(other).stream())
+        .findFirst()
+        .map(ClusterError.ALREADY_RECOVERED::fault);
+  }
+
+  /** Detects an earlier recovery that has no origin, by the promise that this member gave it. */
+  Optional<Fault> forcedRecovery(Fence fence) {
+    String advice =
+        "%s has already recovered this cluster by force. To join it, start this node with an empty"
+            + " data directory. To discard it instead, stop its nodes for good and try again.";
+    return foreigners().stream()
+        .map(other -> other.member().node())
+        .filter(fence.recoverers()::contains)
+        .findFirst()
+        .map(node -> ClusterError.ALREADY_RECOVERED.fault(advice.formatted(node)));
+  }
+
+  /**
+   * Returns this survey.
+   *
+   * @throws Fault {@code ALREADY_RECOVERED}
+   */
+  public Survey requireNotRecovered() {
+    Fault.throwIfPresent(earlierRecovery());
+    return this;
+  }
+
+  private Optional<String> describeRecovery(MemberStatus other) {
+    LogPosition last = self.log().last();
+    return recoveredUpTo(other, self.cluster().toString())
+        .map(
+            recovered ->
+                "%s has already recovered this cluster, up to %s. This log ends at %s. %s"
+                    .formatted(
+                        other.member().node(),
+                        recovered.toShortString(),
+                        last.toShortString(),
+                        follows(other)
+                            ? "This node joins the new cluster automatically."
+                            : "Start this node with an empty data directory."));
+  }
+
+  private boolean follows(MemberStatus other) {
+    return self.isSuspended()
+        && supersedes(other, new Origin(self.cluster().toString(), self.log().last()));
+  }
+
+  /** The nodes that run in another cluster, which this node will not join by itself. */
+  public List<MemberStatus> foreigners() {
+    return others.stream()
+        .filter(it -> !it.cluster().equals(self.cluster()) && !it.isSuspended() && !follows(it))
+        .toList();
+  }
+
+  /** Tells the operator about the nodes in another cluster, if there are any. */
+  public Optional<String> advice() {
+    return earlierRecovery()
+        .map(Fault::detail)
+        .or(() -> foreigners().stream().findFirst().map(this::describeForeigner));
+  }
+
+  private String describeForeigner(MemberStatus other) {
+    String name = other.member().node();
+    if (recoveredUpTo(self, other.cluster().toString()).isPresent()) {
+      return "%s missed the recovery of its cluster. Start it with an empty data directory."
+          .formatted(name);
+    }
+    return ("%s belongs to cluster %s, and this node to %s. Decide which cluster to keep, and start"
+            + " the nodes of the other with empty data directories.")
+        .formatted(name, other.cluster(), self.cluster());
+  }
+
+  /** The responses from this member's cluster, including its own. */
+  public Stream<MemberStatus> reachable() {
+    return Stream.concat(Stream.of(self), others.stream())
+        .filter(status -> status.cluster().equals(self.cluster()));
+  }
+
+  /** The client address of a reachable member. */
+  String addressOf(String id) {
+    return reachable()
+        .map(MemberStatus::member)
+        .filter(member -> member.id().equals(id))
+        .findFirst()
+        .orElseThrow()
+        .clientAddress();
+  }
+
+  /** The promises that a recovery would get, if nothing changed meanwhile. */
+  List<Promise> expectedPromises() {
+    return reachable()
+        .map(
+            it ->
+                new Promise(
+                    it.member().id(), it.log().last(), it.log().role().hasCompleteLog(), List.of()))
+        .toList();
+  }
+
+  /** Reports on every node that responded, and on every member that did not. */
+  public List<Report> reports() {
+    return Stream.concat(
+            reachable().map(status -> new Report(status.member(), Optional.of(status))),
+            members.stream()
+                .filter(member -> reachable().noneMatch(it -> it.member().id().equals(member.id())))
+                .map(member -> new Report(member, Optional.empty())))
+        .sorted(Comparator.comparing(report -> report.member().id()))
+        .toList();
+  }
+
+  /**
+   * Refuses a recovery while the old cluster can still elect a leader. Having no leader is not
+   * enough, because that is also true during every election.
+   *
+   * @param members the status of each member; empty for one that is unreachable
+   */
+  public static Optional<Fault> runningMajority(List<Optional<MemberStatus>> members) {
+    List<MemberStatus> running =
+        members.stream().flatMap(Optional::stream).filter(it -> !it.isSuspended()).toList();
+    if (2 * running.size() <= members.size() || running.stream().noneMatch(Survey::mayBeElected)) {
+      return Optional.empty();
+    }
+    String names = running.stream().map(it -> it.member().node()).collect(joining(", "));
+    return Optional.of(
+        ClusterError.RECOVERY_REFUSED.fault("A majority of the members is running: %s.", names));
+  }
+
+  /** Whether a member may be elected. An untrusted clock makes it unready, but not ineligible. */
+  private static boolean mayBeElected(MemberStatus member) {
+    return member.notReadyReason().isEmpty()
+        || member.clock().filter(clock -> !clock.trusted()).isPresent();
+  }
+}

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.lifecycle;
+
+import io.pawl.core.internal.node.lifecycle.MemberIdentity.Fence;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.LogSummary;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.peers.MemberStatus.Origin;
+import io.pawl.ports.peers.Promise;
+
+/**
+ * A member that must not run under its id, because it has promised not to, or because its data is a
+ * copy or is damaged and it may have forgotten a vote or an entry. Its data stays in place, and can
+ * be compared and recovered, until a cluster has accepted a successor.
+ *
+ * @param role one of the roles of a suspended member
+ * @param reason why it is suspended, and what happens next. Anyone may read it
+ */
+public record Suspension(MemberIdentity identity, LogSummary log, MemberRole role, String reason) {
+  private static final String REJOINS =
+      " It rejoins as a new member once its cluster has a leader. Otherwise, see `pawl recover`.";
+
+  /** Suspends a member that was not running when its node opened the data directory. */
+  static Suspension of(MemberIdentity self, LogSummary log, boolean hasJoinAddresses) {
+    MemberIdentity member = self.original();
+    if (member.fence().isPresent()) {
+      return member.fence().get().equals(Fence.LOST_DATA)
+          ? damaged(member, log, ClusterError.MEMBER_LOST_DATA, hasJoinAddresses)
+          : fenced(member, log);
+    }
+    if (self.predecessor().isPresent()) {
+      String reason = "This member's data was copied or damaged.";
+      return new Suspension(member, log, MemberRole.REJOINING, reason + REJOINS);
+    }
+    return log.isIntact()
+        ? withCompleteLog(
+            member,
+            log,
+            "The data directory was copied or has lost its identity, or the advertised Raft"
+                + " address has changed.")
+        : damaged(member, log, LogError.LOG_DAMAGED, hasJoinAddresses);
+  }
+
+  /** Suspends a member that cannot repair itself from its own files. */
+  static Suspension damaged(
+      MemberIdentity member, LogSummary log, Sentinel damage, boolean hasJoinAddresses) {
+    if (damage == LogError.VOTE_LOST) {
+      return log.isIntact()
+          ? withCompleteLog(member, log, damage.description())
+          : damaged(member, log, LogError.LOG_DAMAGED, hasJoinAddresses);
+    }
+    boolean hasPeers = log.members().isEmpty() ? hasJoinAddresses : log.members().size() > 1;
+    String alone =
+        " There is no other member to repair it from. If the disk failed only briefly, restart"
+            + " this node. Otherwise, restore a backup with `pawl init --from` on a node with an"
+            + " empty data directory, or salvage what is still readable with `pawl recover --force`.";
+    return new Suspension(
+        member, log, MemberRole.DAMAGED, damage.description() + (hasPeers ? REJOINS : alone));
+  }
+
+  /** Suspends a member that has promised to leave its cluster. */
+  static Suspension fenced(MemberIdentity member, LogSummary log) {
+    Fence fence = member.fence().orElseThrow();
+    return new Suspension(
+        member,
+        log,
+        fence.completeLog() && log.isIntact() ? MemberRole.FENCED : MemberRole.DAMAGED,
+        ("This member has left its cluster, for a recovery on %s. It joins the recovered cluster"
+                + " unless that was forced. If the recovery has failed, run `pawl recover` again.")
+            .formatted(String.join(" or ", fence.recoverers())));
+  }
+
+  /** Suspends a member whose votes cannot be trusted, but whose log can. */
+  private static Suspension withCompleteLog(MemberIdentity member, LogSummary log, String cause) {
+    String next = log.members().size() == 1 ? " To resume, run `pawl recover --yes`." : REJOINS;
+    return new Suspension(member, log, MemberRole.COPIED, cause + next);
+  }
+
+  /** The end of this member's log, in the form that a cluster recovered from it would report. */
+  Origin end() {
+    return new Origin(identity.cluster(), log.last());
+  }
+
+  /** Returns what a fenced member tells the node that recovers its cluster. */
+  Promise promise() {
+    return new Promise(
+        identity.id(),
+        log.last(),
+        role.hasCompleteLog(),
+        identity.fence().orElseThrow().recoverers());
+  }
+}

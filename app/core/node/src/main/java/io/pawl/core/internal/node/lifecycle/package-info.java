@@ -1,0 +1,9 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * Decides what a node does next, without performing any I/O (ADR 0092). Start with {@link
+ * io.pawl.core.internal.node.lifecycle.Lifecycle}.
+ */
+@NullMarked
+package io.pawl.core.internal.node.lifecycle;
+
+import org.jspecify.annotations.NullMarked;

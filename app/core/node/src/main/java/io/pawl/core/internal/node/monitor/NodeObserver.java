@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.monitor;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells the operator what has changed, by comparing successive observations of this node. A state
+ * that lasts less than the interval between two observations may go unnoticed.
+ */
+public final class NodeObserver implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeObserver.class);
+  private static final Duration INTERVAL = Duration.ofMillis(500);
+
+  /** For this many observations after startup, not being ready is normal and is not logged. */
+  private static final int STARTUP_OBSERVATIONS = 10;
+
+  /**
+   * What the node knows at one moment.
+   *
+   * @param problems why the node fails its readiness probe
+   * @param cluster empty while no member is serving
+   */
+  public record Observation(List<String> problems, Optional<ClusterObservation> cluster) {}
+
+  private final Supplier<Observation> node;
+
+  /** A dedicated thread, because an observation can wait for a quorum or for the disk. */
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "pawl-observer"));
+
+  // Confined to the observer thread.
+  private long observations;
+  private Optional<String> loggedProblems = Optional.empty();
+  private Optional<ClusterObservation> lastCluster = Optional.empty();
+
+  public NodeObserver(Supplier<Observation> node) {
+    this.node = node;
+  }
+
+  public void start() {
+    var unused =
+        thread.scheduleWithFixedDelay(this::observe, 0, INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  private void observe() {
+    Observation now;
+    try {
+      now = node.get();
+    } catch (RuntimeException e) {
+      // A member that is being stopped can fail in any way. The next observation tells why.
+      LOG.debug("Cannot observe this node.", e);
+      return;
+    }
+    if (now.cluster().isPresent()) {
+      for (ClusterObservation.Change change : now.cluster().get().changesSince(lastCluster)) {
+        LOG.atLevel(change.level()).log(change.message());
+      }
+      lastCluster = now.cluster();
+    }
+    logReadiness(String.join(" ", now.problems()));
+  }
+
+  private void logReadiness(String problems) {
+    boolean isStarting = ++observations <= STARTUP_OBSERVATIONS && loggedProblems.isEmpty();
+    // Ignore numbers when comparing reasons, so that progress counts are not logged as changes.
+    Optional<String> reason = Optional.of(problems.replaceAll("\\b\\d+", "0"));
+    if (reason.equals(loggedProblems) || (isStarting && !problems.isEmpty())) {
+      return;
+    }
+    loggedProblems = reason;
+    if (problems.isEmpty()) {
+      LOG.info("This node is ready.");
+    } else {
+      LOG.warn("This node is not ready. {}", problems);
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}

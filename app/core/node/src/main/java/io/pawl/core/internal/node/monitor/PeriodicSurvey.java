@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.monitor;
+
+import io.pawl.core.internal.node.capacity.Shortage;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.log.ReplicatedLog;
+import io.pawl.ports.peers.Report;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Keeps a member informed about all members, at the cost of one request to each per survey. Surveys
+ * may overlap, so that a member that never responds does not make them less frequent. Thread-safe.
+ */
+public final class PeriodicSurvey implements Runnable {
+  /** How often to call {@link #run}. */
+  public static final Duration INTERVAL = Duration.ofMillis(500);
+
+  /**
+   * How often a follower surveys while any member is unhealthy. The leader then surveys in every
+   * interval, because its admission control depends on the results.
+   */
+  private static final int INTERVALS_PER_FOLLOWER_SURVEY = 2;
+
+  /** How often to survey while all members are healthy, except on a leader that takes writes. */
+  private static final int INTERVALS_PER_ROUTINE_SURVEY = 4;
+
+  private final Supplier<CompletableFuture<List<Report>>> survey;
+  private final Supplier<ReplicatedLog.Status> log;
+  private final List<Consumer<List<Report>>> listeners;
+
+  private long intervals;
+  private long lastCommitted;
+  private long lastDelivered = -1;
+  private volatile List<Report> latest = List.of();
+
+  /**
+   * @param listeners receive one survey at a time, and never an older one after a newer one. They
+   *     must not block
+   */
+  public PeriodicSurvey(
+      Supplier<CompletableFuture<List<Report>>> survey,
+      Supplier<ReplicatedLog.Status> log,
+      List<Consumer<List<Report>>> listeners) {
+    this.survey = survey;
+    this.log = log;
+    this.listeners = List.copyOf(listeners);
+  }
+
+  /** Starts a survey if one is due, without waiting for it. */
+  @Override
+  public void run() {
+    long interval = nextInterval();
+    if (interval % intervalsPerSurvey(log.get()) == 0) {
+      var unused = survey.get().thenAccept(reports -> deliver(interval, reports));
+    }
+  }
+
+  /** Returns the most recent survey, which is empty until the first one has completed. */
+  public List<Report> latest() {
+    return latest;
+  }
+
+  private synchronized long nextInterval() {
+    return intervals++;
+  }
+
+  private synchronized int intervalsPerSurvey(ReplicatedLog.Status status) {
+    boolean isIdle = status.committed() == lastCommitted;
+    lastCommitted = status.committed();
+    boolean isHealthy = !latest.isEmpty() && latest.stream().allMatch(PeriodicSurvey::isHealthy);
+    if (status.role() == MemberRole.LEADER) {
+      return isHealthy && isIdle ? INTERVALS_PER_ROUTINE_SURVEY : 1;
+    }
+    return isHealthy ? INTERVALS_PER_ROUTINE_SURVEY : INTERVALS_PER_FOLLOWER_SURVEY;
+  }
+
+  private static boolean isHealthy(Report report) {
+    return report
+        .status()
+        .filter(it -> it.notReadyReason().isEmpty() && Shortage.of(it).isEmpty())
+        .isPresent();
+  }
+
+  private synchronized void deliver(long interval, List<Report> reports) {
+    if (interval > lastDelivered) {
+      lastDelivered = interval;
+      latest = reports;
+      listeners.forEach(listener -> listener.accept(reports));
+    }
+  }
+}

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.monitor;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.domain.machine.Restorer;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.ports.log.ReplicatedLog;
+import io.pawl.ports.peers.MemberStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Tells why a running member cannot serve requests. Anyone may read the reasons. */
+public record Readiness(
+    Replica replica,
+    Supplier<Optional<String>> certificateProblem,
+    Supplier<Optional<String>> otherProblem) {
+  /** How many committed entries a member may have left to apply, and still be ready. */
+  private static final long MAX_LAG = 1000;
+
+  private static final String NO_QUORUM = "This member cannot catch up with a quorum.";
+
+  /**
+   * Like {@link #known}. If no problem is known, a read barrier confirms that the member can reach
+   * a quorum and keeps up with it.
+   */
+  public CompletableFuture<List<String>> confirmed() {
+    List<String> problems = known();
+    return problems.isEmpty()
+        ? replica
+            .log()
+            .readBarrier()
+            .thenApply(isCurrent -> isCurrent ? problems : List.of(NO_QUORUM))
+        : completedFuture(problems);
+  }
+
+  /** The problems that the member knows of without contacting another. */
+  public List<String> known() {
+    // Use the stored state, because probes must respond while a snapshot is being installed.
+    State state = replica.storedState();
+    MemberStatus status = replica.cluster().self().get();
+    ReplicatedLog.Status log = status.log();
+    List<String> problems = new ArrayList<>();
+    certificateProblem.get().ifPresent(problems::add);
+    status.notReadyReason().ifPresent(problems::add);
+    Restorer.of(state).outage(state).ifPresent(outage -> problems.add(outage.detail()));
+    otherProblem.get().ifPresent(problems::add);
+    if (status.leader().isEmpty()) {
+      problems.add("No leader is known: see `pawl members list`.");
+    }
+    if (status.notReadyReason().isEmpty()) {
+      // Report a missing key only if no other problem, such as loading a snapshot, may explain it.
+      missingKey(state).ifPresent(problems::add);
+    }
+    if (log.applied() + MAX_LAG < log.committed()) {
+      problems.add("Applied %s of %s log entries.".formatted(log.applied(), log.committed()));
+    }
+    if (!problems.isEmpty()) {
+      // A warning does not make a member unready, but it may be why the member is.
+      status.certificate().flatMap(MemberStatus.Certificate::warning).ifPresent(problems::add);
+    }
+    return problems;
+  }
+
+  private Optional<String> missingKey(State state) {
+    if (KeyTable.activeStorageKey(state).isEmpty()) {
+      return Optional.of("The cluster has no keys yet.");
+    }
+    return replica.raftCipher().canSeal()
+        ? Optional.empty()
+        : Optional.of("This member cannot encrypt log entries yet.");
+  }
+}

@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.peers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import com.google.common.base.Throwables;
+import com.google.common.net.HostAndPort;
+import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.core.internal.protocol.Problem;
+import io.pawl.core.internal.protocol.json.Json;
+import io.pawl.core.internal.protocol.tls.Handshakes;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.KeyRingCodec;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Peers;
+import io.pawl.ports.peers.Promise;
+import io.pawl.ports.support.Timers;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Queries other nodes over HTTP, authenticated by this node's certificate. */
+public final class HttpPeers implements Peers {
+  private static final Logger LOG = LoggerFactory.getLogger(HttpPeers.class);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
+
+  /** For requests that make the other node contact further members. */
+  private static final Duration CLUSTER_TIMEOUT = Duration.ofSeconds(5);
+
+  private static final Duration LOG_SCAN_TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration COMPACTION_TIMEOUT = Duration.ofMinutes(30);
+
+  private final String scheme;
+  private final HttpClient http;
+
+  /**
+   * @param tls has this node's certificate and trusts only members; null without TLS
+   */
+  public HttpPeers(@Nullable SSLContext tls) {
+    this.scheme = tls == null ? "http" : "https";
+    HttpClient.Builder client =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(CONNECT_TIMEOUT);
+    this.http = tls == null ? client.build() : client.sslContext(tls).build();
+  }
+
+  @Override
+  public CompletableFuture<MemberStatus> status(Member member) {
+    return status(member.clientAddress());
+  }
+
+  /**
+   * Returns the status of each node that is reachable and has a member, running or suspended. Never
+   * fails.
+   *
+   * @param addresses as {@code HOST:PORT}
+   */
+  public CompletableFuture<List<MemberStatus>> statuses(Collection<String> addresses) {
+    return statuses(addresses, (address, failure) -> {});
+  }
+
+  /** Like {@link #statuses(Collection)}, and reports each address that is left out. */
+  public CompletableFuture<List<MemberStatus>> statuses(
+      Collection<String> addresses, BiConsumer<String, Throwable> onFailure) {
+    List<CompletableFuture<Stream<MemberStatus>>> responses =
+        addresses.stream()
+            .map(
+                address ->
+                    status(address)
+                        .thenApply(Stream::of)
+                        .exceptionally(
+                            failure -> {
+                              onFailure.accept(address, failure);
+                              return Stream.empty();
+                            }))
+            .toList();
+    return CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
+        .thenApply(all -> responses.stream().flatMap(CompletableFuture::join).toList());
+  }
+
+  /**
+   * Asks whether these peers may start a cluster. A node agrees only if it has none, and lists the
+   * same ones. Never fails.
+   */
+  public CompletableFuture<Optional<String>> objectionToNewCluster(
+      String address, List<HostAndPort> peers) {
+    String target =
+        peers.stream()
+            .map(peer -> "peer=" + URLEncoder.encode(peer.toString(), UTF_8))
+            .collect(joining("&", "/v1/status?suspended=true&", ""));
+    return send(() -> to(address, target, CLUSTER_TIMEOUT), MemberApi.Member.class)
+        .thenApply(member -> Optional.of(address + " has a cluster."))
+        .exceptionally(failure -> objection(address, Throwables.getRootCause(failure)));
+  }
+
+  private static Optional<String> objection(String address, Throwable failure) {
+    if (!(failure instanceof Fault refusal)) {
+      return Optional.of(address + " is unreachable, and may have a cluster.");
+    }
+    return refusal.sentinel() == ClusterError.NOT_INITIALIZED
+        ? Optional.empty()
+        : Optional.of(address + ": " + refusal.detail());
+  }
+
+  private CompletableFuture<MemberStatus> status(String address) {
+    return send(
+            () -> to(address, "/v1/status?suspended=true", STATUS_TIMEOUT), MemberApi.Member.class)
+        .thenApply(MemberApi.Member::toStatus);
+  }
+
+  @Override
+  public CompletableFuture<Optional<Long>> digest(Member member, long index) {
+    return send(
+            () -> to(member.clientAddress(), "/v1/digest?index=" + index, STATUS_TIMEOUT),
+            MemberApi.Digest.class)
+        .thenApply(MemberApi.Digest::digest);
+  }
+
+  @Override
+  public CompletableFuture<?> compact(Member member) {
+    String target = "/v1/compaction?member=" + URLEncoder.encode(member.id(), UTF_8);
+    return send(
+        () -> to(member.clientAddress(), target, COMPACTION_TIMEOUT).POST(BodyPublishers.noBody()),
+        MemberApi.Compacted.class);
+  }
+
+  @Override
+  public CompletableFuture<Boolean> needsKey(Member member, DekId key) {
+    String target =
+        "/v1/keys/needed?key=" + key + "&member=" + URLEncoder.encode(member.id(), UTF_8);
+    return send(() -> to(member.clientAddress(), target, LOG_SCAN_TIMEOUT), MemberApi.Needed.class)
+        .thenApply(MemberApi.Needed::needed);
+  }
+
+  public CompletableFuture<MemberApi.MemberList> members(String address) {
+    return send(() -> to(address, "/v1/members", CLUSTER_TIMEOUT), MemberApi.MemberList.class);
+  }
+
+  public CompletableFuture<Optional<KeyRing>> keyRing(String address) {
+    return send(() -> to(address, "/v1/keys/ring", CLUSTER_TIMEOUT), MemberApi.Ring.class)
+        .thenApply(response -> response.ring().map(it -> KeyRingCodec.decode(it).orElseThrow()));
+  }
+
+  public CompletableFuture<MemberApi.JoinResponse> join(
+      String address, MemberApi.JoinRequest node) {
+    return send(
+        () ->
+            to(address, "/v1/members", CLUSTER_TIMEOUT)
+                .POST(BodyPublishers.ofString(Json.write(node))),
+        MemberApi.JoinResponse.class);
+  }
+
+  /** Waits until the other node has stopped its member, and has read its log. */
+  public CompletableFuture<Promise> requestPromise(
+      Member member, MemberApi.PromiseRequest request) {
+    return send(
+        () ->
+            to(member.clientAddress(), "/v1/cluster/promise", LOG_SCAN_TIMEOUT)
+                .POST(BodyPublishers.ofString(Json.write(request))),
+        Promise.class);
+  }
+
+  @Override
+  public String url(Member member) {
+    return scheme + "://" + member.clientAddress();
+  }
+
+  private HttpRequest.Builder to(String address, String target, Duration timeout) {
+    return HttpRequest.newBuilder(URI.create(scheme + "://" + address + target)).timeout(timeout);
+  }
+
+  /**
+   * Fails with the node's own {@link Fault} if it refuses. Java 17 measures the request's timeout
+   * on the wall clock, so it is enforced again on the monotonic one.
+   */
+  private <T extends Record> CompletableFuture<T> send(
+      Supplier<HttpRequest.Builder> request, Class<T> type) {
+    HttpRequest built;
+    try {
+      built = request.get().build();
+    } catch (IllegalArgumentException invalidAddress) {
+      // Fail only the request: a peer's invalid address must not halt this member.
+      return CompletableFuture.failedFuture(invalidAddress);
+    }
+    Duration backstop = built.timeout().orElseThrow().plus(CONNECT_TIMEOUT);
+    CompletableFuture<T> body =
+        http.sendAsync(built, BodyHandlers.ofByteArray())
+            .whenComplete((response, failure) -> logRefusal(built.uri().getAuthority(), failure))
+            .thenApply(response -> bodyOrThrow(type, response));
+    return Timers.orTimeout(body, backstop.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  private static <T extends Record> T bodyOrThrow(Class<T> type, HttpResponse<byte[]> response) {
+    if (response.statusCode() != 200) {
+      throw Problem.faultOf(response, Problem.NODE_SENTINELS);
+    }
+    return Json.readResponse(response.body(), type);
+  }
+
+  /** Callers treat such a peer as unreachable. The server log limits the repeats. */
+  private static void logRefusal(String peer, @Nullable Throwable failure) {
+    Optional.ofNullable(failure)
+        .flatMap(Handshakes::refusal)
+        .ifPresent(reason -> LOG.warn("The TLS handshake with {} failed: {}.", peer, reason));
+  }
+}

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.repair;
+
+import com.google.common.base.Suppliers;
+import io.pawl.domain.fault.Fault;
+import io.pawl.ports.store.StoreError;
+import io.pawl.ports.store.WriterRegistryStore;
+import io.pawl.ports.store.WriterRegistryStore.Engine;
+import io.pawl.ports.support.InterceptedStore;
+import io.pawl.ports.support.SectorReader;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Rereads a store's files when its engine reports {@code STORE_UNAVAILABLE}, and reports {@code
+ * STORE_CORRUPTED} instead if one has a bad sector. No engine needs to tell the two apart.
+ */
+public record DiagnosingEngine(Engine engine) implements Engine {
+  /** Lets operations that fail together share one pass over the files. */
+  private static final Duration DIAGNOSIS_TTL = Duration.ofSeconds(1);
+
+  @Override
+  public String name() {
+    return engine.name();
+  }
+
+  @Override
+  public WriterRegistryStore open(Path directory) {
+    Supplier<Optional<Path>> damagedFile =
+        Suppliers.memoizeWithExpiration(() -> SectorReader.findBadSector(directory), DIAGNOSIS_TTL);
+    return new InterceptedStore(diagnose(() -> engine.open(directory), damagedFile)) {
+      @Override
+      protected <T> T intercept(Supplier<T> operation) {
+        return diagnose(operation, damagedFile);
+      }
+
+      @Override
+      public void close() {
+        intercept(super::close);
+      }
+    };
+  }
+
+  /** Runs an operation, and attributes its I/O error to the damaged file, if there is one. */
+  private static <T> T diagnose(Supplier<T> operation, Supplier<Optional<Path>> damagedFile) {
+    try {
+      return operation.get();
+    } catch (Fault fault) {
+      if (fault.sentinel() != StoreError.STORE_UNAVAILABLE) {
+        throw fault;
+      }
+      throw damagedFile
+          .get()
+          .map(file -> StoreError.STORE_CORRUPTED.fault(fault, "%s has a bad sector.", file))
+          .orElse(fault);
+    }
+  }
+}

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.repair;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import com.google.common.base.Stopwatch;
+import com.google.common.util.concurrent.RateLimiter;
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.pawl.core.internal.node.lifecycle.Damage;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.LogMaintenance;
+import io.pawl.ports.store.WriterRegistryStore;
+import java.time.Duration;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Rereads a running member's store, log and snapshot, so that damage is repaired while the other
+ * copies are intact, rather than found when they are needed.
+ */
+public final class Scrubber implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
+  private static final int BYTES_PER_SECOND = 16 << 20;
+  private static final int STEP_BYTES = 1 << 20;
+
+  /** Added to each row or entry for rate limiting, because small ones cost CPU time, not I/O. */
+  private static final int OVERHEAD_BYTES = 256;
+
+  /** How a scrub has ended. */
+  public enum Outcome {
+    INTACT,
+    DAMAGED,
+    /** A file could not be read. */
+    FAILED
+  }
+
+  private final WriterRegistryStore store;
+  private final LogMaintenance log;
+  private final Consumer<Outcome> onOutcome;
+  private final Consumer<Fault> onDamage;
+  private final RateLimiter limiter = RateLimiter.create(BYTES_PER_SECOND);
+
+  /** A dedicated thread, because a scrub can take minutes. */
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          new ThreadFactoryBuilder().setNameFormat("pawl-scrub").setDaemon(true).build());
+
+  /**
+   * @param store must verify what a complete scan reads
+   * @param onDamage starts the repair, without blocking
+   */
+  public Scrubber(
+      WriterRegistryStore store,
+      LogMaintenance log,
+      Consumer<Outcome> onOutcome,
+      Consumer<Fault> onDamage) {
+    this.store = store;
+    this.log = log;
+    this.onOutcome = onOutcome;
+    this.onDamage = onDamage;
+  }
+
+  /** Schedules scrubs. The first waits a full interval, because startup has verified everything. */
+  public void start(Duration interval) {
+    var unused =
+        thread.scheduleWithFixedDelay(
+            this::scrub, interval.toNanos(), interval.toNanos(), NANOSECONDS);
+  }
+
+  private void scrub() {
+    Stopwatch elapsed = Stopwatch.createStarted();
+    try {
+      store.verifyFiles(this::pace);
+      store.scan(
+          Bytes.EMPTY,
+          (key, row) -> {
+            pace(key.length() + row.length());
+            return true;
+          });
+      log.scrub(this::pace);
+      onOutcome.accept(Outcome.INTACT);
+      LOG.info("Scrubbed the store, the log and the snapshot in {}. All are intact.", elapsed);
+    } catch (RuntimeException e) {
+      onFailure(e);
+    }
+  }
+
+  /** Throttles the scrub, in short steps so that it does not delay a shutdown. */
+  private void pace(int bytes) {
+    for (long left = (long) bytes + OVERHEAD_BYTES; left > 0; left -= STEP_BYTES) {
+      if (thread.isShutdown()) {
+        throw new CancellationException();
+      }
+      var unused = limiter.acquire((int) Math.min(left, STEP_BYTES));
+    }
+  }
+
+  private void onFailure(RuntimeException failure) {
+    if (thread.isShutdown()) {
+      return; // The member is stopping, and its files may be in any state.
+    }
+    if (failure instanceof Fault fault && Damage.isDamage(fault)) {
+      onOutcome.accept(Outcome.DAMAGED);
+      LOG.warn("The scrub found damage. Check the disk. {}: {}", fault.sentinel(), fault.detail());
+      onDamage.accept(fault);
+    } else {
+      onOutcome.accept(Outcome.FAILED);
+      LOG.warn("The scrub could not read all files. Check the disk.", failure);
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.shutdown();
+  }
+}

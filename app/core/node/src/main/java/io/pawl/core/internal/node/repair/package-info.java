@@ -1,0 +1,6 @@
+// SPDX-License-Identifier: Apache-2.0
+/** Finds damage in a member's files, and limits its repairs (ADR 0056). */
+@NullMarked
+package io.pawl.core.internal.node.repair;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.settings;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.net.HostAndPort;
+import com.google.common.net.InetAddresses;
+import java.net.InetSocketAddress;
+
+/**
+ * One of a node's two network addresses.
+ *
+ * @param bind the local address to listen on, which may be a wildcard
+ * @param advertised the address that others connect to. The node never resolves it, because its DNS
+ *     record may appear only after the node has started
+ */
+public record Address(HostAndPort bind, HostAndPort advertised) {
+  public Address {
+    boolean isWildcard = resolve(bind).getAddress().isAnyLocalAddress();
+    String host = advertised.getHost();
+    checkArgument(
+        !(isWildcard && host.equals(bind.getHost()))
+            && !(InetAddresses.isInetAddress(host)
+                && InetAddresses.forString(host).isAnyLocalAddress()),
+        "Cannot advertise the wildcard address %s. Set --advertise-listen and --advertise-http to"
+            + " addresses that others can connect to.",
+        advertised);
+  }
+
+  /** Returns an address that is advertised as it is bound. */
+  public static Address of(HostAndPort address) {
+    return new Address(address, address);
+  }
+
+  /** Like {@link #of}, but advertises this address's host in place of a wildcard. */
+  public Address sibling(HostAndPort other) {
+    return resolve(other).getAddress().isAnyLocalAddress()
+        ? new Address(other, HostAndPort.fromParts(advertised.getHost(), other.getPort()))
+        : of(other);
+  }
+
+  public InetSocketAddress socket() {
+    return resolve(bind);
+  }
+
+  public boolean bindsLoopback() {
+    return socket().getAddress().isLoopbackAddress();
+  }
+
+  /** Resolves an address to listen on, or throws {@link IllegalArgumentException}. */
+  public static InetSocketAddress resolve(HostAndPort address) {
+    InetSocketAddress resolved = new InetSocketAddress(address.getHost(), address.getPort());
+    checkArgument(
+        !resolved.isUnresolved(),
+        "Cannot resolve host '%s'. Listen on an address of this machine.",
+        address.getHost());
+    return resolved;
+  }
+
+  @Override
+  public String toString() {
+    return bind.equals(advertised) ? bind.toString() : bind + " (advertised as " + advertised + ")";
+  }
+}

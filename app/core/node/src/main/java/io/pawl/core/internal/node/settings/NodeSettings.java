@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.settings;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.net.HostAndPort;
+import io.pawl.core.internal.node.backup.BackupSchedule;
+import io.pawl.core.internal.node.capacity.CapacityCheck;
+import io.pawl.core.internal.protocol.tls.TlsFiles;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.DiskSpace;
+import io.pawl.ports.store.WriterRegistryStore.Engine;
+import java.io.File;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The configuration of a node.
+ *
+ * @param data the data directory
+ * @param listen the address for Raft traffic from other members
+ * @param http the address for requests from other members, and from a frontend's clients
+ * @param join the HTTP addresses of the members to join. May include this node's own
+ * @param tls the node's certificate and key, and the CA of members; null without TLS
+ * @param backups null to schedule none
+ */
+public record NodeSettings(
+    NodeName name,
+    Path data,
+    Engine engine,
+    Address listen,
+    Address http,
+    List<HostAndPort> join,
+    @Nullable TlsFiles tls,
+    Limits limits,
+    @Nullable BackupSchedule backups) {
+
+  /**
+   * Limits on disk usage, on rows and on repairs.
+   *
+   * @param snapshotEvery the number of log entries between snapshots
+   * @param reserve the free disk space in bytes below which the leader refuses new values; negative
+   *     for the default
+   * @param probation how long a member must run undamaged before its repairs no longer count
+   * @param scrubInterval the pause between two background checks of the member's files
+   * @param maxRows lowers the row limit that follows from the size of the heap
+   */
+  public record Limits(
+      long snapshotEvery, long reserve, Duration probation, Duration scrubInterval, long maxRows) {
+    public static final long DEFAULT_SNAPSHOT_EVERY = 200_000;
+    public static final Limits DEFAULT = new Limits(DEFAULT_SNAPSHOT_EVERY, -1);
+
+    public Limits {
+      checkArgument(!scrubInterval.isZero(), "--scrub-interval must be at least 1s.");
+    }
+
+    /** Creates limits with a probation of one day, and a scrub every 15 minutes. */
+    public Limits(long snapshotEvery, long reserve) {
+      this(snapshotEvery, reserve, Duration.ofDays(1), Duration.ofMinutes(15), Long.MAX_VALUE);
+    }
+
+    public Limits scrubbingEvery(Duration interval) {
+      return new Limits(snapshotEvery, reserve, probation, interval, maxRows);
+    }
+
+    public Limits withMaxRows(long rows) {
+      return new Limits(snapshotEvery, reserve, probation, scrubInterval, rows);
+    }
+  }
+
+  public NodeSettings {
+    join = List.copyOf(join);
+    requireUrlHost(http.advertised());
+    join.forEach(NodeSettings::requireUrlHost);
+  }
+
+  private static void requireUrlHost(HostAndPort address) {
+    checkArgument(
+        URI.create("//" + address).getHost() != null,
+        "'%s' is not a valid host name. Use only letters, digits, hyphens and dots.",
+        address.getHost());
+  }
+
+  /** Returns this node as the other members know it. */
+  public Member self(String id) {
+    return new Member(id, listen.advertised().toString(), http.advertised().toString());
+  }
+
+  /** Returns the {@code --join} addresses, except this node's own. */
+  public List<String> otherNodes() {
+    return join.stream()
+        .filter(address -> !address.equals(http.advertised()) && !address.equals(http.bind()))
+        .map(HostAndPort::toString)
+        .toList();
+  }
+
+  /** Returns whether the node listens on loopback addresses only. */
+  public boolean isLoopbackOnly() {
+    return http.bindsLoopback() && listen.bindsLoopback();
+  }
+
+  /** Measures the data disk. */
+  public DiskSpace diskSpace() {
+    File disk = data.toFile();
+    long configured = limits.reserve();
+    return new DiskSpace(
+        disk.getUsableSpace(),
+        configured >= 0 ? configured : CapacityCheck.defaultReserve(disk.getTotalSpace()));
+  }
+}

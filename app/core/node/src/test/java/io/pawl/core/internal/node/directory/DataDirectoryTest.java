@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.directory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.Iterables;
+import io.pawl.adapters.ratis.RatisEngine;
+import io.pawl.core.internal.node.Node;
+import io.pawl.core.internal.node.lifecycle.MemberIdentity;
+import io.pawl.core.internal.replica.TestDirectories;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.ports.store.WriterRegistryStore.Engine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Pawl deletes and overwrites only what it created. */
+final class DataDirectoryTest {
+  private static final ClusterId CLUSTER = new ClusterId(1, 2);
+  private static final Engine ENGINE = Engines.named("mvstore");
+  private static final String CONTENT = "not written by Pawl";
+
+  @TempDir Path data;
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "pawl-kek",
+        "old-backups/monday",
+        "n1-deadbeef/log/segment",
+        "backup",
+        "lock",
+        "node",
+        "node.new",
+        "scratch/0"
+      })
+  void a_users_file_survives_a_restore(String name) throws IOException {
+    Path file = write(data.resolve(name));
+
+    try (DataDirectory directory = open()) {
+      Files.writeString(directory.backup(), "uploaded");
+      directory.deleteOtherMembers(createMember(directory));
+      Files.delete(directory.backup());
+    }
+    open().close();
+
+    assertThat(file).hasContent(CONTENT);
+  }
+
+  @Test
+  void joining_deletes_the_previous_member_but_not_copies_of_it() throws IOException {
+    try (DataDirectory directory = open()) {
+      MemberIdentity previous = createMember(directory);
+      directory.deleteOtherMembers(previous);
+      List<Path> copies =
+          List.of(data.resolve("n1-deadbeef"), data.resolve(previous.id() + ".bak"));
+      for (Path copy : copies) {
+        TestDirectories.copy(directoryOf(previous), copy);
+      }
+
+      MemberIdentity current = createMember(directory);
+      assertThat(directory.filesOf(previous).log())
+          .as("until the cluster accepts its successor")
+          .exists();
+      directory.deleteOtherMembers(current);
+
+      assertThat(directoryOf(previous)).doesNotExist();
+      assertThat(directory.filesOf(current).log()).isNotEmptyDirectory();
+      assertThat(copies).allSatisfy(copy -> assertThat(copy.resolve("log")).isNotEmptyDirectory());
+    }
+  }
+
+  @Test
+  void a_users_files_inside_a_member_directory_survive() throws IOException {
+    try (DataDirectory directory = open()) {
+      MemberIdentity previous = createMember(directory);
+      Path copy = write(directoryOf(previous).resolve("store-mvstore.bak/rows.mv"));
+
+      new MemberFiles(directoryOf(previous), Engines.named("rocksdb")).deleteOtherStores();
+      assertThat(directoryOf(previous).resolve("store-mvstore")).doesNotExist();
+      directory.deleteOtherMembers(createMember(directory));
+
+      assertThat(directory.filesOf(previous).log()).doesNotExist();
+      assertThat(copy).hasContent(CONTENT);
+    }
+  }
+
+  @Test
+  void a_store_is_quarantined_and_deleted_with_its_subdirectories() throws IOException {
+    try (DataDirectory directory = open()) {
+      MemberIdentity member = createMember(directory);
+      Path store = directoryOf(member).resolve("store-mvstore");
+      write(store.resolve("level0/corrupt"));
+      directory.filesOf(member).quarantineStore();
+      write(store.resolve("level0/partly-rebuilt"));
+      directory.filesOf(member).quarantineStore();
+
+      assertThat(store).doesNotExist();
+      assertThat(directoryOf(member).resolve("corrupt-store/level0/corrupt")).exists();
+
+      directory.filesOf(member).deleteQuarantinedStore();
+
+      assertThat(directory.filesOf(member).hasQuarantinedStore()).isFalse();
+    }
+  }
+
+  @Test
+  void a_link_in_place_of_a_previous_member_is_not_followed() throws IOException {
+    Path victim = write(data.resolve("elsewhere/log/syslog"));
+    try (DataDirectory directory = open()) {
+      Files.createSymbolicLink(
+          directoryOf(directory.allocateMember(CLUSTER, false)), data.resolve("elsewhere"));
+
+      directory.deleteOtherMembers(createMember(directory));
+    }
+
+    assertThat(victim).hasContent(CONTENT);
+  }
+
+  @Test
+  void leftovers_of_failed_joins_and_restores_are_deleted_after_a_restart() throws IOException {
+    MemberIdentity failedJoin;
+    MemberIdentity failedRestore;
+    try (DataDirectory directory = open()) {
+      failedJoin = createMember(directory);
+      directory.clear();
+      Files.writeString(directory.backup(), "uploaded");
+      failedRestore = directory.allocateMember(CLUSTER, true);
+      ENGINE.open(directory.filesOf(failedRestore).storeDirectory()).close();
+      var unused = directory.allocateMember(CLUSTER, true); // Fails before it has a directory.
+    }
+
+    try (DataDirectory directory = open()) {
+      directory.deleteOtherMembers(createMember(directory));
+
+      assertThat(directoryOf(failedJoin)).doesNotExist();
+      assertThat(directoryOf(failedRestore)).doesNotExist();
+      assertThat(directory.backup()).doesNotExist();
+    }
+  }
+
+  @Test
+  void only_pawls_own_directories_are_made_private_at_startup() throws IOException {
+    Path foreign = Files.createDirectory(data.resolve("n1-deadbeef"));
+    List<Path> own;
+    try (DataDirectory directory = open()) {
+      Files.createSymbolicLink(directoryOf(directory.allocateMember(CLUSTER, false)), foreign);
+      own =
+          List.of(
+              data.resolve("pawl.internal"),
+              directoryOf(createMember(directory)),
+              directoryOf(createMember(directory)));
+    }
+    for (Path path : Iterables.concat(own, List.of(data, foreign))) {
+      Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    open().close();
+
+    assertThat(own).allSatisfy(path -> assertThat(modeOf(path)).isEqualTo("rwx------"));
+    assertThat(modeOf(data)).isEqualTo("rwxr-xr-x");
+    assertThat(modeOf(foreign)).isEqualTo("rwxr-xr-x");
+  }
+
+  private static String modeOf(Path path) throws IOException {
+    return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
+  }
+
+  private DataDirectory open() {
+    return open(ENGINE);
+  }
+
+  private DataDirectory open(Engine engine) {
+    return DataDirectory.open(
+        Node.builder()
+            .name("n1")
+            .data(data)
+            .store(engine)
+            .listen("127.0.0.1:7001", "127.0.0.1:8001")
+            .peers()
+            .settings(),
+        new RatisEngine(),
+        ClusterVersion.MINIMUM);
+  }
+
+  /** Creates a member with a store and a log, which the cluster has not accepted yet. */
+  private static MemberIdentity createMember(DataDirectory directory) throws IOException {
+    MemberIdentity member = directory.allocateMember(CLUSTER, false);
+    directory.adopt(member);
+    ENGINE.open(directory.filesOf(member).storeDirectory()).close();
+    Files.createFile(Files.createDirectory(directory.filesOf(member).log()).resolve("segment"));
+    return member;
+  }
+
+  private Path directoryOf(MemberIdentity member) {
+    return data.resolve(member.id());
+  }
+
+  private static Path write(Path file) throws IOException {
+    Files.createDirectories(file.getParent());
+    return Files.writeString(file, CONTENT);
+  }
+}

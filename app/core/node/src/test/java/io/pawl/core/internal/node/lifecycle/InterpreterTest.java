@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.reflect.Reflection;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.ports.store.StoreError;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class InterpreterTest {
+
+  /** The pipeline logs such an exception, and keeps its message from the client. */
+  @Test
+  void a_bug_in_an_effect_reaches_the_caller_as_it_was_thrown() {
+    RuntimeException bug = new IllegalStateException("May quote a secret.");
+    Platform broken =
+        Reflection.newProxy(
+            Platform.class,
+            (proxy, method, arguments) -> {
+              throw bug;
+            });
+    Lifecycle empty = Lifecycle.of(new Lifecycle.Settings("n1:7001", false, Duration.ZERO));
+    Interpreter interpreter = new Interpreter(empty, broken);
+
+    interpreter.accept(new Event.Initialize(Optional.empty(), List.of()));
+    interpreter.step();
+
+    assertThatThrownBy(interpreter::throwIfRefused).isSameAs(bug);
+  }
+
+  /** A member that started without being in the manifest would be forgotten after a restart. */
+  @Test
+  void no_effect_follows_one_that_has_failed_and_no_event_overtakes_them() {
+    List<String> calls = new ArrayList<>();
+    Platform fullDisk =
+        Reflection.newProxy(
+            Platform.class,
+            (proxy, method, arguments) -> {
+              calls.add(method.getName());
+              if (method.getName().equals("initialize")) {
+                return MemberIdentity.of("n1-0000abcd", new ClusterId(1, 2), true, "n1:7001", "");
+              }
+              throw StoreError.STORE_UNAVAILABLE.fault("No space left on device.");
+            });
+    Lifecycle empty = Lifecycle.of(new Lifecycle.Settings("n1:7001", false, Duration.ZERO));
+    Interpreter interpreter = new Interpreter(empty, fullDisk);
+    Event initialize = new Event.Initialize(Optional.empty(), List.of());
+
+    interpreter.accept(initialize);
+    assertThatIllegalStateException().isThrownBy(() -> interpreter.accept(initialize));
+    while (!interpreter.isIdle()) {
+      interpreter.step();
+    }
+
+    assertThat(calls).containsExactly("initialize", "writeManifest");
+    assertThatThrownBy(interpreter::throwIfRefused).hasMessageStartingWith("STORE_UNAVAILABLE");
+  }
+}

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.lifecycle;
+
+import io.pawl.core.internal.node.lifecycle.SimulatedLog.Entry;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.Member;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Raft with joint consensus, in which an election or a round of replication is one step. It checks
+ * that every leader that commits has all the writes that any cluster has acknowledged before. Two
+ * clusters that both serve break that as soon as each has committed a write.
+ *
+ * <p>The methods take the nodes that the candidate or the leader can reach.
+ */
+final class SimulatedRaft {
+  static final String SPLIT = "acknowledged writes";
+
+  private BigInteger acknowledged = BigInteger.ZERO;
+  private int writes;
+
+  boolean hasAcknowledged() {
+    return acknowledged.signum() > 0;
+  }
+
+  /** Forgets the acknowledged writes, when an operator accepts their loss. */
+  void acceptLoss() {
+    acknowledged = BigInteger.ZERO;
+  }
+
+  void elect(SimulatedNode candidate, List<SimulatedNode> reachable) {
+    if (candidate.running().isEmpty() || !candidate.log().last().includes(candidate.member())) {
+      return;
+    }
+    List<SimulatedNode> peers = peersOf(candidate, reachable);
+    long term = 1 + peers.stream().mapToLong(peer -> peer.log().term).max().orElseThrow();
+    List<Member> voters = new ArrayList<>();
+    for (SimulatedNode peer : peers) {
+      peer.log().term = term;
+      peer.isLeader = false;
+      if (LogPosition.BY_RECENCY.compare(peer.log().end(), candidate.log().end()) <= 0) {
+        voters.add(peer.member());
+      }
+    }
+    candidate.isLeader = candidate.log().last().isQuorum(voters);
+  }
+
+  /** Appends a write, and returns whether a quorum has stored it. */
+  boolean write(SimulatedNode leader, List<SimulatedNode> reachable) {
+    if (!leader.isLeader) {
+      return false;
+    }
+    SimulatedLog log = leader.log();
+    log.entries.add(log.last().plus(log.term, writes++));
+    List<SimulatedNode> followers = followersOf(leader, reachable);
+    for (SimulatedNode follower : followers) {
+      follower.log().entries = new ArrayList<>(log.entries);
+      follower.log().term = log.term;
+      follower.isLeader = follower.equals(leader);
+    }
+    if (!hasQuorum(leader, reachable)) {
+      return false;
+    }
+    if (acknowledged.andNot(log.last().writes()).signum() > 0) {
+      throw new AssertionError("%s commits, but lacks %s.".formatted(leader.name, SPLIT));
+    }
+    acknowledged = log.last().writes();
+    if (!log.last().oldMembers().isEmpty()) {
+      log.entries.add(new Entry(log.term, log.last().members(), List.of(), log.last().writes()));
+    }
+    return true;
+  }
+
+  boolean hasQuorum(SimulatedNode leader, List<SimulatedNode> reachable) {
+    return leader.isLeader
+        && leader
+            .log()
+            .last()
+            .isQuorum(followersOf(leader, reachable).stream().map(SimulatedNode::member).toList());
+  }
+
+  /**
+   * Adds a member in place of any other with its name. Returns the refusal until it is a member.
+   */
+  Optional<Sentinel> join(
+      SimulatedNode leader, List<SimulatedNode> reachable, Member member, boolean wasMember) {
+    if (!commitConfiguration(leader, reachable)) {
+      return Optional.of(LogError.NO_LEADER);
+    }
+    List<Member> members = leader.log().last().members();
+    if (members.contains(member)) {
+      return Optional.empty();
+    }
+    if (wasMember) {
+      return Optional.of(LogError.MEMBER_REMOVED);
+    }
+    Stream<Member> others = members.stream().filter(it -> !it.node().equals(member.node()));
+    reconfigure(leader, Stream.concat(others, Stream.of(member)).toList());
+    return Optional.of(LogError.MEMBERS_CHANGING);
+  }
+
+  void remove(SimulatedNode leader, List<SimulatedNode> reachable, String name) {
+    if (!leader.name.equals(name) && commitConfiguration(leader, reachable)) {
+      List<Member> members = leader.log().last().members();
+      reconfigure(leader, members.stream().filter(it -> !it.node().equals(name)).toList());
+    }
+  }
+
+  /** Commits the latest configuration, which takes a second entry after joint consensus. */
+  private boolean commitConfiguration(SimulatedNode leader, List<SimulatedNode> reachable) {
+    if (!write(leader, reachable)) {
+      return false;
+    }
+    return write(leader, reachable);
+  }
+
+  private static void reconfigure(SimulatedNode leader, List<Member> members) {
+    SimulatedLog log = leader.log();
+    log.entries.add(new Entry(log.term, members, log.last().members(), log.last().writes()));
+  }
+
+  private static List<SimulatedNode> followersOf(SimulatedNode leader, List<SimulatedNode> nodes) {
+    return peersOf(leader, nodes).stream()
+        .filter(it -> it.log().term <= leader.log().term)
+        .toList();
+  }
+
+  /** The running members of a node's latest configuration, including itself. */
+  private static List<SimulatedNode> peersOf(SimulatedNode node, List<SimulatedNode> nodes) {
+    Entry configuration = node.log().last();
+    return Stream.concat(Stream.of(node), nodes.stream().filter(it -> !it.equals(node)))
+        .filter(it -> it.running().isPresent() && configuration.includes(it.member()))
+        .toList();
+  }
+}

@@ -1,0 +1,383 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Promise;
+import io.pawl.ports.store.StoreError;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+
+/**
+ * Nodes that run the production {@link Lifecycle}, with a network between them and an operator. It
+ * makes the observations that a real node's polling thread makes.
+ */
+final class Simulation {
+  static final int TO_COMPLETION = 100;
+  static final int EVERYONE = -1;
+
+  /** The operator keeps the latest cluster, and `pawl recover` names its newest log. */
+  private static final Comparator<MemberStatus> BEST_TO_RECOVER =
+      Comparator.comparingLong((MemberStatus it) -> it.cluster().low())
+          .thenComparing(it -> it.log().last(), LogPosition.BY_RECENCY)
+          .thenComparing(it -> it.log().role().hasCompleteLog());
+
+  enum Kind {
+    POLL,
+    ELECT,
+    WRITE,
+    /** Launches a node that is down, or lets a paused one continue. */
+    RESUME,
+    CRASH,
+    /** Restarts every node, which leaves no leader. */
+    RESTART_ALL,
+    PARTITION,
+    HEAL,
+    LOSE_DISK,
+    MOVE_DISK,
+    CORRUPT_STORE,
+    CORRUPT_LOG,
+    LOSE_VOTE,
+    TOGGLE_KEK,
+    INITIALIZE,
+    REMOVE,
+    RECOVER,
+    /** Recovers on one side of a new partition. */
+    RECOVER_APART
+  }
+
+  /**
+   * One thing that happens to a node.
+   *
+   * @param peers a bit for each node: one side of a partition, or the nodes whose responses arrive
+   * @param effects how many effects the node performs before it pauses, and so may crash
+   */
+  record Action(Kind kind, int node, int peers, int effects) {
+    Action(Kind kind, int node) {
+      this(kind, node, EVERYONE, TO_COMPLETION);
+    }
+  }
+
+  private final List<SimulatedNode> nodes = new ArrayList<>();
+  private final SimulatedRaft raft = new SimulatedRaft();
+  private final boolean hasFencing;
+  private int partition;
+  private int responding = EVERYONE;
+  private boolean hasLostData;
+  private int promiseRequests;
+
+  /**
+   * Forms a cluster.
+   *
+   * @param hasFencing if false, a peer reports its log to a recovery, but goes on as before
+   */
+  Simulation(int size, boolean hasFencing) {
+    this.hasFencing = hasFencing;
+    AtomicInteger allocations = new AtomicInteger();
+    for (int i = 0; i < size; i++) {
+      int index = i;
+      nodes.add(
+          new SimulatedNode(
+              "n" + i, allocations, (peer, id) -> requestPromise(nodes.get(index), peer, id)));
+    }
+    settle();
+  }
+
+  int promiseRequests() {
+    return promiseRequests;
+  }
+
+  void perform(Action action) {
+    SimulatedNode node = nodes.get(action.node() % nodes.size());
+    responding = action.peers();
+    switch (action.kind()) {
+      case POLL -> poll(node);
+      case ELECT -> raft.elect(node, responders(node));
+      case WRITE -> nodes.forEach(it -> raft.write(it, responders(it)));
+      case RESUME -> launch(node);
+      case CRASH -> node.crash();
+      case RESTART_ALL -> nodes.forEach(Simulation::restart);
+      case PARTITION -> partition = action.peers();
+      case HEAL -> partition = 0;
+      case LOSE_DISK -> loseDisk(node);
+      case MOVE_DISK -> node.moveDisk();
+      case CORRUPT_STORE -> damage(node, StoreError.STORE_CORRUPTED);
+      case CORRUPT_LOG -> damage(node, LogError.LOG_DAMAGED);
+      case LOSE_VOTE -> damage(node, LogError.VOTE_LOST);
+      case TOGGLE_KEK -> node.hasKek = !node.hasKek;
+      case INITIALIZE -> initializeByMistake(node);
+      case REMOVE -> nodes.forEach(it -> raft.remove(it, responders(it), node.name));
+      case RECOVER -> recover(node, /* force= */ false);
+      case RECOVER_APART -> {
+        partition = action.peers();
+        responding = EVERYONE;
+        recover(node, /* force= */ false);
+      }
+    }
+    node.advance(action.effects());
+  }
+
+  private static void launch(SimulatedNode node) {
+    if (!node.isUp()) {
+      node.launch();
+    }
+  }
+
+  private static void restart(SimulatedNode node) {
+    node.crash();
+    node.launch();
+    node.advance(TO_COMPLETION);
+  }
+
+  private void loseDisk(SimulatedNode node) {
+    node.loseDisk();
+    hasLostData = true;
+  }
+
+  private void damage(SimulatedNode node, Sentinel damage) {
+    if (node.isIdle() && node.running().isPresent()) {
+      node.process().accept(new Event.Failed(damage.fault("Found while running.")));
+      node.advance(1); // The member stops at once, so that Raft never sees the damage.
+    } else {
+      node.crash();
+    }
+    for (SimulatedLog log : node.storedLog().stream().toList()) {
+      log.damage =
+          log.damage.filter(it -> it != StoreError.STORE_CORRUPTED).or(() -> Optional.of(damage));
+      if (damage == LogError.LOG_DAMAGED) {
+        log.truncate(log.entries.size() / 2);
+      }
+    }
+    hasLostData = true;
+  }
+
+  private List<SimulatedNode> reachable(SimulatedNode from) {
+    return nodes.stream().filter(it -> isSet(partition, it) == isSet(partition, from)).toList();
+  }
+
+  private List<SimulatedNode> responders(SimulatedNode from) {
+    return reachable(from).stream().filter(it -> isSet(responding, it)).toList();
+  }
+
+  private boolean isSet(int bits, SimulatedNode node) {
+    return (bits >> nodes.indexOf(node) & 1) == 1;
+  }
+
+  private List<MemberStatus> statuses(SimulatedNode from) {
+    return reachable(from).stream().flatMap(it -> it.status().stream()).toList();
+  }
+
+  /** The leader of a cluster, if the node can reach one that has a quorum. */
+  private Optional<SimulatedNode> leaderOf(Predicate<ClusterId> cluster, SimulatedNode from) {
+    return reachable(from).stream()
+        .filter(it -> raft.hasQuorum(it, reachable(it)))
+        .filter(it -> cluster.test(it.running().orElseThrow().clusterId()))
+        .findFirst();
+  }
+
+  private void poll(SimulatedNode node) {
+    if (!node.isIdle()) {
+      return;
+    }
+    NodeState state = node.lifecycle().state();
+    if (state instanceof NodeState.Running running) {
+      node.process().accept(confirm(node, running.self()));
+    } else if (state instanceof NodeState.AwaitingKek) {
+      node.process().accept(new Event.Retry());
+    } else if (!(state instanceof NodeState.Halted)) {
+      node.process()
+          .accept(
+              statuses(node).stream()
+                  .filter(node.lifecycle()::mayJoin)
+                  .filter(peer -> leaderOf(peer.cluster()::equals, node).isPresent())
+                  .<Event>map(Event.Found::new)
+                  .findFirst()
+                  .orElseGet(() -> new Event.NotFound(adviceFor(node))));
+    }
+  }
+
+  private Event confirm(SimulatedNode node, MemberIdentity self) {
+    Optional<SimulatedNode> leader = leaderOf(self.clusterId()::equals, node);
+    if (leader.isEmpty()) {
+      boolean isOrphan =
+          node.runningStatus().log().role() == MemberRole.JOINING
+              && leaderOf(any -> true, node).isPresent();
+      return new Event.Refused(LogError.NO_LEADER.fault("No leader."), isOrphan);
+    }
+    return raft.join(leader.get(), responders(leader.get()), node.member(), self.accepted())
+        .<Event>map(refusal -> new Event.Refused(refusal.fault("Refused."), false))
+        .orElse(new Event.Confirmed(0));
+  }
+
+  private Optional<Survey> survey(SimulatedNode node) {
+    return node.status().map(self -> Survey.of(self, membersKnownTo(node), statuses(node)));
+  }
+
+  private static List<Member> membersKnownTo(SimulatedNode node) {
+    return node.lifecycle()
+        .state()
+        .suspended()
+        .map(it -> it.log().members())
+        .orElseGet(() -> node.log().last().members());
+  }
+
+  /** What a node writes to its log about peers in another cluster. */
+  private String adviceFor(SimulatedNode node) {
+    Optional<Survey> survey =
+        node.running().isPresent()
+            ? Optional.of(Survey.of(node.runningStatus(), List.of(), statuses(node)))
+            : survey(node);
+    return survey.flatMap(Survey::advice).orElse("");
+  }
+
+  /** A node that can reach no member cannot know that there is a cluster, so it is not asked. */
+  private void initializeByMistake(SimulatedNode node) {
+    if (node.isIdle() && !statuses(node).isEmpty()) {
+      node.process().accept(new Event.Initialize(Optional.empty(), statuses(node)));
+      assertThat(node.process().refusal()).as("the refusal to initialize").isPresent();
+    }
+  }
+
+  /** Unlike a real node, this one does not wait for an election. Safety must not depend on that. */
+  private void recover(SimulatedNode node, boolean force) {
+    if (node.isIdle() && !hasQuorum(node)) {
+      survey(node).ifPresent(it -> node.process().accept(new Event.Recover(it, force, any -> {})));
+    }
+  }
+
+  private boolean hasQuorum(SimulatedNode node) {
+    return node.running().flatMap(self -> leaderOf(self.clusterId()::equals, node)).isPresent();
+  }
+
+  /** A peer that does not respond has either made its promise, or has crashed while doing so. */
+  private Optional<Promise> requestPromise(SimulatedNode from, Member to, ClusterId cluster) {
+    SimulatedNode peer = nodes.get(Integer.parseInt(to.node().substring(1)));
+    if (!reachable(from).contains(peer) || !peer.isIdle()) {
+      return Optional.empty();
+    }
+    promiseRequests++;
+    if (!hasFencing) {
+      return peer.status()
+          .map(it -> new Promise(it.member().id(), it.log().last(), true, List.of()));
+    }
+    peer.process().accept(new Event.Leave(cluster, from.name, hasQuorum(peer)));
+    if (!isSet(responding, peer)) {
+      peer.advance(Math.floorMod(responding, 5));
+      peer.crash();
+      return Optional.empty();
+    }
+    peer.advance(TO_COMPLETION);
+    return peer.process().refusal().isEmpty()
+        ? Optional.of(peer.lifecycle().promise())
+        : Optional.empty();
+  }
+
+  /**
+   * Ends all faults, and then does what the nodes and the documentation advise, until every node
+   * serves in one cluster.
+   */
+  void settle() {
+    partition = 0;
+    responding = EVERYONE;
+    nodes.forEach(node -> node.hasKek = true);
+    for (int attempt = 0; attempt < 6; attempt++) {
+      runWithoutOperator();
+      if (nodes.stream().allMatch(this::servesAsMember)) {
+        assertThat(nodes.stream().map(it -> it.lifecycle().cluster()).distinct())
+            .as("the clusters that have %s", SimulatedRaft.SPLIT)
+            .hasSize(1);
+        return;
+      }
+      followAdvice();
+    }
+    throw new AssertionError(
+        "The advice does not work: " + nodes.stream().map(it -> it.lifecycle().state()).toList());
+  }
+
+  private void runWithoutOperator() {
+    for (int round = 0; round < 6; round++) {
+      for (SimulatedNode node : nodes) {
+        launch(node);
+        node.advance(TO_COMPLETION);
+      }
+      for (SimulatedNode node : nodes) {
+        if (!hasQuorum(node) || (!node.isLeader && node.log().term > termOfLeader(node))) {
+          raft.elect(node, nodes);
+        }
+        raft.write(node, nodes);
+        poll(node);
+        node.advance(TO_COMPLETION);
+      }
+      if (nodes.stream().allMatch(this::servesAsMember)) {
+        return;
+      }
+    }
+  }
+
+  private boolean servesAsMember(SimulatedNode node) {
+    return node.lifecycle().isServing()
+        && node.lifecycle().state() instanceof NodeState.Running running
+        && running.self().accepted()
+        && leaderOf(running.self().clusterId()::equals, node)
+            .filter(leader -> leader.log().last().members().contains(node.member()))
+            .isPresent();
+  }
+
+  private long termOfLeader(SimulatedNode node) {
+    ClusterId cluster = node.running().orElseThrow().clusterId();
+    return leaderOf(cluster::equals, node).orElseThrow().log().term;
+  }
+
+  private void followAdvice() {
+    if (nodes.stream().anyMatch(this::hasQuorum)) {
+      nodes.stream().filter(this::advisesEmptyDirectory).toList().forEach(SimulatedNode::loseDisk);
+      return;
+    }
+    Optional<SimulatedNode> newest =
+        nodes.stream()
+            .filter(it -> it.status().isPresent())
+            .max(Comparator.comparing(it -> it.status().orElseThrow(), BEST_TO_RECOVER));
+    if (newest.isEmpty()) {
+      assertThat(raft.hasAcknowledged() && !hasLostData).as("data is missing").isFalse();
+      raft.acceptLoss();
+      nodes.forEach(SimulatedNode::loseDisk);
+      nodes.get(0).launch();
+      nodes.get(0).process().accept(new Event.Initialize(Optional.empty(), List.of()));
+      return;
+    }
+    SimulatedNode node = newest.get();
+    recover(node, /* force= */ false);
+    node.advance(TO_COMPLETION);
+    Optional<Fault> refusal = node.process().refusal();
+    if (refusal.isPresent()) {
+      assertThat(hasLostData || nodes.stream().anyMatch(SimulatedNode::hasInterruptedRejoin))
+          .as("--force is needed only after damage or during a rejoin, not for: %s", refusal)
+          .isTrue();
+      raft.acceptLoss();
+      recover(node, /* force= */ true);
+      node.advance(TO_COMPLETION);
+      nodes.stream().filter(it -> !it.equals(node)).forEach(SimulatedNode::loseDisk);
+    }
+  }
+
+  private boolean advisesEmptyDirectory(SimulatedNode node) {
+    if (node.lifecycle().state() instanceof NodeState.Halted halted) {
+      return halted.reason().sentinel() == LogError.MEMBER_REMOVED;
+    }
+    String advice = node.lifecycle().refusal().detail() + adviceFor(node);
+    return !hasQuorum(node)
+        && (advice.contains("empty data director") || advice.contains("Replace its disk"));
+  }
+}

@@ -1,0 +1,260 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.protocol;
+
+import com.google.common.base.Ascii;
+import io.pawl.core.internal.protocol.json.Json;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.log.ReplicatedLog;
+import io.pawl.ports.peers.DiskSpace;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Report;
+import io.pawl.ports.peers.RowCount;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The JSON bodies of the requests between members. Field names are the record components in snake
+ * case.
+ */
+public final class MemberApi {
+  private MemberApi() {}
+
+  /** The members, as each one sees itself. */
+  public record MemberList(List<Member> members) {
+    public static MemberList of(List<Report> reports) {
+      return new MemberList(
+          reports.stream()
+              .map(it -> it.status().map(Member::of).orElseGet(() -> Member.down(it.member())))
+              .toList());
+    }
+
+    /** Returns the name of the leader, if a majority of the members agrees on one. */
+    public Optional<String> leader() {
+      return members.stream()
+          .flatMap(member -> member.leader().stream())
+          .filter(name -> !name.isEmpty())
+          .filter(name -> isMajority(member -> member.leader().equals(Optional.of(name))))
+          .findFirst();
+    }
+
+    /** Returns whether a majority takes part in Raft, but does not agree on a leader. */
+    public boolean isElecting() {
+      return leader().isEmpty()
+          && isMajority(member -> member.role().isPresent() && !member.toStatus().isSuspended());
+    }
+
+    private boolean isMajority(Predicate<Member> condition) {
+      return 2 * members.stream().filter(condition).count() > members.size();
+    }
+  }
+
+  /**
+   * The status of a member. For a member that is down, all optional fields except {@code detail}
+   * are empty.
+   *
+   * @param id unique to the member's data directory
+   * @param address the address of the client API
+   * @param listen the address for Raft traffic from other members
+   * @param state {@code up} or {@code down}
+   * @param detail why the member is down
+   * @param role {@code leader}, {@code follower} or {@code candidate}, or {@code joining} if the
+   *     node is not a member yet. A suspended member is {@code copied}, {@code damaged}, {@code
+   *     rejoining} or {@code fenced}
+   * @param leader the name of the leader; an empty string if the member knows of none
+   * @param version the release of Pawl that it runs
+   * @param supportedVersion the highest cluster version that its release supports
+   * @param clusterVersion the cluster version that it has applied
+   * @param waiting why the member is not ready; an empty string if it is
+   * @param writesRefused present while any member is known to be short of disk space or memory
+   * @param keyRingWarning present while the key ring is more than half full
+   */
+  public record Member(
+      String name,
+      String id,
+      String address,
+      String listen,
+      String state,
+      Optional<String> detail,
+      Optional<String> role,
+      Optional<String> leader,
+      Optional<Long> term,
+      Optional<Long> applied,
+      Optional<Long> committed,
+      Optional<LogPosition> last,
+      Optional<Long> revision,
+      Optional<String> engine,
+      Optional<String> version,
+      Optional<Integer> supportedVersion,
+      Optional<Integer> clusterVersion,
+      Optional<KekInfo> kek,
+      Optional<String> waiting,
+      Optional<Instant> certificateExpiry,
+      Optional<String> certificateWarning,
+      Optional<MemberStatus.Clock> clock,
+      Optional<String> cluster,
+      Optional<DiskSpace> disk,
+      Optional<RowCount> rows,
+      Optional<String> writesRefused,
+      Optional<String> keyRingWarning,
+      Optional<MemberStatus.Origin> origin,
+      Optional<MemberStatus.Backups> backups) {
+
+    public static Member of(MemberStatus status) {
+      return new Member(
+          status.member().node(),
+          status.member().id(),
+          status.member().clientAddress(),
+          status.member().address(),
+          "up",
+          Optional.empty(),
+          Optional.of(Json.name(status.log().role())),
+          Optional.of(status.leader().orElse("")),
+          Optional.of(status.log().term()),
+          Optional.of(status.log().applied()),
+          Optional.of(status.log().committed()),
+          Optional.of(status.log().last()),
+          Optional.of(status.revision()),
+          Optional.of(status.engine()),
+          Optional.of(status.versions().release()),
+          Optional.of(status.versions().supported().value()),
+          Optional.of(status.versions().cluster().value()),
+          Optional.of(new KekInfo(status.kekKind(), status.kekIds())),
+          Optional.of(status.notReadyReason().orElse("")),
+          status.certificate().map(MemberStatus.Certificate::expiry),
+          status.certificate().flatMap(MemberStatus.Certificate::warning),
+          status.clock(),
+          Optional.of(status.cluster().toString()),
+          Optional.of(status.disk()),
+          status.rows(),
+          status.writesRefused(),
+          status.keyRingWarning(),
+          status.origin(),
+          status.backups());
+    }
+
+    public static Member down(io.pawl.ports.log.Member member) {
+      return new Member(
+          member.node(),
+          member.id(),
+          member.clientAddress(),
+          member.address(),
+          "down",
+          Optional.of("Unreachable."),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
+    }
+
+    /** The inverse of {@link #of}, for a member that is up. */
+    public MemberStatus toStatus() {
+      return new MemberStatus(
+          new io.pawl.ports.log.Member(id, listen, address),
+          ClusterId.parse(cluster.orElseThrow()),
+          new ReplicatedLog.Status(
+              MemberRole.valueOf(Ascii.toUpperCase(role.orElseThrow())),
+              term.orElseThrow(),
+              applied.orElseThrow(),
+              committed.orElseThrow(),
+              last.orElseThrow()),
+          leader.filter(text -> !text.isEmpty()),
+          revision.orElseThrow(),
+          engine.orElseThrow(),
+          new MemberStatus.Versions(
+              version.orElseThrow(),
+              new ClusterVersion(supportedVersion.orElseThrow()),
+              new ClusterVersion(clusterVersion.orElseThrow())),
+          kek.orElseThrow().kind(),
+          kek.orElseThrow().ids(),
+          waiting.filter(text -> !text.isEmpty()),
+          certificateExpiry.map(expiry -> new MemberStatus.Certificate(expiry, certificateWarning)),
+          clock,
+          disk.orElseThrow(),
+          rows,
+          writesRefused,
+          keyRingWarning,
+          origin,
+          backups);
+    }
+
+    /** Returns whether this member is the leader or a follower. */
+    public boolean isLeaderOrFollower() {
+      return role.equals(Optional.of("leader")) || role.equals(Optional.of("follower"));
+    }
+  }
+
+  /**
+   * The KEKs that a member is configured with.
+   *
+   * @param ids their ids, starting with the KEK that wraps new keys
+   */
+  public record KekInfo(String kind, List<String> ids) {}
+
+  /**
+   * A node's request to join a cluster, or to confirm that it is still a member.
+   *
+   * @param address the address of its client API
+   * @param listen its address for Raft traffic
+   * @param member whether the node has already been accepted as a member
+   * @param supportedVersion the highest cluster version that its release supports
+   */
+  public record JoinRequest(
+      String cluster,
+      String id,
+      String address,
+      String listen,
+      boolean member,
+      int supportedVersion) {}
+
+  /**
+   * Confirms that the node is a member.
+   *
+   * @param acknowledged the index of the last log entry that the node has acknowledged to the
+   *     leader
+   */
+  public record JoinResponse(long acknowledged) {}
+
+  /**
+   * Asks a member to leave its cluster for good.
+   *
+   * @param recoverer the name of the node that is recovering the cluster
+   */
+  public record PromiseRequest(String cluster, String recoverer) {}
+
+  /** A member's state digest at a log index; empty if the member has no digest for that index. */
+  public record Digest(Optional<Long> digest) {}
+
+  /** The names of the members that have compacted their logs. */
+  public record Compacted(List<String> members) {}
+
+  /** The encoded key ring with its wrapped keys, or empty if the cluster has no keys yet. */
+  public record Ring(Optional<Bytes> ring) {}
+
+  /** Whether a member's log needs a key. */
+  public record Needed(boolean needed) {}
+}

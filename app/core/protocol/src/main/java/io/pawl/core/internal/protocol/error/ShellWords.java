@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.protocol.error;
+
+/** Formats the arguments of a command that a message tells its reader to run. */
+public final class ShellWords {
+  private ShellWords() {}
+
+  /** Quotes a word for a POSIX shell, unless all of its characters are safe. */
+  public static String quote(String word) {
+    return word.matches("[\\w./:,=@-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+}

@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.protocol.json;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.wire.Bytes;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts between records and JSON.
+ *
+ * <pre>{@code
+ * record Key(long id, int epochsLeft, Optional<Instant> created) {}
+ *
+ * String json = Json.write(new Key(7, 100, Optional.empty())); // {"id":7,"epochs_left":100}
+ * Key key = Json.read(json, Key.class);
+ * }</pre>
+ *
+ * <p>Records and maps become objects, and lists become arrays. An {@link Instant} is written in ISO
+ * 8601 format, {@link Bytes} in base64, and an enum constant in lower case. An empty {@link
+ * Optional} omits the field. A trailing underscore is dropped, so the component {@code if_} is the
+ * field {@code if}.
+ *
+ * <p>Parsing is strict: it rejects duplicate fields and anything that RFC 8259 does not allow.
+ * Invalid input throws a {@link Fault} with {@code INPUT_MALFORMED}, whose message locates the
+ * error but never quotes the input, which may be secret.
+ *
+ * <p>Parsing and generating use Jackson's streaming API. Records are bound by {@link JsonRecord},
+ * because loading Jackson Databind would slow down the CLI.
+ */
+public final class Json {
+  private static final JsonFactory GENERATORS =
+      new JsonFactoryBuilder().disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE).build();
+
+  /** Memory per input character: a decoded copy, the tree's strings and the output, in UTF-16. */
+  private static final long BYTES_PER_CHARACTER = 8;
+
+  /** An upper bound on the memory per token. The worst case is nested objects with one field. */
+  private static final long BYTES_PER_TOKEN = 96;
+
+  /** Memory per control character, whose escape sequence is six characters long. */
+  private static final long BYTES_PER_ESCAPE = 6 * BYTES_PER_CHARACTER;
+
+  private Json() {}
+
+  /**
+   * Estimates the memory that it takes to parse a text and write it again, or to write it as a JSON
+   * string. Punctuation inside strings counts as tokens, which errs on the high side.
+   */
+  public static long footprint(Bytes text) {
+    long tokens = 1;
+    long escapes = 0;
+    for (byte character : text.toArray()) {
+      switch (character) {
+        case '{', '[' -> tokens += 2;
+        case ',', ':' -> tokens++;
+        default -> escapes += Byte.toUnsignedInt(character) < ' ' ? 1 : 0;
+      }
+    }
+    return BYTES_PER_CHARACTER * text.length()
+        + BYTES_PER_TOKEN * Math.min(tokens, JsonReader.MAX_TOKENS)
+        + BYTES_PER_ESCAPE * escapes;
+  }
+
+  /**
+   * Parses a document into maps, lists, strings, booleans, nulls, and {@code Long} or {@code
+   * BigDecimal} numbers.
+   */
+  public static @Nullable Object read(String json) {
+    return JsonReader.read(json);
+  }
+
+  /** Parses a record. Rejects unknown fields, so that a misspelled condition is not ignored. */
+  public static <T extends Record> T read(String json, Class<T> type) {
+    return type.cast(JsonRecord.of(type).read(read(json), true));
+  }
+
+  public static <T extends Record> T read(byte[] utf8, Class<T> type) {
+    return read(decodeUtf8(utf8), type);
+  }
+
+  /** Parses a server's output. Ignores unknown fields, which a newer server may add. */
+  public static <T extends Record> T readResponse(byte[] utf8, Class<T> type) {
+    return type.cast(JsonRecord.of(type).read(JsonReader.readResponse(decodeUtf8(utf8)), false));
+  }
+
+  private static String decodeUtf8(byte[] utf8) {
+    return Bytes.wrap(utf8).decodeUtf8().orElseThrow(() -> JsonReader.malformed("Invalid UTF-8."));
+  }
+
+  /** The fields of a record, by their JSON names. */
+  public static Map<String, @Nullable Object> fields(Record object) {
+    return JsonRecord.of(object.getClass()).fields(object);
+  }
+
+  /** The string that represents an enum constant. */
+  public static String name(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT);
+  }
+
+  public static String write(@Nullable Object value) {
+    StringWriter out = new StringWriter();
+    try (JsonGenerator json = GENERATORS.createGenerator(out)) {
+      write(json, value);
+    } catch (IOException e) {
+      throw new UncheckedIOException("Writing to a string cannot fail.", e);
+    }
+    return out.toString();
+  }
+
+  private static void write(JsonGenerator json, @Nullable Object value) throws IOException {
+    if (value instanceof Record object) {
+      write(json, fields(object));
+    } else if (value instanceof Map<?, ?> object) {
+      json.writeStartObject();
+      for (Map.Entry<?, ?> field : object.entrySet()) {
+        json.writeFieldName(String.valueOf(field.getKey()));
+        write(json, field.getValue());
+      }
+      json.writeEndObject();
+    } else if (value instanceof Iterable<?> array) {
+      json.writeStartArray();
+      for (Object element : array) {
+        write(json, element);
+      }
+      json.writeEndArray();
+    } else if (value instanceof Optional<?> optional) {
+      write(json, optional.orElse(null));
+    } else {
+      writeScalar(json, value);
+    }
+  }
+
+  private static void writeScalar(JsonGenerator json, @Nullable Object value) throws IOException {
+    if (value == null) {
+      json.writeNull();
+    } else if (value instanceof String || value instanceof Instant) {
+      json.writeString(value.toString());
+    } else if (value instanceof Boolean flag) {
+      json.writeBoolean(flag);
+    } else if (value instanceof BigDecimal
+        || (value instanceof Number number && Double.isFinite(number.doubleValue()))) {
+      json.writeNumber(value.toString());
+    } else if (value instanceof Enum<?> constant) {
+      json.writeString(name(constant));
+    } else if (value instanceof Bytes bytes) {
+      json.writeString(Base64.getEncoder().encodeToString(bytes.toArray()));
+    } else {
+      throw new IllegalArgumentException("Not representable in JSON: " + value.getClass());
+    }
+  }
+}

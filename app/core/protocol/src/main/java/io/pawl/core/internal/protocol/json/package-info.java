@@ -1,0 +1,9 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * JSON binding for the client and the server. Start with {@link
+ * io.pawl.core.internal.protocol.json.Json}.
+ */
+@NullMarked
+package io.pawl.core.internal.protocol.json;
+
+import org.jspecify.annotations.NullMarked;

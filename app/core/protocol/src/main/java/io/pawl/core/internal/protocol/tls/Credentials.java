@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.protocol.tls;
+
+import com.google.common.net.InetAddresses;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.writer.NodeName;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.TrustManager;
+
+/**
+ * The TLS certificate of this process and the CAs that it trusts. The files are reloaded when they
+ * change, so certificates can be renewed without a restart. Thread-safe.
+ */
+public final class Credentials {
+  private final Supplier<TlsIdentity> identity;
+  private final Supplier<TlsIdentity> loaded;
+
+  <T> Credentials(Reloader<T> files, Function<T, TlsIdentity> part) {
+    this(() -> part.apply(files.current()), () -> part.apply(files.loaded()));
+  }
+
+  Credentials(TlsIdentity fixed) {
+    this(() -> fixed, () -> fixed);
+  }
+
+  private Credentials(Supplier<TlsIdentity> identity, Supplier<TlsIdentity> loaded) {
+    this.identity = identity;
+    this.loaded = loaded;
+  }
+
+  /** Returns credentials that trust the same CAs, but present another certificate. */
+  Credentials presenting(Reloader<TlsIdentity> other) {
+    return new Credentials(
+        () -> other.current().trusting(identity.get().trust()),
+        () -> other.loaded().trusting(loaded.get().trust()));
+  }
+
+  /**
+   * Loads the certificate, its private key and the CAs.
+   *
+   * @throws Fault {@code CERTIFICATE_UNUSABLE}, naming the file and the reason
+   */
+  public static Credentials of(TlsFiles files) {
+    return new Credentials(
+        new Reloader<TlsIdentity>(files, inUse -> TlsIdentity.read(files)), Function.identity());
+  }
+
+  /** Returns the earliest expiry time among the certificate chain and the CA that issued it. */
+  public Instant expiry() {
+    return current().expiry();
+  }
+
+  /** Returns when the first of the trusted CAs expires. */
+  public Instant caExpiry() {
+    return current().caExpiry();
+  }
+
+  /** Returns why a member's certificate or its CA has expired or is not valid yet at a time. */
+  public Optional<String> problemAt(Instant now) {
+    return current().problemAt(now);
+  }
+
+  /**
+   * Returns a context for mutual TLS. As a server, it requires a client certificate to have exactly
+   * one common name, which identifies the principal. As a client, it requires the server's
+   * certificate to match the host in the URL. See {@link StrictTrustManager}.
+   */
+  public SSLContext context() {
+    return ReloadingContext.of(this);
+  }
+
+  /** Returns a trust manager with the rules of {@link #context}, for another TLS implementation. */
+  public static TrustManager trustManager(TlsIdentity identity) {
+    return new StrictTrustManager(identity.trust());
+  }
+
+  /**
+   * Returns a context without a client certificate, for clients that authenticate with a token.
+   *
+   * @param ca a PEM file with the CA that issued the servers' certificates
+   */
+  public static SSLContext trusting(Path ca) {
+    return ReloadingContext.trusting(TlsIdentity.certificates(ca));
+  }
+
+  /**
+   * Like {@link #trusting}, for the content of a PEM file.
+   *
+   * @throws IllegalArgumentException unless it consists of certificates
+   */
+  public static SSLContext trustingPem(String pem) {
+    try {
+      return ReloadingContext.trusting(
+          TlsIdentity.certificates(pem.getBytes(StandardCharsets.UTF_8)));
+    } catch (CertificateException e) {
+      throw new IllegalArgumentException("The CA must be given as certificates in PEM format.", e);
+    }
+  }
+
+  /** Returns whether the peer's certificate was issued by a trusted CA. */
+  public boolean trustsPeer(SSLSession session) {
+    return PeerTrust.chainOf(session)
+        .filter(chain -> PeerTrust.isIssuedBy(current(), chain, /* isServer= */ false))
+        .isPresent();
+  }
+
+  /** Returns the means to check the peer of one connection again. Call it before the handshake. */
+  public PeerTrust newPeerTrust() {
+    return new PeerTrust(loaded);
+  }
+
+  /** Returns the common name in the peer's certificate, or empty if there is none. */
+  public static Optional<NodeName> peerName(SSLSession session) {
+    return PeerTrust.chainOf(session).flatMap(chain -> TlsIdentity.commonName(chain[0]));
+  }
+
+  /** Returns the earliest expiry time in the peer's certificate chain, or empty if it sent none. */
+  public static Optional<Instant> peerExpiry(SSLSession session) {
+    return PeerTrust.chainOf(session).stream()
+        .flatMap(Arrays::stream)
+        .map(certificate -> certificate.getNotAfter().toInstant())
+        .min(Comparator.naturalOrder());
+  }
+
+  /** Returns the latest usable content of the files. */
+  public TlsIdentity current() {
+    return identity.get();
+  }
+
+  /**
+   * Whether a host is local, so that it may be reached without TLS. It is not resolved, because a
+   * later lookup could differ.
+   */
+  public static boolean isLoopback(String host) {
+    return host.equals("localhost")
+        || (InetAddresses.isUriInetAddress(host)
+            && InetAddresses.forUriString(host).isLoopbackAddress());
+  }
+}

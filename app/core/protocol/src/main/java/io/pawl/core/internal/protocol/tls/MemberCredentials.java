@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.protocol.tls;
+
+import static io.pawl.core.internal.protocol.error.RequestError.CERTIFICATE_UNUSABLE;
+
+import com.google.common.collect.Comparators;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.writer.NodeName;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.security.PublicKey;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * A node's certificate, and the CAs of members and of clients. They are validated and reloaded
+ * together, so the member port and the client port always present the same certificate (ADR 0091).
+ *
+ * <p>The certificate of the public port (ADR 0084) is reloaded separately, so that a problem with
+ * it cannot block a member's renewal or the removal of a CA. Thread-safe.
+ */
+public final class MemberCredentials {
+  private static final System.Logger LOG = System.getLogger(MemberCredentials.class.getName());
+  private static final String STALE =
+      "This node rejected its new TLS files, and still uses the previous ones. Its log says why.";
+
+  private final TlsFiles files;
+  private final Path membersCa;
+  private final NodeName name;
+  private final List<String> hosts;
+  private final Reloader<Content> reloader;
+  private final Optional<Reloader<TlsIdentity>> publicCertificate;
+
+  /**
+   * Every public certificate that was loaded since startup. A renewal with an incomplete chain
+   * would otherwise hide which root issued it.
+   */
+  private final Set<X509Certificate> presented = ConcurrentHashMap.newKeySet();
+
+  /**
+   * One certificate with three sets of trusted CAs.
+   *
+   * @param defects why another member would refuse the certificate
+   */
+  private record Content(
+      TlsIdentity members, TlsIdentity clients, TlsIdentity everyone, List<String> defects) {}
+
+  /**
+   * Loads the files. A certificate that other members would refuse is only a {@link #warning},
+   * because a single member works with it.
+   *
+   * @param files the node's certificate and key, and the CA of clients
+   * @param hosts the hosts that the node advertises
+   * @param publicFiles the certificate and key of the public port, if there is one
+   * @throws Fault {@code CERTIFICATE_UNUSABLE}
+   */
+  public MemberCredentials(
+      TlsFiles files,
+      Path membersCa,
+      NodeName name,
+      List<String> hosts,
+      Optional<TlsFiles> publicFiles) {
+    this.files = files;
+    this.membersCa = membersCa;
+    this.name = name;
+    this.hosts = hosts.stream().distinct().toList();
+    Path[] authorities = concat(files.authorities(), List.of(membersCa)).toArray(Path[]::new);
+    this.reloader = new Reloader<>(files.withAuthorities(authorities), this::read);
+    this.publicCertificate =
+        publicFiles.map(it -> new Reloader<>(it, inUse -> readPublic(it, inUse)));
+    currentDefects().forEach(defect -> LOG.log(Level.WARNING, defect));
+  }
+
+  /** Returns the credentials for traffic between members, which trust only their CA. */
+  public Credentials members() {
+    return new Credentials(reloader, Content::members);
+  }
+
+  /** Returns credentials that trust only the CA of clients. */
+  public Credentials clients() {
+    return new Credentials(reloader, Content::clients);
+  }
+
+  /** Returns the credentials for the client port, which trust both CAs. */
+  public Credentials everyone() {
+    return new Credentials(reloader, Content::everyone);
+  }
+
+  /** Returns the credentials for the public port, which trust only the CA of clients. */
+  public Optional<Credentials> publicPort() {
+    return publicCertificate.map(clients()::presenting);
+  }
+
+  /** Returns when the first of this node's certificates expires. */
+  public Instant expiry() {
+    Instant member = members().expiry();
+    return publicCertificate
+        .map(it -> Comparators.min(member, it.current().expiry()))
+        .orElse(member);
+  }
+
+  /** Reloads the files if they have changed. Call it periodically, for the open connections. */
+  public void refresh() {
+    var unused = reloader.current();
+    publicCertificate.ifPresent(Reloader::current);
+  }
+
+  /** Returns what the operator should fix, if anything. It names no file, so anyone may see it. */
+  public Optional<String> warning() {
+    List<String> defects = currentDefects();
+    boolean isStale = reloader.isStale() || publicCertificate.filter(Reloader::isStale).isPresent();
+    return isStale ? Optional.of(STALE) : defects.stream().findFirst();
+  }
+
+  private List<String> currentDefects() {
+    Optional<String> invalid = publicCertificate.flatMap(it -> publicProblem(it.current()));
+    return concat(reloader.current().defects(), invalid.stream().toList());
+  }
+
+  /** Tolerates an expired certificate at startup, because the cluster does not depend on it. */
+  private TlsIdentity readPublic(TlsFiles publicFiles, Optional<TlsIdentity> inUse) {
+    TlsIdentity identity = TlsIdentity.parse(publicFiles);
+    Optional<String> invalid = publicProblem(identity);
+    if (inUse.isPresent() && invalid.isPresent()) {
+      throw CERTIFICATE_UNUSABLE.fault(
+          "%s: %s This applies to every certificate in the file.",
+          publicFiles.certificate(), invalid.get());
+    }
+    checkUntrusted(identity.chain(), reloader.loaded().everyone());
+    presented.addAll(identity.chain());
+    return identity;
+  }
+
+  private static Optional<String> publicProblem(TlsIdentity identity) {
+    return TlsIdentity.firstViolation(identity.chain().stream(), Instant.now())
+        .map(reason -> "This member's public certificate " + reason);
+  }
+
+  /** Catches an easy mistake: on a client, {@code --tls-ca} does name the public CA. */
+  private static void checkUntrusted(Collection<X509Certificate> publicChain, TlsIdentity trust) {
+    if (authorityKeys(trust).stream()
+        .anyMatch(key -> publicChain.stream().anyMatch(it -> TrustedCas.isSignedBy(it, key)))) {
+      throw CERTIFICATE_UNUSABLE.fault(
+          "The CA of --public-cert, or of one that this process loaded earlier, is in --tls-ca or"
+              + " --members-ca, so it could issue an operator's or a member's certificate. Use"
+              + " separate CAs for those.");
+    }
+  }
+
+  private Content read(Optional<Content> inUse) {
+    TlsIdentity clients = TlsIdentity.read(files);
+    TlsIdentity members =
+        clients.trusting(TrustedCas.ofMembers(TlsIdentity.certificates(membersCa)));
+    if (!members.name().equals(name)) {
+      throw CERTIFICATE_UNUSABLE.fault(
+          "%s was issued to %s, but this node is %s.",
+          files.certificate(), members.name().value(), name.value());
+    }
+    if (!Collections.disjoint(authorityKeys(members), authorityKeys(clients))) {
+      throw CERTIFICATE_UNUSABLE.fault(
+          "--members-ca and --tls-ca share a CA, so any client could join the cluster and read"
+              + " everything. Use a separate CA for members.");
+    }
+    // Outside the validity period, which readiness reports, a handshake says nothing lasting.
+    Optional<String> invalid = members.problemAt(Instant.now());
+    List<String> defects = invalid.isEmpty() ? defects(members) : List.of();
+    if (inUse.isPresent()) {
+      // Tolerate the defects of the certificate in use, or it could never be renewed.
+      List<String> known = inUse.get().defects();
+      Optional<String> reason =
+          invalid.or(() -> defects.stream().filter(it -> !known.contains(it)).findFirst());
+      if (reason.isPresent()) {
+        throw CERTIFICATE_UNUSABLE.fault("%s: %s", files.certificate(), reason.get());
+      }
+    }
+    TlsIdentity everyone =
+        clients.trusting(new TrustedCas(clients.authorities(), members.authorities()));
+    checkUntrusted(presented, everyone);
+    return new Content(members, clients, everyone, defects);
+  }
+
+  private List<String> defects(TlsIdentity identity) {
+    String format = "Members that connect to %s would refuse this node's certificate (%s).";
+    return hosts.stream()
+        .flatMap(
+            host ->
+                Handshakes.withItself(identity, host).stream()
+                    .map(
+                        reason ->
+                            format.formatted(host, reason)
+                                + " Reissue it, or correct --members-ca on every node."))
+        .toList();
+  }
+
+  /** A key identifies a CA, which has several certificates once it has been renewed. */
+  private static List<PublicKey> authorityKeys(TlsIdentity identity) {
+    return identity.authorities().stream().map(X509Certificate::getPublicKey).toList();
+  }
+
+  private static <T> List<T> concat(List<T> first, List<T> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
+  }
+}

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.protocol.tls;
+
+import java.security.GeneralSecurityException;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.X509TrustManager;
+
+/**
+ * Whether the peer of one connection is still trusted. TLS checks that only in the handshake, so
+ * the connection would otherwise outlive the removal of its CA. Thread-safe.
+ */
+public final class PeerTrust {
+  /** The JDK's name for the key exchange of TLS 1.3, which needs only a signature. */
+  private static final String ANY_KEY_EXCHANGE = "UNKNOWN";
+
+  private final Supplier<TlsIdentity> loaded;
+  private volatile TlsIdentity verifier;
+
+  PeerTrust(Supplier<TlsIdentity> loaded) {
+    this.loaded = loaded;
+    this.verifier = loaded.get();
+  }
+
+  /**
+   * Verifies the peer's certificate again if the CAs have changed. It reads no file, so it is cheap
+   * enough for every record.
+   */
+  public void check(SSLEngine engine) throws SSLException {
+    TlsIdentity latest = loaded.get();
+    if (latest.trust().equals(verifier.trust())) {
+      return;
+    }
+    Optional<X509Certificate[]> chain = chainOf(engine.getSession());
+    if (chain.isPresent()) {
+      if (!isIssuedBy(latest, chain.get(), engine.getUseClientMode())) {
+        throw new SSLException("The CAs have changed, and the peer is no longer trusted.");
+      }
+      verifier = latest;
+    }
+  }
+
+  /** The peer's certificates, or empty if it has not sent any. */
+  static Optional<X509Certificate[]> chainOf(SSLSession session) {
+    try {
+      Certificate[] chain = session.getPeerCertificates();
+      return Optional.of(Arrays.copyOf(chain, chain.length, X509Certificate[].class));
+    } catch (SSLPeerUnverifiedException e) {
+      return Optional.empty();
+    }
+  }
+
+  static boolean isIssuedBy(TlsIdentity identity, X509Certificate[] chain, boolean isServer) {
+    try {
+      X509TrustManager validator = StrictTrustManager.pathValidator(identity.trust(), chain[0]);
+      if (isServer) {
+        validator.checkServerTrusted(chain, ANY_KEY_EXCHANGE);
+      } else {
+        validator.checkClientTrusted(chain, ANY_KEY_EXCHANGE);
+      }
+      return true;
+    } catch (GeneralSecurityException e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.protocol.tls;
+
+import com.google.common.base.Throwables;
+import com.google.common.net.InetAddresses;
+import java.io.IOException;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.KeyManagementException;
+import java.security.KeyStore;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.List;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/**
+ * A trust manager that verifies hostnames strictly. A server's certificate must be valid for server
+ * authentication and list the host as a subject alternative name, which keeps clients from
+ * impersonating servers. The common name identifies a principal or a member, and is never matched
+ * against the host.
+ */
+final class StrictTrustManager extends X509ExtendedTrustManager {
+  private static final String ENGINES_ONLY = "Only SSLEngine connections are supported.";
+
+  /** See {@link X509Certificate#getSubjectAlternativeNames}. */
+  private static final Integer DNS_NAME = 2;
+
+  private final TrustedCas trust;
+
+  StrictTrustManager(TrustedCas trust) {
+    this.trust = trust;
+  }
+
+  /** Returns a trust manager that checks only the path from a peer's certificate to its CA. */
+  static X509ExtendedTrustManager pathValidator(TrustedCas trust, X509Certificate leaf)
+      throws CertificateException {
+    List<X509Certificate> anchors = trust.anchorsFor(leaf);
+    try {
+      KeyStore trusted = emptyStore();
+      for (X509Certificate anchor : anchors) {
+        trusted.setCertificateEntry("ca-" + trusted.size(), anchor);
+      }
+      TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+      factory.init(trusted);
+      return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
+    } catch (GeneralSecurityException e) {
+      throw new CertificateException("Cannot load the trusted CAs.", e);
+    }
+  }
+
+  /** Uses JKS because PKCS#12 encryption is slow, and pointless for an in-memory store. */
+  static KeyStore emptyStore() throws GeneralSecurityException {
+    try {
+      KeyStore store = KeyStore.getInstance("JKS");
+      store.load(null, null);
+      return store;
+    } catch (IOException e) {
+      throw new KeyManagementException(e);
+    }
+  }
+
+  @Override
+  public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
+      throws CertificateException {
+    X509ExtendedTrustManager delegate = pathValidator(trust, chain[0]);
+    checkPath(() -> delegate.checkClientTrusted(chain, authType));
+    if (TlsIdentity.commonName(chain[0]).isEmpty()) {
+      throw new CertificateException("The certificate must have exactly one common name (CN).");
+    }
+  }
+
+  @Override
+  public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
+      throws CertificateException {
+    X509ExtendedTrustManager delegate = pathValidator(trust, chain[0]);
+    checkPath(() -> delegate.checkServerTrusted(chain, authType));
+    if (!isIpAddress(engine.getPeerHost()) && !hasDnsName(chain[0])) {
+      // The JDK would fall back to the common name.
+      throw new CertificateException("The certificate has no DNS subject alternative name.");
+    }
+    // Verifies the hostname if the engine enables endpoint identification, as HTTP clients do.
+    delegate.checkServerTrusted(chain, authType, engine);
+  }
+
+  private static boolean isIpAddress(String host) {
+    return InetAddresses.isInetAddress(host) || InetAddresses.isUriInetAddress(host);
+  }
+
+  private static boolean hasDnsName(X509Certificate certificate) throws CertificateException {
+    Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+    return names != null && names.stream().anyMatch(name -> name.get(0).equals(DNS_NAME));
+  }
+
+  private interface Check {
+    void run() throws CertificateException;
+  }
+
+  /** Runs a certificate path check, and replaces the JDK's message with an actionable one. */
+  private static void checkPath(Check check) throws CertificateException {
+    try {
+      check.run();
+    } catch (CertificateException e) {
+      Throwable reason = Throwables.getRootCause(e);
+      throw new CertificateException(
+          reason instanceof CertPathBuilderException
+              ? "The certificate is not signed by a trusted CA."
+              : reason instanceof CertificateExpiredException
+                  ? "The certificate has expired."
+                  : reason.getMessage(),
+          e);
+    }
+  }
+
+  @Override
+  public void checkClientTrusted(X509Certificate[] chain, String authType) {
+    throw new UnsupportedOperationException(ENGINES_ONLY);
+  }
+
+  @Override
+  public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket) {
+    throw new UnsupportedOperationException(ENGINES_ONLY);
+  }
+
+  @Override
+  public void checkServerTrusted(X509Certificate[] chain, String authType) {
+    throw new UnsupportedOperationException(ENGINES_ONLY);
+  }
+
+  @Override
+  public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket) {
+    throw new UnsupportedOperationException(ENGINES_ONLY);
+  }
+
+  @Override
+  public X509Certificate[] getAcceptedIssuers() {
+    return trust.all().stream().distinct().toArray(X509Certificate[]::new);
+  }
+}

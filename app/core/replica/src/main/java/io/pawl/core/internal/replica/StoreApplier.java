@@ -1,0 +1,324 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica;
+
+import static java.util.Objects.requireNonNull;
+
+import io.pawl.core.internal.replica.snapshot.KeyUnwrapper;
+import io.pawl.core.internal.replica.snapshot.SnapshotFile;
+import io.pawl.core.internal.replica.store.BatchWriter;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.AppliedEntry;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Restorer;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.Applier;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.store.WriterRegistryStore;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Runs the {@link StateMachine} on this member's store. Nothing else writes to the store. */
+public final class StoreApplier implements Applier {
+  /** The number of recent digests to keep, which covers a few seconds under full load. */
+  private static final int DIGESTS = 1 << 14;
+
+  private final Catalog catalog;
+  private final ClusterId cluster;
+  private final WriterRegistryStore store;
+  private final KeyUnwrapper snapshotKeys;
+  private final long reservedBytes;
+  private final Consumer<ClusterVersion> beforeUpgrade;
+  private final State stored;
+  private final State readableState;
+
+  /** Incremented before and after a snapshot is installed, so it is odd during an installation. */
+  private final AtomicLong installations = new AtomicLong();
+
+  private final AtomicReference<CompletableFuture<Void>> nextCommit =
+      new AtomicReference<>(new CompletableFuture<>());
+
+  private final Readers readers = new Readers();
+
+  private volatile long revision;
+  private volatile ClusterVersion clusterVersion = ClusterVersion.INITIAL;
+
+  /** A ring buffer of recent digests, indexed by log index. */
+  private final AtomicReferenceArray<Digest> digests = new AtomicReferenceArray<>(DIGESTS);
+
+  private record Digest(long index, long value) {}
+
+  public StoreApplier(
+      Catalog catalog, ClusterId cluster, WriterRegistryStore store, KeyUnwrapper snapshotKeys) {
+    this(catalog, cluster, store, snapshotKeys, 0, version -> {});
+  }
+
+  /**
+   * Creates the applier of a running member.
+   *
+   * @param reservedBytes the disk space that snapshots must leave free for the log, in bytes
+   * @param beforeUpgrade called with each higher cluster version before it is stored, and at
+   *     startup if the store is past the initial version
+   * @throws Fault {@code RELEASE_TOO_OLD}
+   */
+  public StoreApplier(
+      Catalog catalog,
+      ClusterId cluster,
+      WriterRegistryStore store,
+      KeyUnwrapper snapshotKeys,
+      long reservedBytes,
+      Consumer<ClusterVersion> beforeUpgrade) {
+    this.catalog = catalog;
+    this.cluster = cluster;
+    this.store = store;
+    this.snapshotKeys = snapshotKeys;
+    this.reservedBytes = reservedBytes;
+    this.beforeUpgrade = beforeUpgrade;
+    this.stored = catalog.state(store);
+    this.readableState = catalog.state(new ConsistentView());
+    adopt(stored.clusterVersion());
+    publish(stored);
+  }
+
+  /**
+   * The state for readers. While a snapshot is being installed, rows are missing from the store, so
+   * reads fail with {@code NO_LEADER} instead.
+   */
+  public State readableState() {
+    return readableState;
+  }
+
+  public LogPosition applied() {
+    return stored.applied();
+  }
+
+  /** Returns a reader whose reads all see the same state. The caller must close it. */
+  public Readers.Reader openReader() {
+    return readers.open(readableState);
+  }
+
+  /** The last applied revision. */
+  public long revision() {
+    return revision;
+  }
+
+  /** Completes after the next entry or snapshot, on the applying thread, which must not block. */
+  public CompletableFuture<?> nextCommit() {
+    return requireNonNull(nextCommit.get());
+  }
+
+  private void publish(State state) {
+    long index = state.applied().index();
+    digests.set((int) (index % DIGESTS), new Digest(index, state.digest()));
+    revision = state.revision();
+    requireNonNull(nextCommit.getAndSet(new CompletableFuture<>())).complete(null);
+  }
+
+  /** The state digest after an entry, or empty if it is not among the recent ones. */
+  public Optional<Long> digestAt(long index) {
+    return Optional.ofNullable(digests.get(Math.floorMod(index, DIGESTS)))
+        .filter(digest -> digest.index() == index)
+        .map(Digest::value);
+  }
+
+  @Override
+  public Catalog catalog() {
+    return catalog;
+  }
+
+  @Override
+  public AppliedEntry lastApplied() {
+    return stored.lastApplied();
+  }
+
+  @Override
+  public ClusterVersion clusterVersion() {
+    return clusterVersion;
+  }
+
+  /** Records a cluster version. If it is unsupported, throws before the store is changed. */
+  private void adopt(ClusterVersion version) {
+    version.requireSupported("The cluster");
+    if (version.isAfter(clusterVersion)) {
+      beforeUpgrade.accept(version);
+      clusterVersion = version;
+    }
+  }
+
+  @Override
+  public List<Result> apply(Entry entry) {
+    if (!entry.position().isAfter(stored.applied())) {
+      return List.of();
+    }
+    StateMachine machine = new StateMachine(stored);
+    List<Result> results = machine.apply(entry.position(), entry.lineage(), entry.proposals());
+    if (machine.pendingWrites().containsKey(State.CLUSTER_VERSION)) {
+      adopt(machine.state().clusterVersion());
+    }
+    readers.change(machine.pendingWrites().keySet(), () -> store.commit(machine.pendingWrites()));
+    publish(machine.state());
+    return results;
+  }
+
+  @Override
+  public LogPosition writeSnapshot(Path file) {
+    LogPosition position = SnapshotFile.write(file, cluster, store, snapshotKeys, reservedBytes);
+    store.sync();
+    return position;
+  }
+
+  /**
+   * Like {@link #writeSnapshot}, but with only the rows that a restore uses. Fails rather than
+   * leave less than this disk space free.
+   */
+  public void writeBackup(Path file, long freeBytes) {
+    BiPredicate<Bytes, Bytes> filter = Restorer.of(stored)::belongsInBackup;
+    BiPredicate<Bytes, Bytes> isIncluded =
+        filter.and((key, row) -> catalog.slices().tableOf(key).map(Table::isBackedUp).orElse(true));
+    OrderedBytes filtered =
+        new ConsistentView() {
+          @Override
+          public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+            super.scan(from, isIncluded.negate().or(visitor));
+          }
+        };
+    var unused = SnapshotFile.write(file, cluster, filtered, snapshotKeys, freeBytes);
+  }
+
+  @Override
+  public void readSnapshot(Path file) {
+    install(verified(file));
+  }
+
+  @Override
+  public AppliedEntry verifySnapshot(Path file) {
+    return verified(file).lastApplied();
+  }
+
+  private SnapshotFile verified(Path file) {
+    SnapshotFile snapshot =
+        SnapshotFile.verify(file, snapshotKeys).requireSupported().requireOf(cluster);
+    // Reject a retired key: a header carries its own key, and can be copied from an old snapshot.
+    if (KeyTable.isRetired(stored, snapshot.key())) {
+      throw LogError.SNAPSHOT_MALFORMED.fault(
+          "%s is encrypted under key %s, which has been retired.", file, snapshot.key());
+    }
+    return snapshot;
+  }
+
+  /**
+   * Installs a backup as the initial state of this cluster, at no less than the minimum cluster
+   * version. This is not atomic, so the store must be discarded after a failure or a crash.
+   *
+   * @param keys generates the new active keys, whose ids must differ from those in the backup
+   * @param amendments derives commands from the backup. They are part of the restore, and must not
+   *     be refused
+   * @see StateMachine#restore
+   */
+  public void restore(
+      Path backup,
+      boolean keepCredentials,
+      Function<State, List<Command>> amendments,
+      Supplier<KeyChange.Bootstrap> keys) {
+    SnapshotFile snapshot = SnapshotFile.verify(backup, snapshotKeys).requireSupported();
+    snapshot.forEachRow((key, row) -> catalog.slices().requireTableOf(key));
+    install(snapshot);
+    KeyChange.Bootstrap newKeys = keys.get();
+    StateMachine machine = new StateMachine(stored);
+    machine.restore(
+        tx -> {
+          tx.raiseClusterVersion(catalog.minimumVersion());
+          newKeys.activateInBackup(tx, snapshot.cluster());
+          amendments.apply(tx).forEach(command -> command.decide(tx).toResult().orThrow());
+        },
+        keepCredentials);
+    // There is no limit to the number of credentials that are removed.
+    BatchWriter writer = new BatchWriter(store);
+    machine.pendingWrites().forEach(writer::put);
+    writer.commit();
+    store.sync();
+  }
+
+  /**
+   * Replaces every row. The applied position is removed first, because it has the smallest key, and
+   * written last. A crash in between therefore leaves a store that counts as empty.
+   */
+  private void install(SnapshotFile snapshot) {
+    adopt(snapshot.clusterVersion());
+    // Make the count odd. It already is if the previous installation failed.
+    readers.changeAll(() -> installations.updateAndGet(count -> count | 1));
+    BatchWriter install = new BatchWriter(store);
+    store.scan(
+        Bytes.EMPTY,
+        (key, row) -> {
+          install.put(key, Optional.empty());
+          return true;
+        });
+    install.commit();
+    Map<Bytes, Optional<Bytes>> last = new HashMap<>();
+    snapshot.forEachRow(
+        (key, row) -> {
+          if (key.equals(State.APPLIED)) {
+            last.put(key, Optional.of(row));
+          } else {
+            install.put(key, Optional.of(row));
+          }
+        });
+    install.commit();
+    store.commit(last);
+    store.sync();
+    installations.incrementAndGet();
+    publish(stored);
+  }
+
+  private class ConsistentView implements OrderedBytes {
+    @Override
+    public Optional<Bytes> get(Bytes key) {
+      long before = installations.get();
+      Optional<Bytes> row = store.get(key);
+      requireNoInstallationSince(before);
+      return row;
+    }
+
+    @Override
+    public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+      long before = installations.get();
+      store.scan(from, visitor);
+      requireNoInstallationSince(before);
+    }
+
+    @Override
+    public void scanRange(Bytes from, Bytes to, BiPredicate<Bytes, Bytes> visitor) {
+      long before = installations.get();
+      store.scanRange(from, to, visitor);
+      requireNoInstallationSince(before);
+    }
+
+    private void requireNoInstallationSince(long before) {
+      if (before % 2 != 0 || installations.get() != before) {
+        throw LogError.NO_LEADER.fault("This member is installing a snapshot.");
+      }
+    }
+  }
+}

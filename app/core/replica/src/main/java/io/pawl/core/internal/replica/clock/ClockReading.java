@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.clock;
+
+import io.pawl.domain.fault.Fault;
+import java.util.Optional;
+import java.util.function.LongFunction;
+
+/**
+ * What a member knows about the current time: one instant if it trusts its clock, and otherwise an
+ * interval. All times are in Unix milliseconds.
+ *
+ * @param estimate this member's own time, which may be wrong if there is a problem
+ * @param problem why the clock is not trusted
+ */
+public record ClockReading(long estimate, long earliest, long latest, Optional<Fault> problem) {
+
+  /** A reading that takes this time to be right. */
+  public static ClockReading trusting(long millis) {
+    return new ClockReading(millis, millis, millis, Optional.empty());
+  }
+
+  /** A reading at which anything may have expired, except what expires at the end of time. */
+  static ClockReading unbounded(long estimate, Fault problem) {
+    return new ClockReading(estimate, 0, Long.MAX_VALUE - 1, Optional.of(problem));
+  }
+
+  /** Throws the problem, if there is one. */
+  public void requireTrusted() {
+    Fault.throwIfPresent(problem);
+  }
+
+  /**
+   * Evaluates a function of the time, such as whether something has expired. It must never return
+   * to an earlier result, so that equal results at both ends hold for the whole interval.
+   *
+   * @throws Fault the problem, if the result depends on where in the interval the true time is
+   */
+  public <T> T evaluate(LongFunction<T> function) {
+    T result = function.apply(earliest);
+    if (earliest != latest && !result.equals(function.apply(latest))) {
+      throw problem.orElseThrow();
+    }
+    return result;
+  }
+}

@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.cluster;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.common.base.Throwables;
+import com.google.common.collect.ImmutableList;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.LogMaintenance;
+import io.pawl.ports.log.LogMembership;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Peers;
+import io.pawl.ports.peers.Report;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * The cluster as one member sees it, by asking the others directly.
+ *
+ * @param self this member's current status
+ * @param digests this member's state digest after a log entry, if it still knows it
+ */
+public record ClusterView(
+    LogMembership membership,
+    LogMaintenance maintenance,
+    Peers peers,
+    Supplier<MemberStatus> self,
+    LongFunction<Optional<Long>> digests) {
+
+  /** Asks every member for its status. Never fails. */
+  public CompletableFuture<List<Report>> memberStatuses() {
+    MemberStatus own = self.get();
+    return all(
+        membership.members(),
+        member ->
+            (member.id().equals(own.member().id()) ? completedFuture(own) : peers.status(member))
+                .handle((status, unreachable) -> Optional.ofNullable(status))
+                .thenApply(status -> status.filter(it -> it.member().id().equals(member.id())))
+                .thenApply(status -> new Report(member, status)));
+  }
+
+  /**
+   * Sends a request to every member in parallel, and returns their names.
+   *
+   * @param request completes with a sentence that describes the member's objection, if it has one
+   * @param sentinel of the fault that names the members that object, fail or are unreachable
+   */
+  public CompletableFuture<List<String>> requireOfAll(
+      Sentinel sentinel, Function<Member, CompletableFuture<Optional<String>>> request) {
+    return memberStatuses()
+        .thenCompose(
+            members ->
+                all(members, report -> objection(report, request))
+                    .thenApply(
+                        outcomes -> {
+                          List<String> objections =
+                              outcomes.stream().flatMap(Optional::stream).toList();
+                          if (!objections.isEmpty()) {
+                            throw new Fault(sentinel, String.join(" ", objections));
+                          }
+                          return members.stream().map(report -> report.member().node()).toList();
+                        }));
+  }
+
+  private static CompletableFuture<Optional<String>> objection(
+      Report report, Function<Member, CompletableFuture<Optional<String>>> request) {
+    String node = report.member().node();
+    Optional<String> unreachable = Optional.of(node + " is unreachable.");
+    if (report.status().isEmpty()) {
+      return completedFuture(unreachable);
+    }
+    return request
+        .apply(report.member())
+        .exceptionally(
+            failure ->
+                Throwables.getRootCause(failure) instanceof Fault fault
+                    ? Optional.of(
+                        "%s failed with %s: %s".formatted(node, fault.sentinel(), fault.detail()))
+                    : unreachable);
+  }
+
+  /** If this member is the leader, transfers leadership to one that is ready. Never fails. */
+  public CompletableFuture<?> transferLeadership() {
+    if (!membership.leader().map(Member::id).equals(Optional.of(self.get().member().id()))) {
+      return completedFuture(null);
+    }
+    return memberStatuses()
+        .thenCompose(reports -> membership.transferLeadership(readyFollowers(reports)));
+  }
+
+  private static Set<String> readyFollowers(List<Report> reports) {
+    return reports.stream()
+        .flatMap(report -> report.status().stream())
+        .filter(
+            status ->
+                status.log().role() == MemberRole.FOLLOWER && status.notReadyReason().isEmpty())
+        .map(status -> status.member().id())
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * Makes every member drop its old log entries and snapshots, so that none of its files depends on
+   * a key or KEK that the current state no longer uses. Returns their names.
+   */
+  public CompletableFuture<List<String>> compactAll() {
+    return requireOfAll(
+        ClusterError.COMPACTION_INCOMPLETE,
+        member -> peers.compact(member).thenApply(done -> Optional.empty()));
+  }
+
+  /**
+   * Responds to {@link Peers#compact} with this member's name. Blocks, and must follow a read
+   * barrier.
+   */
+  public String compactLocally(String id) {
+    Member member = requireSelf(id);
+    maintenance.compact();
+    return member.node();
+  }
+
+  /**
+   * Responds to a node's request to {@linkplain LogMembership#join join}.
+   *
+   * @param claimed the cluster that the node believes it belongs to
+   */
+  public CompletableFuture<Long> join(
+      Member node, String claimed, ClusterVersion supported, boolean wasMember) {
+    ClusterId cluster = self.get().cluster();
+    if (!claimed.equals(cluster.toString())) {
+      throw LogError.STATE_MISMATCH.fault(
+          "%s belongs to cluster %s, not %s.", node.id(), claimed, cluster);
+    }
+    return membership.join(node, supported, wasMember);
+  }
+
+  /** Takes one step of a {@linkplain LogMembership#remove removal}. */
+  public CompletableFuture<Void> remove(String id) {
+    checkArgument(
+        membership.members().stream().noneMatch(member -> member.node().equals(id)),
+        "%s is a node name. Use the member's id instead.",
+        id);
+    return membership.remove(id);
+  }
+
+  /** Returns this member, if it is the one that a request is meant for. Addresses get reused. */
+  public Member requireSelf(String id) {
+    Member member = self.get().member();
+    checkArgument(member.id().equals(id), "The request is meant for a different member.");
+    return member;
+  }
+
+  /**
+   * Compares the members' digests after a log entry. They can only differ through a fault, such as
+   * a flipped bit in memory.
+   *
+   * @return why this member must halt: it differs from a majority, or every member responded and no
+   *     majority agrees. An unreachable member never causes a halt
+   */
+  public CompletableFuture<Optional<Fault>> compareDigests(long index) {
+    return all(
+            membership.members(),
+            member -> peers.digest(member, index).exceptionally(down -> Optional.empty()))
+        .thenApply(responses -> divergence(index, responses));
+  }
+
+  private Optional<Fault> divergence(long index, List<Optional<Long>> responses) {
+    Map<Long, Long> counts =
+        responses.stream()
+            .flatMap(Optional::stream)
+            .collect(Collectors.groupingBy(digest -> digest, Collectors.counting()));
+    long most = counts.isEmpty() ? 0 : Collections.max(counts.values());
+    boolean diverges =
+        2 * most > responses.size()
+            ? digests.apply(index).filter(own -> counts.getOrDefault(own, most) < most).isPresent()
+            : !responses.isEmpty() && responses.stream().allMatch(Optional::isPresent);
+    String detail =
+        "This member has diverged: after entry %s, the members have %s different states.";
+    return diverges
+        ? Optional.of(ClusterError.HISTORY_DIVERGED.fault(detail.formatted(index, counts.size())))
+        : Optional.empty();
+  }
+
+  /** Queries the members in parallel, and returns the responses in the same order. */
+  private static <M, T> CompletableFuture<List<T>> all(
+      List<M> members, Function<M, CompletableFuture<T>> query) {
+    CompletableFuture<ImmutableList.Builder<T>> all = completedFuture(ImmutableList.builder());
+    for (M member : members) {
+      all = all.thenCombine(query.apply(member), (responses, response) -> responses.add(response));
+    }
+    return all.thenApply(ImmutableList.Builder::build);
+  }
+}

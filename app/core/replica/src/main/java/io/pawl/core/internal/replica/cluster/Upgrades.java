@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.cluster;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.core.internal.replica.jobs.Proposer;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Report;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Raises the cluster version once every member supports a higher one (ADR 0065). */
+public record Upgrades(ClusterView cluster) {
+
+  /** The cluster version after an upgrade, and whether the request raised it. */
+  public record Upgraded(ClusterVersion version, boolean raised) {}
+
+  /**
+   * Moves to the highest version that any member supports, or names the members that prevent it.
+   */
+  public CompletableFuture<Upgraded> upgrade(Proposer request) {
+    return request
+        .resume(cluster.memberStatuses())
+        .thenCompose(members -> upgrade(request, members));
+  }
+
+  private static CompletableFuture<Upgraded> upgrade(Proposer request, List<Report> members) {
+    ClusterVersion current = request.state().clusterVersion();
+    ClusterVersion target =
+        members.stream()
+            .flatMap(member -> member.status().stream())
+            .map(status -> status.versions().supported())
+            .reduce(current, ClusterVersion::max);
+    if (target.equals(current)) {
+      return completedFuture(new Upgraded(current, false));
+    }
+    List<String> objections =
+        members.stream().flatMap(member -> objection(member, target).stream()).toList();
+    if (!objections.isEmpty()) {
+      throw ClusterError.UPGRADE_BLOCKED.fault(String.join(" ", objections));
+    }
+    List<String> ids = members.stream().map(report -> report.member().id()).toList();
+    return request
+        .propose(new Command.Upgrade(target, ids))
+        .thenApply(Result::orThrow)
+        .thenApply(done -> new Upgraded(target, true));
+  }
+
+  private static Optional<String> objection(Report report, ClusterVersion target) {
+    String node = report.member().node();
+    if (report.status().isEmpty()) {
+      return Optional.of(node + " is unreachable.");
+    }
+    MemberStatus.Versions versions = report.status().get().versions();
+    return target.isAfter(versions.supported())
+        ? Optional.of(
+            "%s runs %s, which supports cluster version %s, not %s."
+                .formatted(node, versions.release(), versions.supported(), target))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.database;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.system.Entropy;
+import io.pawl.ports.system.Scheduler;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Runs the calls of a node's {@link Database}, and keeps the application's code off Pawl's threads.
+ * This class is for the wiring. Thread-safe.
+ */
+public final class Calls {
+  static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  private final Supplier<Replica> serving;
+  private final Scheduler scheduler;
+  private final Entropy entropy;
+  private final Executor functionThreads;
+  private final Executor callbackThreads;
+  private final TransactionMemory memory = new TransactionMemory();
+
+  /** In the order of their start, so that a simulation aborts them in the same order every time. */
+  private final Set<Call<?>> running = Collections.synchronizedSet(new LinkedHashSet<>());
+
+  private volatile Optional<Fault> abortReason = Optional.empty();
+
+  /**
+   * @param serving returns the serving member, or throws why there is none
+   * @param functionThreads runs the functions of transactions
+   * @param callbackThreads completes the application's futures, even after {@link #abort}. It is
+   *     separate, so that a backlog of functions delays no result and no timeout
+   */
+  public Calls(
+      Supplier<Replica> serving,
+      Scheduler scheduler,
+      Entropy entropy,
+      Executor functionThreads,
+      Executor callbackThreads) {
+    this.serving = serving;
+    this.scheduler = scheduler;
+    this.entropy = entropy;
+    this.functionThreads = functionThreads;
+    this.callbackThreads = callbackThreads;
+  }
+
+  <T> CompletableFuture<T> transact(Duration timeout, Transaction.Function<T> function) {
+    Call.Policy policy =
+        new Call.Policy(
+            // A key may be rotated and retired while this member prepares to encrypt under it.
+            Set.of(CoreError.TRANSACTION_CONFLICT, CoreError.KEY_UNKNOWN),
+            timeout,
+            Duration.ZERO,
+            CoreError.TRANSACTION_TIMED_OUT);
+    TransactionAttempts<T> attempts =
+        new TransactionAttempts<>(function, functionThreads, memory.newShare());
+    Call<T> call = new Call<>(serving, scheduler, entropy, policy, attempts);
+    call.onEnd(attempts::close);
+    return start(call);
+  }
+
+  /** Runs a query once the member has applied every acknowledged write. */
+  public <T> CompletableFuture<T> query(Function<Replica, T> query) {
+    return run((member, call) -> completedFuture(query.apply(member)));
+  }
+
+  /** Runs a call whose attempts are short. */
+  <T> CompletableFuture<T> run(Call.Body<T> body) {
+    return start(
+        new Call.Policy(Set.of(), TIMEOUT, Duration.ofMinutes(1), LogError.OVERLOADED), body);
+  }
+
+  /** Runs a call whose attempts may take long, and also retries after these refusals. */
+  <T> CompletableFuture<T> runLong(Set<Sentinel> transients, Call.Body<T> body) {
+    return start(
+        new Call.Policy(transients, TIMEOUT, Duration.ofHours(1), LogError.OVERLOADED), body);
+  }
+
+  private <T> CompletableFuture<T> start(Call.Policy policy, Call.Body<T> body) {
+    return start(new Call<>(serving, scheduler, entropy, policy, body));
+  }
+
+  private <T> CompletableFuture<T> start(Call<T> call) {
+    CompletableFuture<T> result =
+        call.outcome().whenCompleteAsync((value, thrown) -> {}, callbackThreads);
+    // A caller who cancels the future stops the retries.
+    var unused = result.whenComplete(call::end);
+
+    running.add(call);
+    call.onEnd(() -> running.remove(call));
+    abortReason.ifPresentOrElse(call::fail, call::start);
+    return result;
+  }
+
+  /** Fails all current and future calls. The node calls this when it stops. */
+  public void abort(Fault reason) {
+    abortReason = Optional.of(reason);
+    List.copyOf(running).forEach(call -> call.fail(reason));
+  }
+}

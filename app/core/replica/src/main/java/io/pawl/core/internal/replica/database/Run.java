@@ -1,0 +1,274 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.database;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static com.google.common.base.Preconditions.checkState;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.pawl.core.internal.replica.Readers;
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.keys.StorageCipher;
+import io.pawl.domain.commit.SealedRows;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.row.Rows;
+import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.LogError;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One run of a transaction's function. It reads this member's store, and only records its writes.
+ * Thread-safe, because a function may hand its transaction to a parallel stream.
+ */
+final class Run implements Transaction {
+  private static final ThreadLocal<Run> ON_THIS_THREAD = new ThreadLocal<>();
+
+  private final Readers.Reader reader;
+  private final StorageCipher cipher;
+  private final BooleanSupplier hasCallEnded;
+  private final TransactionMemory.Share memory;
+  private final ReadWriteSet recorded = new ReadWriteSet(this::reserve);
+
+  private boolean hasReturned;
+
+  /**
+   * Why a read has failed or could not be recorded, or memory is short. It voids the run, whatever
+   * the function has made of the exception.
+   */
+  private @Nullable RuntimeException failure;
+
+  /**
+   * A run that has seen a consistent state.
+   *
+   * @param result what the function has returned or thrown
+   * @param toCommit empty if the function has thrown, or has written nothing
+   */
+  record Finished<T>(CompletableFuture<T> result, Optional<ReadWriteSet> toCommit) {}
+
+  private Run(
+      Readers.Reader reader,
+      StorageCipher cipher,
+      TransactionMemory.Share memory,
+      BooleanSupplier hasCallEnded) {
+    this.reader = reader;
+    this.cipher = cipher;
+    this.memory = memory;
+    this.hasCallEnded = hasCallEnded;
+  }
+
+  /**
+   * Runs a function on this thread.
+   *
+   * @throws Fault if a read has failed, memory is short, or the run is already known to conflict
+   */
+  static <T> Finished<T> of(
+      Transaction.Function<T> function,
+      Replica member,
+      TransactionMemory.Share memory,
+      BooleanSupplier hasCallEnded) {
+    try (Readers.Reader reader = member.applier().openReader()) {
+      Run run = new Run(reader, member.cipher(), memory, hasCallEnded);
+      run.requireActive();
+      memory.startRun();
+      return run.finish(run.apply(function));
+    }
+  }
+
+  static void requireNoneOnThisThread() {
+    checkState(
+        ON_THIS_THREAD.get() == null,
+        "Transactions cannot be nested. Pass the current one to the inner code, or start the second after the first has completed.");
+  }
+
+  private <T> CompletableFuture<T> apply(Transaction.Function<T> function) {
+    ON_THIS_THREAD.set(this);
+    try {
+      return completedFuture(function.apply(this));
+    } catch (Throwable thrown) {
+      return failedFuture(printable(thrown));
+    } finally {
+      ON_THIS_THREAD.remove();
+    }
+  }
+
+  /**
+   * A future calls {@code toString} to pass on an exception, and never completes if that throws.
+   */
+  private static Throwable printable(Throwable thrown) {
+    try {
+      var unused = Threads.causeOf(thrown).toString();
+      return thrown;
+    } catch (RuntimeException | Error broken) {
+      return new IllegalStateException(
+          "The function threw %s, whose message cannot be built. Correct that class."
+              .formatted(thrown.getClass().getName()),
+          broken);
+    }
+  }
+
+  private synchronized <T> Finished<T> finish(CompletableFuture<T> result) {
+    hasReturned = true;
+    if (failure != null) {
+      throw failure;
+    }
+    if (result.isCompletedExceptionally() || recorded.writes().isEmpty()) {
+      // The run is serialized at its last read, when all of its reads were current.
+      return new Finished<>(result, Optional.empty());
+    }
+    reader.requireCurrent(); // Saves a proposal that the commit rule would refuse.
+    return new Finished<>(result, Optional.of(recorded));
+  }
+
+  @Override
+  public synchronized <K, V> Optional<V> get(Table<K, V> table, K key) {
+    requireActive();
+    Bytes storedKey = table.encodeKey(key);
+    Optional<Bytes> written = recorded.writes().get(storedKey);
+    Optional<Bytes> plaintext =
+        written == null ? lookUp(storedKey).map(it -> decrypt(storedKey, it)) : written;
+    return plaintext.map(table::decodeValue);
+  }
+
+  @Override
+  public synchronized <K, V> void put(Table<K, V> table, K key, V value) {
+    requireActive();
+    Bytes storedKey = table.encodeKey(key);
+    if (!recorded.hasTouched(storedKey)) {
+      // Only the size of the old row matters, so a change to it is no conflict.
+      read(() -> reader.lengthOf(storedKey))
+          .ifPresent(it -> voidOnFailure(() -> recorded.addLoaded(storedKey, it)));
+    }
+    Bytes plaintext = table.encodeValue(value);
+    recorded.expect(plaintext);
+    // A row that its own codecs reject must not replace a readable one.
+    var unused = table.decode(storedKey, plaintext);
+    recorded.addWrite(storedKey, Optional.of(plaintext));
+  }
+
+  @Override
+  public synchronized <K, V> boolean remove(Table<K, V> table, K key) {
+    requireActive();
+    Bytes storedKey = table.encodeKey(key);
+    Optional<Bytes> written = recorded.writes().get(storedKey);
+    boolean exists = (written == null ? lookUp(storedKey) : written).isPresent();
+    if (exists) {
+      recorded.addWrite(storedKey, Optional.empty());
+    }
+    return exists;
+  }
+
+  @Override
+  public synchronized <K, V> Page<K, V> scan(Table<K, V> table, KeyRange<K> range, int limit) {
+    requireActive();
+    checkArgument(limit > 0, "The limit of a scan must be at least 1, not %s.", limit);
+    KeyRange.Bounds bounds = table.boundsOf(range);
+    SortedMap<Bytes, Bytes> plaintexts = firstRows(bounds, limit);
+
+    List<Row<K, V>> rows =
+        plaintexts.entrySet().stream().map(it -> table.decode(it.getKey(), it.getValue())).toList();
+    if (rows.size() < limit) {
+      return new Page<>(rows, Optional.empty());
+    }
+    KeyRange.Bounds rest = bounds.notBefore(Rows.successor(plaintexts.lastKey()));
+    return new Page<>(rows, Optional.of(table.rangeOf(rest)));
+  }
+
+  /** Reads a range one chunk at a time, and overlays each with this transaction's own writes. */
+  private SortedMap<Bytes, Bytes> firstRows(KeyRange.Bounds bounds, int limit) {
+    NavigableMap<Bytes, Bytes> rows = new TreeMap<>();
+    Bytes from = bounds.from();
+    while (rows.size() < limit && from.compareTo(bounds.to()) < 0) {
+      Readers.Chunk chunk = readChunk(from, bounds.to(), limit - rows.size());
+      chunk.rows().forEach((key, envelope) -> rows.put(key, decrypt(key, envelope)));
+      recorded
+          .writes()
+          .subMap(from, chunk.end())
+          .forEach(
+              (key, written) ->
+                  written.ifPresentOrElse(it -> rows.put(key, it), () -> rows.remove(key)));
+      from = chunk.end();
+    }
+    while (rows.size() > limit) {
+      rows.pollLastEntry();
+    }
+    return rows;
+  }
+
+  private Readers.Chunk readChunk(Bytes from, Bytes to, int limit) {
+    Readers.Chunk chunk = read(() -> reader.scan(from, to, limit));
+    voidOnFailure(() -> recorded.addScan(from, chunk));
+    return chunk;
+  }
+
+  private Optional<Bytes> lookUp(Bytes key) {
+    Optional<Bytes> envelope = read(() -> reader.get(key));
+    voidOnFailure(() -> recorded.addLookup(key, envelope));
+    return envelope;
+  }
+
+  private Bytes decrypt(Bytes key, Bytes envelope) {
+    return read(() -> decrypt(SealedRows.bind(key, envelope)));
+  }
+
+  /**
+   * Leaves unwrapping to {@link Replica#maintainKeys}, so that calls do not queue up behind a slow
+   * KEK.
+   */
+  private Bytes decrypt(BoundEnvelope stored) {
+    try {
+      return Bytes.wrap(cipher.open(stored));
+    } catch (Fault fault) {
+      if (fault.sentinel() != CoreError.KEY_UNKNOWN) {
+        throw fault;
+      }
+      throw cipher
+          .keys()
+          .problem()
+          .orElse(LogError.OVERLOADED.fault("Waiting for the KEK to unwrap a new key."));
+    }
+  }
+
+  private <T> T read(Supplier<T> read) {
+    try {
+      return read.get();
+    } catch (RuntimeException e) {
+      failure = e;
+      throw e;
+    }
+  }
+
+  private void reserve(int commitBytes, int readBytes) {
+    voidOnFailure(() -> memory.growTo(commitBytes, readBytes));
+  }
+
+  private void voidOnFailure(Runnable step) {
+    try {
+      step.run();
+    } catch (Fault fault) {
+      failure = fault;
+      throw fault;
+    }
+  }
+
+  private synchronized void requireActive() {
+    StackReserve.require();
+    checkState(
+        !hasReturned,
+        "The transaction's function has returned. Finish all reads and writes inside it, including those of streams and futures.");
+    checkState(!hasCallEnded.getAsBoolean(), "The transaction has timed out or was aborted.");
+    if (failure != null) {
+      throw failure;
+    }
+  }
+}

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.database;
+
+import static com.google.common.base.Preconditions.checkState;
+import static java.util.Objects.requireNonNull;
+
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.domain.commit.Commit;
+import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.seal.Sealer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The attempts at one transaction. The function runs again only once its last run is certain never
+ * to commit. After a lost response, an election or a key rotation, that run is proposed again under
+ * the same request id, so the caller gets the value of the run that has committed.
+ */
+final class TransactionAttempts<T> implements Call.Body<T> {
+  private final Transaction.Function<T> function;
+  private final Executor applicationThreads;
+  private final TransactionMemory.Share memory;
+
+  /** The run that is being committed. It holds its share of the memory. */
+  private final AtomicReference<@Nullable Pending<T>> pending = new AtomicReference<>();
+
+  private static final class Pending<T> {
+    final CompletableFuture<T> result;
+    private final ReadWriteSet recorded;
+    private @Nullable Commit encrypted;
+    private @Nullable DekId storageKey;
+
+    Pending(CompletableFuture<T> result, ReadWriteSet recorded) {
+      this.result = result;
+      this.recorded = recorded;
+    }
+
+    /** Encrypts again only after a rotation, so that retries add little to an overloaded node. */
+    synchronized Commit toCommit(Sealer sealer) {
+      if (encrypted == null || !sealer.key().equals(storageKey)) {
+        encrypted = recorded.toCommit(sealer);
+        storageKey = sealer.key();
+      }
+      return encrypted;
+    }
+  }
+
+  TransactionAttempts(
+      Transaction.Function<T> function,
+      Executor applicationThreads,
+      TransactionMemory.Share memory) {
+    this.function = function;
+    this.applicationThreads = applicationThreads;
+    this.memory = memory;
+  }
+
+  @Override
+  public CompletableFuture<T> run(Replica member, Call<T> call) {
+    checkState(
+        !member.catalog().slices().implementing(CommitSlice.class).isEmpty(),
+        "This node's catalog has no transactions.");
+    Pending<T> undecided = pending.get();
+    if (undecided != null) {
+      return commit(undecided.result, member, call);
+    }
+    call.waitFor("The function is still running.");
+    CompletableFuture<Run.Finished<T>> finished =
+        CompletableFuture.supplyAsync(() -> runFunction(member, call), applicationThreads);
+    // Leave the function's thread, which the application may interrupt, before using the log.
+    return call.resume(finished)
+        .thenCompose(run -> conclude(run, member, call))
+        .whenComplete((value, thrown) -> releaseUnlessPending());
+  }
+
+  /**
+   * Counts the writes at once, because any number of finished runs could wait for the next step.
+   */
+  private Run.Finished<T> runFunction(Replica member, Call<T> call) {
+    Run.Finished<T> run = Run.of(function, member, memory, call::hasEnded);
+    run.toCommit().ifPresent(recorded -> memory.startCommit(recorded.commitBytes()));
+    return run;
+  }
+
+  private CompletableFuture<T> conclude(Run.Finished<T> run, Replica member, Call<T> call) {
+    if (run.toCommit().isEmpty()) {
+      // The function's own exception is final, even if it looks like one that Pawl retries.
+      return run.result().whenComplete(call::end);
+    }
+    pending.set(new Pending<>(run.result(), run.toCommit().get()));
+    return commit(run.result(), member, call);
+  }
+
+  /** Its stages do not capture the run, so that its writes are freed when the call ends. */
+  private CompletableFuture<T> commit(CompletableFuture<T> value, Replica member, Call<T> call) {
+    call.waitFor("This member is still waiting for the KEK, or to register its epoch.");
+    return member
+        .cipher()
+        .sealer(call)
+        .thenApply(sealer -> requireNonNull(pending.get(), "The call has ended.").toCommit(sealer))
+        .thenCompose(call::propose)
+        .thenCompose(
+            result -> {
+              if (isConflict(result)) {
+                discardRun();
+              }
+              result.orThrow();
+              return value;
+            });
+  }
+
+  private static boolean isConflict(Result result) {
+    return result instanceof Result.Refused refused
+        && refused.sentinel() == CoreError.TRANSACTION_CONFLICT;
+  }
+
+  /** Frees the run and its memory. Call this once the call has ended. */
+  void close() {
+    pending.set(null);
+    memory.close();
+  }
+
+  private void discardRun() {
+    pending.set(null);
+    memory.release();
+  }
+
+  private void releaseUnlessPending() {
+    if (pending.get() == null) {
+      memory.release();
+    }
+  }
+}

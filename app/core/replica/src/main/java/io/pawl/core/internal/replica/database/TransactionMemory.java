@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.database;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.ports.log.LogError;
+import java.util.concurrent.Semaphore;
+
+/**
+ * Limits the heap that a node's transactions hold together. Nothing here waits: a run that finds no
+ * room is discarded, and its call tries again after a backoff. Thread-safe.
+ */
+final class TransactionMemory {
+  /** What a run may hold without asking, so that slow, large runs cannot keep small ones out. */
+  private static final int FREE_BYTES = 64 << 10;
+
+  private static final int LARGEST_RUN =
+      footprint(Transaction.MAX_COMMIT_BYTES, Transaction.MAX_READ_BYTES);
+
+  private final Semaphore runBytes = new Semaphore(2 * LARGEST_RUN);
+
+  /** Also limits the small runs, because any number of them can wait for the log. */
+  private final Semaphore pendingBytes = new Semaphore(4 * Transaction.MAX_COMMIT_BYTES);
+
+  /** A write is held both as plaintext and as ciphertext. */
+  private static int footprint(int commitBytes, int readBytes) {
+    return 2 * commitBytes + readBytes;
+  }
+
+  Share newShare() {
+    return new Share();
+  }
+
+  /**
+   * What the current run of one call holds. A method that finds no room throws {@code OVERLOADED}.
+   */
+  final class Share {
+    private int running;
+    private int pending;
+    private int reservedAtStart;
+    private boolean isClosed;
+
+    private Share() {}
+
+    /**
+     * After a refusal, reserves several times what was refused. Otherwise, large runs could keep
+     * failing halfway, because each holds what another needs.
+     */
+    synchronized void startRun() {
+      if (!tryGrowTo(reservedAtStart)) {
+        throw overloaded();
+      }
+    }
+
+    synchronized void growTo(int commitBytes, int readBytes) {
+      int needed = footprint(commitBytes, readBytes);
+      if (!tryGrowTo(needed)) {
+        reservedAtStart = Math.min(LARGEST_RUN, 4 * needed);
+        throw overloaded();
+      }
+    }
+
+    private boolean tryGrowTo(int needed) {
+      if (needed <= Math.max(running, FREE_BYTES)) {
+        return true;
+      }
+      if (isClosed || !runBytes.tryAcquire(needed - running)) {
+        return false;
+      }
+      running = needed;
+      return true;
+    }
+
+    private static Fault overloaded() {
+      return LogError.OVERLOADED.fault("Too many large transactions are running.");
+    }
+
+    /** Keeps only what the run needs while it waits for the log. */
+    synchronized void startCommit(int commitBytes) {
+      if (isClosed || !pendingBytes.tryAcquire(commitBytes)) {
+        throw LogError.OVERLOADED.fault("Too many writes are waiting for the log.");
+      }
+      pending = commitBytes;
+      int kept = Math.min(running, footprint(commitBytes, 0));
+      runBytes.release(running - kept);
+      running = kept;
+    }
+
+    synchronized void release() {
+      runBytes.release(running);
+      pendingBytes.release(pending);
+      running = 0;
+      pending = 0;
+    }
+
+    /** Releases the share for good, even if its function never returns. */
+    synchronized void close() {
+      isClosed = true;
+      release();
+    }
+  }
+}

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.jobs;
+
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.ports.store.StoreError;
+import java.util.Arrays;
+import java.util.concurrent.RejectedExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Turns whatever a request has thrown into a fault. */
+public final class Failures {
+  private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
+
+  private Failures() {}
+
+  /** The fault that a client is told about. Anything unexpected is logged as a bug. */
+  public static Fault faultOf(Throwable thrown) {
+    Throwable cause = Threads.causeOf(thrown);
+    if (cause instanceof Fault fault) {
+      return fault;
+    }
+    if (cause instanceof IllegalArgumentException malformed) {
+      return new Fault(
+          CoreError.INPUT_MALFORMED, String.valueOf(malformed.getMessage()), malformed);
+    }
+    if (cause instanceof RejectedExecutionException) {
+      return StoreError.STORE_CLOSED.fault("The node is stopping.");
+    }
+    // The exception's message is left out, because it may quote a secret from the request.
+    LOG.error(
+        "A request failed because of a bug: {} {}",
+        cause.getClass().getName(),
+        Arrays.toString(cause.getStackTrace()));
+    return CoreError.INTERNAL_ERROR.fault("Unexpected %s.", cause.getClass().getSimpleName());
+  }
+}

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.jobs;
+
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.State;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Work that a {@link LeaderLoop} runs. A job derives what is left to do from the replicated state,
+ * so a new leader simply plans again. Its commands must be harmless if they are late or if two
+ * leaders propose them.
+ */
+public interface Job {
+
+  /** Returns the steps that are due, lazily. Both planning and starting a step may block. */
+  Stream<Step> plan(State state, long now);
+
+  /**
+   * Whether to pause while the clock is not trusted, and during a restore, which would undo or
+   * refuse the work.
+   */
+  default boolean pauses() {
+    return true;
+  }
+
+  /** The plan that proposes commands until there is none, each after the last has succeeded. */
+  static Stream<Step> proposeEach(Supplier<Optional<? extends Command>> next) {
+    return Stream.generate(next)
+        .takeWhile(Optional::isPresent)
+        .map(command -> propose -> propose.apply(command.orElseThrow()).thenApply(Result::orThrow));
+  }
+
+  /** A bounded amount of work. If it fails, the rest of the plan is abandoned. */
+  interface Step {
+    CompletableFuture<?> run(Function<Command, CompletableFuture<Result>> propose);
+  }
+}

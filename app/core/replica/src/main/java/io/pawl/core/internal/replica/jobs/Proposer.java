@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.jobs;
+
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.State;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * One request's access to the log. The core's operations leave authorization and retries to it, so
+ * each must be safe to run again from its start.
+ */
+public interface Proposer extends Threads {
+  /** What this member has applied. */
+  State state();
+
+  /** Proposes a command. However often the request is retried, it takes effect at most once. */
+  CompletableFuture<Result> propose(Command command);
+
+  /**
+   * Waits until this member has applied every acknowledged write, or fails with {@code NO_LEADER}.
+   */
+  CompletableFuture<Void> barrier();
+}

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.keys;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.core.internal.replica.clock.ClockReading;
+import io.pawl.core.internal.replica.cluster.ClusterView;
+import io.pawl.core.internal.replica.jobs.Proposer;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.KeyState;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.domain.registry.WriterTable;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Report;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Lists, rotates and rewraps the cluster's keys. */
+public record KeyLifecycle(KeyGenerator generator, ClusterView cluster) {
+
+  /** The keys of a cluster, and their rotation period, which is zero without a schedule. */
+  public record Listing(ClusterId cluster, List<KeyUsage> keys, Duration rotationPeriod) {}
+
+  /**
+   * A key, and what depends on it.
+   *
+   * @param ciphertexts how many stored ciphertexts are encrypted under it
+   */
+  public record KeyUsage(
+      RingKey key, KeyState state, long ciphertexts, WriterTable.Summary writers) {}
+
+  /** How many keys a rewrap has changed. */
+  public record Rewrapped(long revision, int keys) {}
+
+  /** Blocks while it reads the store. */
+  public Listing list(State state) {
+
+    List<KeyUsage> keys = new ArrayList<>();
+    Optional<KeyRing> ring = KeyTable.ring(state);
+    for (RingKey key : ring.map(KeyRing::keys).orElse(List.of())) {
+      keys.add(
+          new KeyUsage(
+              key,
+              ring.orElseThrow().stateOf(key),
+              KeyTable.ciphertextsUnder(state, key.id()),
+              WriterTable.summary(state, key.id())));
+    }
+    return new Listing(
+        generator.keys().keystore().cluster(),
+        keys,
+        Duration.ofMillis(KeyTable.rotationPeriod(state)));
+  }
+
+  /** Generates a key and makes it the active one for its purpose. */
+  public CompletableFuture<RingKey> rotate(Purpose purpose, ClockReading time, Proposer request) {
+    time.requireTrusted(); // The key's date schedules the next rotation.
+    return request
+        .blocking(() -> generator.rotate(purpose, request.state()))
+        .thenCompose(request::propose)
+        .thenCompose(result -> addedBy(result.orThrow(), request));
+  }
+
+  /** Looks the key up, because a retry must return the key of the attempt that took effect. */
+  private static CompletableFuture<RingKey> addedBy(Done rotation, Proposer request) {
+    return request
+        .barrier()
+        .thenApply(
+            applied ->
+                KeyTable.ring(request.state()).orElseThrow().keys().stream()
+                    .filter(key -> key.revision() == rotation.revision())
+                    .findFirst()
+                    .orElseThrow(
+                        () -> CoreError.KEY_UNKNOWN.fault("The new key has since been retired.")));
+  }
+
+  /** Wraps every key with this member's KEK, provided that all members have that KEK. */
+  public CompletableFuture<Rewrapped> rewrap(Proposer request) {
+    return request
+        .resume(cluster.memberStatuses())
+        .thenAccept(members -> members.forEach(this::requireKek))
+        .thenCompose(ready -> request.blocking(() -> generator.rewrap(request.state())))
+        .thenCompose(
+            command ->
+                command.isPresent()
+                    ? rewrap(command.get(), request)
+                    : completedFuture(new Rewrapped(request.state().revision(), 0)));
+  }
+
+  private static CompletableFuture<Rewrapped> rewrap(KeyChange.Rewrap command, Proposer request) {
+    return request
+        .propose(command)
+        .thenApply(result -> new Rewrapped(result.orThrow().revision(), command.keys().size()));
+  }
+
+  private void requireKek(Report report) {
+    String node = report.member().node();
+    MemberStatus status =
+        report
+            .status()
+            .orElseThrow(() -> ClusterError.MEMBERS_NOT_READY.fault(node + " is unreachable."));
+    // The new KEK must be the member's current one, because that KEK wraps its store's key.
+    if (status.kekIds().indexOf(generator.keys().kek().all().get(0).id()) != 0) {
+      throw ClusterError.MEMBERS_NOT_READY.fault(node + " does not have the new KEK.");
+    }
+  }
+}

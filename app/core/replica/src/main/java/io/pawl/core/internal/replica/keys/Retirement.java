@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.keys;
+
+import io.pawl.core.internal.replica.cluster.ClusterView;
+import io.pawl.core.internal.replica.jobs.Proposer;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.ClusterError;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+/**
+ * Retires keys. Apply checks that the replicated state does not need a key, and this class checks
+ * beforehand that no member's log does (ADR 0063).
+ *
+ * @param sealsUnder whether this member encrypts the entries that it appends under a key
+ */
+public record Retirement(ClusterView cluster, Predicate<DekId> sealsUnder) {
+
+  /** Must follow a read barrier. */
+  public CompletableFuture<Done> retire(DekId key, Proposer request) {
+    Command command = new KeyChange.Retire(key);
+
+    // A dry run, so that the state machine's refusals take precedence over KEY_IN_LOG.
+    StateMachine.dryRun(request.state(), command).result().toResult().orThrow();
+    // Ask twice. The first round shows that no more entries will be written under the
+    // key. Only the second is sure to find one that was being replicated meanwhile.
+    return request
+        .resume(requireUnused(key).thenCompose(first -> requireUnused(key)))
+        .thenCompose(second -> request.propose(command))
+        .thenApply(Result::orThrow);
+  }
+
+  private CompletableFuture<?> requireUnused(DekId key) {
+    return cluster.requireOfAll(ClusterError.KEY_IN_LOG, member -> objection(member, key));
+  }
+
+  private CompletableFuture<Optional<String>> objection(Member member, DekId key) {
+    Optional<String> objection =
+        Optional.of("%s still needs key %s.".formatted(member.node(), key));
+    return cluster.peers().needsKey(member, key).thenApply(needs -> objection.filter(it -> needs));
+  }
+
+  /**
+   * Whether this member's log needs a key, or may need it later. Blocks, and must follow a read
+   * barrier.
+   *
+   * @param member the ID of the intended recipient
+   */
+  public boolean isNeededBy(String member, DekId key, State state) {
+    var unused = cluster.requireSelf(member);
+    KeyRing ring = KeyTable.ring(state).orElseThrow();
+    // A log never needs a storage key, because applying an entry does not decrypt its values.
+    return ring.find(key).filter(it -> it.purpose() == Purpose.RAFT).isPresent()
+        && (!sealsUnder.test(ring.activeRaft()) || cluster.maintenance().needsKey(key));
+  }
+}

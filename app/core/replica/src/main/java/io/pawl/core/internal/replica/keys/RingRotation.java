@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.keys;
+
+import io.pawl.core.internal.replica.jobs.Job;
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.domain.registry.WriterTable;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Replaces the active storage and raft keys, on schedule and before their epochs run out. */
+public record RingRotation(KeyGenerator generator) implements Job {
+  private static final Logger LOG = LoggerFactory.getLogger(RingRotation.class);
+
+  /** Enough for a member in a crash loop to keep registering until the leader has rotated. */
+  private static final int MIN_EPOCHS_LEFT = 256;
+
+  @Override
+  public Stream<Step> plan(State state, long now) {
+    // The raft key comes first: once its epochs have run out, no other command can be logged.
+    return KeyTable.ring(state).stream()
+        .flatMap(ring -> Stream.of(ring.active(Purpose.RAFT), ring.active(Purpose.STORAGE)))
+        .filter(key -> isDue(key.id(), now - createdAt(key), KeyTable.rotationPeriod(state), state))
+        .map(key -> rotate(key, state));
+  }
+
+  private static long createdAt(RingKey key) {
+    return key.createdAt() instanceof CreatedAt.Recorded time ? time.unixMillis() : 0;
+  }
+
+  /** Times are in milliseconds, and a period of 0 means that there is no schedule. */
+  public static boolean isDue(DekId key, long age, long period, State state) {
+    return (period > 0 && age >= period)
+        || WriterTable.summary(state, key).epochsLeft() < MIN_EPOCHS_LEFT;
+  }
+
+  private Step rotate(RingKey key, State state) {
+    return propose -> {
+      KeyChange.Rotate rotation = generator.rotate(key.purpose(), state);
+      return propose
+          .apply(new KeyChange.AutoRotate(key.id(), rotation))
+          .thenApply(Result::orThrow)
+          .thenRun(() -> LOG.info("Replaced {} with key {}.", key, rotation.key().id()));
+    };
+  }
+}

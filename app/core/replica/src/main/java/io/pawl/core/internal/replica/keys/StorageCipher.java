@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.keys;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.seal.Sealer;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.LogError;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Encrypts what slices store, under this member's own registered epoch, and decrypts it.
+ * Thread-safe.
+ *
+ * @param onDamage runs whenever an envelope fails authentication
+ */
+public record StorageCipher(
+    State state, UnwrappedKeys keys, WriterSessions sessions, Runnable onDamage) {
+  /** A longer envelope is decrypted in the background, so that it does not delay other requests. */
+  private static final int MAX_INLINE_BYTES = 96 << 10;
+
+  public CompletableFuture<Bytes> encrypt(Bytes plaintext, Bytes context, Threads threads) {
+    return sealer(threads)
+        .thenApply(sealer -> Bytes.wrap(sealer.seal(plaintext.toArray(), context.toArray())));
+  }
+
+  public CompletableFuture<Bytes> decrypt(BoundEnvelope stored, Threads threads) {
+    Supplier<Bytes> plaintext = () -> Bytes.wrap(open(stored));
+    return stored.envelope().length() > MAX_INLINE_BYTES
+        ? load(stored.key(), threads).thenCompose(loaded -> threads.blocking(plaintext))
+        : load(stored.key(), threads).thenApply(loaded -> plaintext.get());
+  }
+
+  /** A sealer for the active storage key, to encrypt a batch or a plaintext that must be zeroed. */
+  public CompletableFuture<Sealer> sealer(Threads threads) {
+    DekId key = KeyTable.activeStorageKey(state).orElseThrow(StorageCipher::noKeys);
+    return load(key, threads).thenCompose(loaded -> threads.resume(sessions.sealer(key)));
+  }
+
+  /**
+   * Decrypts an envelope whose key is loaded, into an array that the caller can zero. A failure
+   * counts as damage, so the envelope must not come from a client.
+   */
+  public byte[] open(BoundEnvelope stored) {
+    try {
+      return stored.open(keys.keystore());
+    } catch (Fault fault) {
+      if (fault.sentinel() == CoreError.INTEGRITY) {
+        onDamage.run();
+      }
+      throw fault;
+    }
+  }
+
+  /** Unwraps a key that was added since the last refresh. */
+  public CompletableFuture<?> load(DekId key, Threads threads) {
+    return keys.keystore().contains(key) ? completedFuture(key) : loadAll(threads);
+  }
+
+  /** Unwraps every key of the ring. */
+  public CompletableFuture<?> loadAll(Threads threads) {
+    return threads.blocking(
+        () -> {
+          KeyRing ring = ring();
+          keys.load(ring);
+          return ring;
+        });
+  }
+
+  /** Throws {@code NO_LEADER} until the first leader has committed the keys. */
+  public KeyRing ring() {
+    return KeyTable.ring(state).orElseThrow(StorageCipher::noKeys);
+  }
+
+  private static Fault noKeys() {
+    return LogError.NO_LEADER.fault("The cluster has no keys yet.");
+  }
+}

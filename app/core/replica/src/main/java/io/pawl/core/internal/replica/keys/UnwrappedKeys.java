@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.keys;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.seal.SecretBytes;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.kek.KekError;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The cluster's keys on this node, unwrapped in memory.
+ *
+ * <p>A KEK may live in a slow device, so {@link #refresh} must not run on a thread of the network
+ * or the log.
+ */
+public final class UnwrappedKeys implements AutoCloseable {
+  private final Kek kek;
+  private final Keystore keystore;
+
+  private volatile List<RingKey> unwrapped = List.of();
+  private volatile Optional<Fault> problem = Optional.empty();
+
+  public UnwrappedKeys(Kek kek, Keystore keystore) {
+    this.kek = kek;
+    this.keystore = keystore;
+  }
+
+  public Keystore keystore() {
+    return keystore;
+  }
+
+  /**
+   * Why this node cannot unwrap every key of the cluster. It must not become the leader until the
+   * problem is resolved.
+   */
+  public Optional<Fault> problem() {
+    return problem;
+  }
+
+  /** The size of the ring that was last unwrapped. Does not block. */
+  public int ringSize() {
+    return unwrapped.size();
+  }
+
+  /** Unwraps the keys that are new or were rewrapped. A failure becomes the {@link #problem}. */
+  public synchronized void refresh(KeyRing ring) {
+    if (ring.keys().equals(unwrapped) && problem.isEmpty()) {
+      return;
+    }
+    try {
+      for (RingKey key : ring.keys()) {
+        if (!unwrapped.contains(key)) {
+          try (SecretBytes dek = unwrap(key)) {
+            keystore.add(binding(key), dek);
+          }
+        }
+      }
+      unwrapped = ring.keys();
+      problem = Optional.empty();
+    } catch (Fault fault) {
+      problem = Optional.of(fault);
+    }
+  }
+
+  /**
+   * Unwraps every key of the ring. After a failure, only {@link #refresh} tries again, so that
+   * requests do not queue up behind a KEK that does not respond.
+   *
+   * @throws Fault if the KEK is unavailable, or is not the one that wrapped them
+   */
+  public void load(KeyRing ring) {
+    if (problem.isEmpty()) {
+      refresh(ring);
+    }
+    Fault.throwIfPresent(problem);
+  }
+
+  /** Like {@link Kek#unwrap}, but does not need the KEK for a key that is already in memory. */
+  public Optional<SecretBytes> find(KeyBinding binding, WrappedDek wrapped) {
+    return keystore.copyOf(binding).or(() -> kek.unwrap(binding, wrapped));
+  }
+
+  /**
+   * Unwraps one key, unless it is in the keystore. A failure becomes the {@link #problem}, until a
+   * ring that contains the key has been unwrapped.
+   *
+   * @throws Fault if the KEK is unavailable, or is not the one that wrapped it
+   */
+  public void load(RingKey key) {
+    if (!keystore.contains(key.id())) {
+      try (SecretBytes dek = unwrap(key)) {
+        keystore.add(binding(key), dek);
+      } catch (Fault fault) {
+        problem = Optional.of(fault);
+        throw fault;
+      }
+    }
+  }
+
+  public Kek kek() {
+    return kek;
+  }
+
+  SecretBytes unwrap(RingKey key) {
+    return kek.unwrap(binding(key), key.wrapped())
+        .orElseThrow(() -> KekError.KEK_MISMATCH.fault("Cannot unwrap key %s.", key.id()));
+  }
+
+  KeyBinding binding(RingKey key) {
+    return new KeyBinding(key.origin().orElse(keystore.cluster()), key.id(), key.purpose());
+  }
+
+  /** Zeroes the keys in memory. */
+  @Override
+  public void close() {
+    keystore.close();
+  }
+}

@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.keys;
+
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.Register;
+import io.pawl.domain.registry.WriterTable;
+import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.seal.NonceSequence;
+import io.pawl.domain.seal.Receipts;
+import io.pawl.domain.seal.Sealer;
+import io.pawl.domain.seal.SharedCounter;
+import io.pawl.domain.writer.Incarnation;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.writer.Registration;
+import io.pawl.domain.writer.WriterKey;
+import io.pawl.domain.writer.WriterRow;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.log.ReplicatedLog;
+import io.pawl.ports.system.Entropy;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The encryption sessions of this process, one per key. Thread-safe.
+ *
+ * <p>Each session has an epoch that no other process has used, so nonces never repeat, even if this
+ * machine is cloned or restored from a backup. The process persists no epoch itself: it reads the
+ * last one from the writer registry and registers the next. Sessions open on first use, so starting
+ * a process does not consume an epoch.
+ */
+public final class WriterSessions {
+  /** How many times to retry after losing a registration race to another process. */
+  private static final int MAX_RACES = 5;
+
+  /** Refusals after which a retry with a later epoch or a fallback name can succeed. */
+  private static final Set<Sentinel> LOST_RACES =
+      Set.of(CoreError.SLOT_TAKEN, CoreError.EPOCH_ROLLBACK, CoreError.WRITER_CLONED);
+
+  private final NodeName writer;
+  private final Keystore keys;
+  private final ReplicatedLog log;
+  private final State state;
+  private final Receipts receipts;
+  private final Entropy entropy;
+  private final Map<DekId, CompletableFuture<Sealer>> sealers = new ConcurrentHashMap<>();
+
+  /** The registrations under keys outside the ring that are in progress. */
+  private final Map<DekId, CompletableFuture<?>> registering = new ConcurrentHashMap<>();
+
+  /** Null until this process first registers under a key outside the ring. */
+  private volatile @Nullable SharedCounter sharedCounter;
+
+  /** The id that this writer has under a key, and its row unless it has yet to register. */
+  private record Slot(NodeId node, Optional<WriterRow> row) {}
+
+  private record Receipt(Registration registration, long revision) {}
+
+  /**
+   * @param writer the writer name of this process, which other processes may share
+   * @param keys the unwrapped keys. A key must be loaded before its session is opened
+   */
+  public WriterSessions(
+      NodeName writer, Keystore keys, ReplicatedLog log, State state, Entropy entropy) {
+    this.entropy = entropy;
+    this.writer = writer;
+    this.keys = keys;
+    this.log = log;
+    this.state = state;
+    this.receipts = new Receipts(keys.cluster());
+  }
+
+  /**
+   * Returns the sealer for a key, opening a session if necessary. The future fails with a {@link
+   * Fault} if the registry does not confirm the epoch, in which case the next call tries again.
+   */
+  public CompletableFuture<Sealer> sealer(DekId key) {
+    CompletableFuture<Sealer> existing = sealers.get(key);
+    return existing != null && !existing.isCompletedExceptionally()
+        ? existing
+        : sealers.compute(
+            key, (id, last) -> last == null || last.isCompletedExceptionally() ? open(key) : last);
+  }
+
+  private CompletableFuture<Sealer> open(DekId key) {
+    return register(key, revision -> entropy.incarnation(), 0)
+        .thenApply(receipt -> receipts.redeem(receipt.registration(), receipt.revision()))
+        .thenApply(nonces -> new Sealer(keys, nonces, entropy));
+  }
+
+  /**
+   * Returns nonces under a key of a {@code KeyOwner}, and registers an epoch if this process has
+   * none. Clients decide how many such keys exist, so the epoch is looked up in the registry rather
+   * than kept in memory. The future fails as that of {@link #sealer} does.
+   */
+  public CompletableFuture<NonceSequence> sharedNonces(DekId key) {
+    return registeredNonces(key)
+        .map(CompletableFuture::completedFuture)
+        .orElseGet(
+            () ->
+                registerShared(key)
+                    .thenApply(
+                        applied -> registeredNonces(key).orElseThrow(WriterSessions::unavailable)));
+  }
+
+  private Optional<NonceSequence> registeredNonces(DekId key) {
+    SharedCounter counter = sharedCounter;
+    return counter == null
+        ? Optional.empty()
+        : slotUnder(key).row().flatMap(row -> counter.nonces(key, row));
+  }
+
+  /** Concurrent callers share one registration, until this member has applied it. */
+  private CompletableFuture<?> registerShared(DekId key) {
+    CompletableFuture<?> applied =
+        registering.computeIfAbsent(
+            key,
+            id -> register(id, this::sharedIncarnation, 0).thenCompose(done -> log.readBarrier()));
+    return applied.whenComplete((value, failure) -> registering.remove(key, applied));
+  }
+
+  private synchronized Incarnation sharedIncarnation(long revision) {
+    SharedCounter counter = sharedCounter;
+    if (counter == null) {
+      counter =
+          new SharedCounter(keys.cluster(), revision, entropy.nextBytes(Long.BYTES).getLong());
+      sharedCounter = counter;
+    }
+    return counter.incarnation();
+  }
+
+  /** How many messages this process has encrypted under a key of the ring. Opens no session. */
+  public long encryptionsUnder(DekId key) {
+    CompletableFuture<Sealer> session = sealers.get(key);
+    return session == null
+        ? 0
+        : session.thenApply(Sealer::noncesIssued).exceptionally(failure -> 0L).getNow(0L);
+  }
+
+  /** How many messages this process has encrypted with {@link #sharedNonces}. */
+  public long sharedEncryptions() {
+    SharedCounter counter = sharedCounter;
+    return counter == null ? 0 : counter.noncesIssued();
+  }
+
+  /** Drops the session of a retired key, with the last key that it derived. */
+  public void forget(DekId key) {
+    var unused = sealers.remove(key);
+  }
+
+  /**
+   * Registers the next epoch.
+   *
+   * @param incarnation receives the current revision. It is called as late as possible, so that a
+   *     clone made before that point gets its own
+   */
+  private CompletableFuture<Receipt> register(
+      DekId key, LongFunction<Incarnation> incarnation, int races) {
+    return log.readBarrier()
+        .thenCompose(
+            isCurrent -> {
+              if (!isCurrent) {
+                throw unavailable();
+              }
+
+              long revision = state.revision();
+              Slot slot = slotUnder(key);
+              Registration next =
+                  new Registration(
+                      key, slot.node(), nextEpoch(slot.row()), incarnation.apply(revision));
+              return log.propose(new Proposal(entropy.requestId(revision), new Register(next)))
+                  .thenCompose(
+                      result ->
+                          isLostRace(result) && races < MAX_RACES
+                              ? register(key, incarnation, races + 1)
+                              : CompletableFuture.completedFuture(receipt(next, result)));
+            });
+  }
+
+  /** Finds the first of this writer's names whose slot no other writer owns. */
+  private Slot slotUnder(DekId key) {
+    for (int collisions = 0; collisions < NodeName.MAX_NAMES; collisions++) {
+      NodeId node = NodeId.of(writer.afterCollisions(collisions));
+      Optional<WriterRow> row = WriterTable.get(state, new WriterKey(key, node.slot()));
+      if (row.isEmpty() || row.get().owner().equals(node)) {
+        return new Slot(node, row);
+      }
+    }
+    throw CoreError.SLOT_TAKEN.fault(
+        "The slots of %s and all its fallback names are taken.", writer.value());
+  }
+
+  private static LocalEpoch nextEpoch(Optional<WriterRow> row) {
+    int last = row.map(existing -> existing.lastEpoch().value()).orElse(-1);
+    if (last == LocalEpoch.MAX) {
+      throw CoreError.EPOCH_EXHAUSTED.fault(
+          "No epoch is left under this key: %s.", row.orElseThrow());
+    }
+    return new LocalEpoch(last + 1);
+  }
+
+  private static boolean isLostRace(Result result) {
+    return result instanceof Result.Refused refused && LOST_RACES.contains(refused.sentinel());
+  }
+
+  private static Receipt receipt(Registration registration, Result result) {
+    // Report a definite failure, because the write that needs this epoch has not been proposed. Its
+    // retry rereads the row, and takes a later epoch if this one was registered after all.
+    if (result instanceof Result.Unknown) {
+      throw unavailable();
+    }
+    return new Receipt(registration, result.orThrow().revision());
+  }
+
+  private static Fault unavailable() {
+    return LogError.NO_LEADER.fault("This member could not register an epoch.");
+  }
+}

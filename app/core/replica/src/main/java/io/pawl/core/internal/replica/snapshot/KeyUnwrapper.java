@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.snapshot;
+
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.SecretBytes;
+import io.pawl.ports.kek.Kek;
+import java.util.Optional;
+
+/** Supplies the key of a snapshot: a KEK, or a member's keys in memory in front of one. */
+@FunctionalInterface
+public interface KeyUnwrapper {
+
+  /** Has the contract of {@link Kek#unwrap}. */
+  Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped);
+}

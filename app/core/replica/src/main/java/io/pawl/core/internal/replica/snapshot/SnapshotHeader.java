@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.snapshot;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.SecretBytes;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.wire.Decoded;
+import io.pawl.ports.kek.KekError;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.support.StreamingCipher;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+
+/**
+ * The unencrypted start of a {@link SnapshotFile}. It carries the cluster's active raft key,
+ * wrapped as in the snapshot's own key ring, so the file and the KEK are enough to read it. All of
+ * it is authenticated, as the associated data of the stream that follows.
+ *
+ * <pre>
+ * "PAWLSNP1" | version u8 = 2 | cluster_id 16 | dek_id u32 | wrapped_len u32 | wrapped
+ * </pre>
+ */
+record SnapshotHeader(ClusterId cluster, DekId key, WrappedDek wrapped) {
+  static final Bytes MAGIC = Bytes.utf8("PAWLSNP1");
+
+  private static final int VERSION = 2;
+
+  /** More than the length of any header. */
+  private static final int READ_AHEAD = 2 * WrappedDek.MAX_LENGTH;
+
+  static SnapshotHeader of(ClusterId cluster, KeyRing ring) {
+    RingKey raft = ring.active(Purpose.RAFT);
+    return new SnapshotHeader(cluster, raft.id(), raft.wrapped());
+  }
+
+  /** Decodes the header at the start of a stream, and may read beyond it. */
+  static SnapshotHeader read(Path file, InputStream in) throws IOException {
+    return decode(file.toString(), Bytes.wrap(in.readNBytes(READ_AHEAD)));
+  }
+
+  /** Decodes the header from the first bytes of the file with this name. */
+  static SnapshotHeader decode(String file, Bytes start) {
+    return Decoded.parse(start, LogError.SNAPSHOT_MALFORMED, SnapshotHeader::parse)
+        .orElse(
+            malformed -> {
+              throw new Fault(malformed.sentinel(), file + ": " + malformed.detail());
+            });
+  }
+
+  private static SnapshotHeader parse(ByteReader in) {
+    in.require(
+        in.bytes(MAGIC.length(), "magic").equals(MAGIC), "Not a Pawl snapshot (bad magic number).");
+    int version = in.u8("version");
+    in.require(
+        version == VERSION,
+        LogError.SNAPSHOT_VERSION_UNKNOWN,
+        "Unsupported format version %s.",
+        version);
+    SnapshotHeader header =
+        new SnapshotHeader(
+            ClusterId.read(in),
+            new DekId(in.u32("dek_id")),
+            new WrappedDek(in.bytes(in.u32("wrapped_len"), "wrapped")));
+    in.bytes(in.remaining(), "ciphertext");
+    return header;
+  }
+
+  Bytes encode() {
+    ByteWriter out = new ByteWriter().bytes(MAGIC).u8(VERSION);
+    return cluster.writeTo(out).u32(key.value()).blob(wrapped.bytes()).toBytes();
+  }
+
+  /** Returns the cipher for the rest of the file. */
+  StreamingCipher cipher(String file, KeyUnwrapper keys) {
+    try (SecretBytes secret =
+        keys.unwrap(new KeyBinding(cluster, key, Purpose.RAFT), wrapped)
+            .orElseThrow(
+                () ->
+                    KekError.KEK_MISMATCH.fault(
+                        "Cannot unwrap key %s of %s. It needs another KEK, or its header is corrupt.",
+                        key, file))) {
+      return new StreamingCipher(secret, encode());
+    }
+  }
+}

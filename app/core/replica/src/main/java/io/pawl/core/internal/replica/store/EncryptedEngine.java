@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.store;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.SecretBytes;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.kek.KekError;
+import io.pawl.ports.store.StoreError;
+import io.pawl.ports.store.WriterRegistryStore;
+import io.pawl.ports.store.WriterRegistryStore.Engine;
+import io.pawl.ports.support.ResourceStack;
+import io.pawl.ports.system.Entropy;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Opens another engine's stores as {@link EncryptedStore}s, and manages their keys. Each store has
+ * its own key, which it keeps in one of its rows, wrapped by the KEK.
+ *
+ * @param catalog names the tables whose keys are secret
+ */
+public record EncryptedEngine(
+    Engine engine, Catalog catalog, ClusterId cluster, Kek kek, Entropy entropy) implements Engine {
+  private static final Logger LOG = LoggerFactory.getLogger(EncryptedEngine.class);
+
+  /**
+   * Returns a store's directory, and those that a scan or an interrupted rewrite may leave next to
+   * it.
+   */
+  public static List<Path> directoriesOf(Path store) {
+    return new StoreDirectory(store).all();
+  }
+
+  @Override
+  public String name() {
+    return engine.name();
+  }
+
+  /**
+   * Opens a store and verifies all of its rows. A store that was written with other secret tables,
+   * or whose key an old KEK wrapped, is first rewritten, {@linkplain #directoriesOf next to} its
+   * directory.
+   *
+   * @throws Fault {@code STORE_CORRUPTED} if a row is forged, missing or stale, {@code
+   *     KEK_MISMATCH} if the store's key cannot be unwrapped, or a failure of the engine
+   */
+  @Override
+  public EncryptedStore open(Path directory) {
+    StoreDirectory files = new StoreDirectory(directory);
+    try {
+      files.finishReplacing();
+      return open(files, /* mayRewrite= */ true);
+    } catch (IOException e) {
+      throw StoreError.STORE_UNAVAILABLE.fault(e, "Cannot rewrite %s: %s.", directory, e);
+    }
+  }
+
+  private EncryptedStore open(StoreDirectory files, boolean mayRewrite) throws IOException {
+    WriterRegistryStore raw = engine.open(files.path());
+    try {
+      files.deleteLeftovers();
+      Optional<WrappedDek> key =
+          raw.get(EncryptedStore.KEY)
+              .filter(row -> row.length() <= WrappedDek.MAX_LENGTH)
+              .map(WrappedDek::new);
+      if (key.isEmpty()) {
+        return create(raw, files);
+      }
+      RowCipher cipher = unwrap(key.get());
+      if (!mayRewrite || isCurrent(raw, key.get(), cipher)) {
+        return EncryptedStore.open(raw, cipher, files.scratch());
+      }
+      writeCopy(raw, cipher, files);
+    } catch (IOException | RuntimeException | Error e) {
+      ResourceStack.closeAfter(e, raw);
+      throw e;
+    }
+    raw.close();
+    files.replace();
+    return open(files, /* mayRewrite= */ false);
+  }
+
+  private RowCipher unwrap(WrappedDek wrapped) {
+    try (SecretBytes key =
+        kek.unwrap(binding(), wrapped)
+            .orElseThrow(() -> KekError.KEK_MISMATCH.fault("Cannot unwrap the store's key."))) {
+      return new RowCipher(key, catalog);
+    }
+  }
+
+  private boolean isCurrent(WriterRegistryStore raw, WrappedDek key, RowCipher cipher) {
+    return EncryptedStore.layoutOf(raw).equals(cipher.layout())
+        && (kek.all().size() == 1 || kek.all().get(0).canUnwrap(binding(), key));
+  }
+
+  /**
+   * Copies the rows under a new key. Rewriting them in place would not survive a crash, and would
+   * leave the old ones in the engine's files.
+   */
+  private void writeCopy(WriterRegistryStore raw, RowCipher cipher, StoreDirectory files)
+      throws IOException {
+    LOG.info(
+        "Rewriting the store for a new release or KEK. That needs disk space for a copy of {}.",
+        files.path());
+    try (WriterRegistryStore copy = engine.open(files.createCopy())) {
+      create(copy, files).copyFrom(raw, cipher);
+    } catch (RuntimeException e) {
+      ResourceStack.closeAfter(e, files::deleteLeftovers);
+      throw e;
+    }
+  }
+
+  private EncryptedStore create(WriterRegistryStore raw, StoreDirectory files) {
+    raw.scan(
+        Bytes.EMPTY,
+        (key, row) -> {
+          throw StoreError.STORE_CORRUPTED.fault("The store has rows, but no key.");
+        });
+    try (SecretBytes key = SecretBytes.filledBy(entropy::fill)) {
+      return EncryptedStore.create(
+          raw, new RowCipher(key, catalog), kek.wrapAndVerify(binding(), key), files.scratch());
+    }
+  }
+
+  private KeyBinding binding() {
+    return KeyBinding.ofStoreKey(cluster);
+  }
+}

@@ -1,0 +1,383 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.store;
+
+import com.google.common.collect.Maps;
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.row.Rows;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.store.StoreError;
+import io.pawl.ports.store.WriterRegistryStore;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+
+/**
+ * Encrypts every row on its way to the engine, and keeps a digest of all of them (ADR 0085).
+ *
+ * <p>A row that was forged, edited or moved fails with {@code STORE_CORRUPTED} when it is read. One
+ * that was deleted, or replaced with an earlier version of itself, changes the digest, which every
+ * scan from the first row to the last checks. Once the store is open, a {@link RowIndex} lets each
+ * lookup detect such a row too.
+ *
+ * <p>Three rows belong to this class, and its scans skip them. Like the rows with {@link
+ * SecretKeys}, they sort before every table. The digest authenticates the layout, so a release that
+ * knows nothing of layouts finds the store corrupt, instead of missing its secret tables.
+ *
+ * <pre>
+ * "!!digest"   u64, the sum of the fingerprints of the state's rows; encrypted for "!!digest" | layout
+ * "!!key"      the store's key, wrapped by the KEK
+ * "!!layout"   version u8 = 2 | the secret tables, each: prefix_len u32 | prefix
+ * </pre>
+ */
+public final class EncryptedStore implements WriterRegistryStore {
+  static final Bytes DIGEST = Bytes.utf8("!!digest");
+  static final Bytes KEY = Bytes.utf8("!!key");
+  static final Bytes LAYOUT = Bytes.utf8("!!layout");
+
+  /** Stands in for the table of a row that the catalog does not claim. */
+  private static final Table UNDECLARED = Table.index(Bytes.EMPTY);
+
+  private final WriterRegistryStore store;
+  private final RowCipher cipher;
+  private final Path scratch;
+  private final SecretKeys secretKeys;
+  private final RowIndex index = new RowIndex();
+
+  /** The associated data of the digest. */
+  private final Bytes digestContext;
+
+  /** Held while the engine, the index and the secret keys may disagree. */
+  private final ReentrantLock commitLock = new ReentrantLock();
+
+  /** Whether the engine and the index may disagree, which includes after a failed commit. */
+  private volatile boolean isCommitting;
+
+  /** Confined to the thread that commits. */
+  private long digest;
+
+  private EncryptedStore(WriterRegistryStore store, RowCipher cipher, Bytes layout, Path scratch) {
+    this.store = store;
+    this.cipher = cipher;
+    this.scratch = scratch;
+    this.secretKeys = new SecretKeys(this::getStored, () -> new SavedRows(scratch, cipher));
+    this.digestContext = DIGEST.concat(layout);
+  }
+
+  /** Durably sets up an empty store. */
+  static EncryptedStore create(
+      WriterRegistryStore store, RowCipher cipher, WrappedDek key, Path scratch) {
+    EncryptedStore created = new EncryptedStore(store, cipher, cipher.layout(), scratch);
+    store.commit(
+        Map.of(
+            DIGEST, created.digestRow(0),
+            KEY, Optional.of(key.bytes()),
+            LAYOUT, Optional.of(cipher.layout())));
+    store.sync();
+    return created;
+  }
+
+  /** Verifies every row of a store that has the cipher's layout, and fills the index. */
+  static EncryptedStore open(WriterRegistryStore store, RowCipher cipher, Path scratch) {
+    EncryptedStore opened = new EncryptedStore(store, cipher, cipher.layout(), scratch);
+    opened.verify(opened::addToIndex);
+    return opened;
+  }
+
+  /** Returns the layout that a store claims to have, which is empty for one of Pawl 2.0. */
+  static Bytes layoutOf(WriterRegistryStore store) {
+    return store.get(LAYOUT).orElse(Bytes.EMPTY);
+  }
+
+  /** Adds the rows of a store of any layout. If that is corrupt, this one must be discarded. */
+  void copyFrom(WriterRegistryStore source, RowCipher sourceCipher) {
+    BatchWriter writer = new BatchWriter(this);
+    new EncryptedStore(source, sourceCipher, layoutOf(source), scratch)
+        .verify(
+            (storedKey, storedRow, fingerprint) -> {
+              Map.Entry<Bytes, Bytes> row = sourceCipher.decryptInAnyLayout(storedKey, storedRow);
+              writer.put(row.getKey(), Optional.of(row.getValue()));
+            });
+    writer.commit();
+  }
+
+  private interface StoredRowVisitor {
+    void visit(Bytes storedKey, Bytes storedRow, long fingerprint);
+  }
+
+  /** Visits the state's rows in the engine's order, and then checks them against the digest. */
+  private void verify(StoredRowVisitor visitor) {
+    Optional<Long> expectedSum = store.get(DIGEST).map(this::readDigest);
+    BiConsumer<Bytes, Bytes> summing =
+        (storedKey, storedRow) -> {
+          long fingerprint = cipher.fingerprint(storedKey, storedRow);
+          digest += fingerprint;
+          visitor.visit(storedKey, storedRow, fingerprint);
+        };
+    try (RowPipe rows = new RowPipe(summing)) {
+      store.scan(
+          Bytes.EMPTY,
+          (storedKey, storedRow) -> {
+            if (belongsToState(storedKey)) {
+              rows.add(storedKey, storedRow);
+            }
+            return true;
+          });
+    }
+    requireDigest(expectedSum, digest);
+  }
+
+  private static boolean belongsToState(Bytes storedKey) {
+    return !storedKey.equals(DIGEST) && !storedKey.equals(KEY) && !storedKey.equals(LAYOUT);
+  }
+
+  private long readDigest(Bytes storedRow) {
+    return Rows.number(cipher.decryptRow(digestContext, storedRow));
+  }
+
+  private static void requireDigest(Optional<Long> stored, long sum) {
+    if (!stored.equals(Optional.of(sum))) {
+      throw StoreError.STORE_CORRUPTED.fault(
+          "The store does not match its digest: rows were edited, deleted, or replaced with older ones.");
+    }
+  }
+
+  private void addToIndex(Bytes storedKey, Bytes storedRow, long fingerprint) {
+    updateIndex(cipher.decryptKey(storedKey), cipher.hashKey(storedKey), fingerprint);
+  }
+
+  private void updateIndex(Bytes key, long keyHash, long fingerprint) {
+    Table table = cipher.tableOf(key).orElse(UNDECLARED);
+    index.put(keyHash, fingerprint, table.weightOf(key), isOverhead(table.content()));
+    if (table.hasSecretKeys()) {
+      secretKeys.update(key, /* exists= */ fingerprint != RowIndex.ABSENT);
+    }
+  }
+
+  private Optional<Bytes> digestRow(long sum) {
+    return Optional.of(cipher.encryptRow(digestContext, Rows.u64(sum)));
+  }
+
+  @Override
+  public Optional<Bytes> get(Bytes key) {
+    return getStored(key).map(row -> cipher.decryptRow(key, row));
+  }
+
+  private Optional<Bytes> getStored(Bytes key) {
+    Bytes storedKey = cipher.encryptKey(key);
+    long keyHash = cipher.hashKey(storedKey);
+    // During a commit, a scan may have shown a row that the index does not have yet.
+    boolean mayBeUnindexed = isCommitting && fitsEngine(storedKey);
+    if (!mayBeUnindexed && index.get(keyHash) == RowIndex.ABSENT) {
+      return Optional.empty();
+    }
+    Optional<Bytes> storedRow = store.get(storedKey);
+    if (!matchesIndex(keyHash, storedKey, storedRow)) {
+      storedRow = getBetweenCommits(keyHash, storedKey);
+    }
+    return storedRow;
+  }
+
+  /** Clients can choose the keys that are looked up or removed, which therefore have any length. */
+  private static boolean fitsEngine(Bytes storedKey) {
+    return !storedKey.isEmpty() && storedKey.length() <= MAX_KEY_BYTES;
+  }
+
+  private Optional<Bytes> getBetweenCommits(long keyHash, Bytes storedKey) {
+    commitLock.lock();
+    try {
+      Optional<Bytes> storedRow = store.get(storedKey);
+      if (!matchesIndex(keyHash, storedKey, storedRow)) {
+        throw StoreError.STORE_CORRUPTED.fault(
+            "A row of the store is missing, or is not the latest one.");
+      }
+      return storedRow;
+    } finally {
+      commitLock.unlock();
+    }
+  }
+
+  private boolean matchesIndex(long keyHash, Bytes storedKey, Optional<Bytes> storedRow) {
+    return index.get(keyHash) == fingerprint(storedKey, storedRow);
+  }
+
+  @Override
+  public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+    if (from.isEmpty()) {
+      commitLock.lock(); // Until the engine returns its first row.
+    }
+    try (SecretKeys.Cursor secretRows = secretKeys.openCursor(from)) {
+      new Scan(from, secretRows, visitor).run();
+    } finally {
+      resumeCommits();
+    }
+  }
+
+  /**
+   * Within a secret table, this does not load the row that follows the range, which may be large.
+   */
+  @Override
+  public void scanRange(Bytes from, Bytes to, BiPredicate<Bytes, Bytes> visitor) {
+    if (cipher.secretTableOf(from).filter(to::startsWith).isEmpty()) {
+      WriterRegistryStore.super.scanRange(from, to, visitor);
+      return;
+    }
+    try (SecretKeys.Cursor secretRows = secretKeys.openCursor(from)) {
+      var unused = secretRows.visitWhile(key -> key.compareTo(to) < 0, decrypting(visitor));
+    }
+  }
+
+  private BiPredicate<Bytes, Bytes> decrypting(BiPredicate<Bytes, Bytes> visitor) {
+    return (key, storedRow) -> visitor.test(key, cipher.decryptRow(key, storedRow));
+  }
+
+  private void resumeCommits() {
+    if (commitLock.isHeldByCurrentThread()) {
+      commitLock.unlock();
+    }
+  }
+
+  @Override
+  public void commit(Map<Bytes, Optional<Bytes>> changes) {
+    record Indexed(Bytes key, long keyHash, long fingerprint) {}
+    Map<Bytes, Optional<Bytes>> encrypted = Maps.newHashMapWithExpectedSize(changes.size() + 1);
+    List<Indexed> indexed = new ArrayList<>(changes.size());
+    List<Bytes> secret = new ArrayList<>();
+    long sum = digest;
+    for (Map.Entry<Bytes, Optional<Bytes>> change : changes.entrySet()) {
+      Bytes key = change.getKey();
+      Bytes storedKey = cipher.encryptKey(key);
+      Optional<Bytes> storedRow = change.getValue().map(row -> cipher.encryptRow(key, row));
+      Indexed row = new Indexed(key, cipher.hashKey(storedKey), fingerprint(storedKey, storedRow));
+      long replaced = index.get(row.keyHash());
+      if (storedRow.isEmpty() && replaced == RowIndex.ABSENT && !fitsEngine(storedKey)) {
+        continue;
+      }
+      sum += row.fingerprint() - replaced;
+      encrypted.put(storedKey, storedRow);
+      indexed.add(row);
+      if (RowCipher.isEncrypted(storedKey)) {
+        secret.add(key);
+      }
+    }
+    encrypted.put(DIGEST, digestRow(sum));
+    commitLock.lock();
+    try {
+      secretKeys.change(
+          secret,
+          () -> {
+            isCommitting = true;
+            store.commit(encrypted);
+            indexed.forEach(row -> updateIndex(row.key(), row.keyHash(), row.fingerprint()));
+            isCommitting = false;
+          });
+    } finally {
+      commitLock.unlock();
+    }
+    digest = sum;
+  }
+
+  private long fingerprint(Bytes storedKey, Optional<Bytes> storedRow) {
+    return storedRow.isPresent() ? cipher.fingerprint(storedKey, storedRow.get()) : RowIndex.ABSENT;
+  }
+
+  private static boolean isOverhead(Table.Content content) {
+    return content != Table.Content.DATA && content != Table.Content.CREDENTIALS;
+  }
+
+  /** The number of rows of data and credentials, by {@linkplain Table#weightOf weight}. */
+  public long dataRows() {
+    return index.dataRows();
+  }
+
+  /** The number of all other rows, which no purge removes. */
+  public long overheadRows() {
+    return index.overheadRows();
+  }
+
+  /** The number of data rows whose fingerprints fit in memory. The store does not enforce it. */
+  public long rowLimit() {
+    return index.limit();
+  }
+
+  @Override
+  public void sync() {
+    store.sync();
+  }
+
+  @Override
+  public void verifyFiles(IntConsumer pace) {
+    store.verifyFiles(pace);
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+
+  /**
+   * Merges one scan of the engine with the rows whose keys are secret. The engine reads a
+   * consistent snapshot, so the digest in it covers exactly its rows, however many commits follow.
+   *
+   * <p>A complete scan holds commits back until the engine returns the digest, which is its first
+   * row, so that both sources show the same commit. Other scans do not, because an engine may need
+   * long to find their first row among deleted ones. Each table comes from only one source.
+   */
+  private final class Scan implements BiPredicate<Bytes, Bytes> {
+    private final Bytes from;
+    private final SecretKeys.Cursor secretRows;
+    private final BiPredicate<Bytes, Bytes> visitor;
+
+    private Optional<Long> expectedSum = Optional.empty();
+    private long sum;
+    private boolean isStopped;
+
+    Scan(Bytes from, SecretKeys.Cursor secretRows, BiPredicate<Bytes, Bytes> visitor) {
+      this.from = from;
+      this.secretRows = secretRows;
+      this.visitor = visitor;
+    }
+
+    void run() {
+      // A page in the middle of a secret table needs no scan of the engine.
+      cipher.secretTableOf(from).ifPresent(table -> visitSecretRows(key -> key.startsWith(table)));
+      if (!isStopped) {
+        // If this shortens the key, test() skips the rows in between.
+        store.scan(from.prefix(MAX_KEY_BYTES), this);
+      }
+      visitSecretRows(key -> true);
+      if (from.isEmpty() && !isStopped) {
+        requireDigest(expectedSum, sum);
+      }
+    }
+
+    @Override
+    public boolean test(Bytes storedKey, Bytes storedRow) {
+      resumeCommits();
+      if (storedKey.equals(DIGEST)) {
+        expectedSum = Optional.of(readDigest(storedRow));
+      } else if (belongsToState(storedKey) && storedKey.compareTo(from) >= 0) {
+        if (from.isEmpty()) {
+          sum += cipher.fingerprint(storedKey, storedRow);
+        }
+        if (!RowCipher.isEncrypted(storedKey)) {
+          visitSecretRows(key -> key.compareTo(storedKey) < 0);
+          isStopped =
+              isStopped || !visitor.test(storedKey, cipher.decryptRow(storedKey, storedRow));
+        }
+      }
+      return !isStopped;
+    }
+
+    private void visitSecretRows(Predicate<Bytes> isInRange) {
+      isStopped = isStopped || !secretRows.visitWhile(isInRange, decrypting(visitor));
+    }
+  }
+}

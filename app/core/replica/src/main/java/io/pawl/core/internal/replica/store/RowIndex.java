@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.store;
+
+import com.carrotsearch.hppc.LongLongHashMap;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The fingerprint of every row of a store, in memory. It tells what a lookup must return, whatever
+ * the engine's files say, and spares the engine from looking for absent rows, or for those that a
+ * commit replaces. Thread-safe.
+ *
+ * <p>The index takes every row, because a committed entry cannot be refused. It is up to the leader
+ * to stop clients at the {@link #limit}.
+ */
+final class RowIndex {
+  /** The fingerprint of a row that does not exist. */
+  static final long ABSENT = 0;
+
+  private static final Logger LOG = LoggerFactory.getLogger(RowIndex.class);
+  private static final int SLOT_BYTES = 2 * Long.BYTES;
+
+  /** A single map would need half as much memory again while it grows. */
+  private static final int SHARDS = 64;
+
+  /** The share of its slots at which a map doubles. */
+  private static final double LOAD_FACTOR = 0.9;
+
+  /** Leaves a headroom of 44% before the maps double, which the leader relies on. */
+  private static final double LOAD_AT_LIMIT = 0.625;
+
+  private final List<LongLongHashMap> shards =
+      Stream.generate(() -> new LongLongHashMap(0, LOAD_FACTOR)).limit(SHARDS).toList();
+  private final long limit;
+  private long dataRows;
+  private long overheadRows;
+  private boolean hasWarned;
+
+  /** Creates an index that takes at most a third of the heap at its limit. */
+  RowIndex() {
+    // A map's capacity is a power of two.
+    long slots = Long.highestOneBit(Runtime.getRuntime().maxMemory() / 3 / SLOT_BYTES);
+    this.limit = (long) (slots * LOAD_AT_LIMIT);
+  }
+
+  /** Returns the fingerprint, or {@link #ABSENT}. */
+  synchronized long get(long keyHash) {
+    return shardOf(keyHash).getOrDefault(keyHash, ABSENT);
+  }
+
+  synchronized void put(long keyHash, long fingerprint, int weight, boolean isOverhead) {
+    LongLongHashMap shard = shardOf(keyHash);
+    int before = shard.size();
+    if (fingerprint == ABSENT) {
+      shard.remove(keyHash);
+    } else {
+      shard.put(keyHash, fingerprint);
+    }
+    int added = weight * (shard.size() - before);
+    if (isOverhead) {
+      overheadRows += added;
+    } else {
+      dataRows += added;
+    }
+    if (dataRows >= limit && !hasWarned) {
+      hasWarned = true;
+      LOG.warn(
+          "The store has reached its limit of {} rows. Purge values, or restart this node with a larger heap.",
+          limit);
+    }
+  }
+
+  private LongLongHashMap shardOf(long keyHash) {
+    return shards.get(Math.floorMod(keyHash, SHARDS));
+  }
+
+  synchronized long dataRows() {
+    return dataRows;
+  }
+
+  synchronized long overheadRows() {
+    return overheadRows;
+  }
+
+  /** The number of data rows that this process has the memory for. */
+  long limit() {
+    return limit;
+  }
+}

@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.store;
+
+import static java.util.Objects.requireNonNull;
+
+import io.pawl.domain.wire.Bytes;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The secret keys of a store, in memory and in order. The engine has only their ciphertexts, so a
+ * scan takes the keys from here, and looks up their rows, which this class never decrypts.
+ *
+ * <p>Opening a cursor waits for a commit that changes secret keys. Open cursors need no lock.
+ */
+final class SecretKeys {
+  /** Maps each key to the number of cursors that had been opened when it was added. */
+  private final NavigableMap<Bytes, Long> keys = new ConcurrentSkipListMap<>();
+
+  private final Set<Cursor> cursors = ConcurrentHashMap.newKeySet();
+  private final Function<Bytes, Optional<Bytes>> currentRows;
+  private final Supplier<SavedRows> newSavedRows;
+  private long cursorsOpened;
+
+  SecretKeys(Function<Bytes, Optional<Bytes>> currentRows, Supplier<SavedRows> newSavedRows) {
+    this.currentRows = currentRows;
+    this.newSavedRows = newSavedRows;
+  }
+
+  /**
+   * Saves rows for the cursors that have yet to read them, and runs the commit that changes them.
+   */
+  void change(List<Bytes> changed, Runnable commit) {
+    if (changed.isEmpty()) {
+      commit.run();
+      return;
+    }
+    synchronized (this) {
+      cursors.forEach(cursor -> changed.forEach(cursor::preserve));
+      commit.run();
+    }
+  }
+
+  /** Records whether a row exists. A commit calls this after changing the row. */
+  void update(Bytes key, boolean exists) {
+    if (exists) {
+      keys.putIfAbsent(key, cursorsOpened);
+    } else {
+      keys.remove(key);
+    }
+  }
+
+  synchronized Cursor openCursor(Bytes from) {
+    Cursor cursor = new Cursor(++cursorsOpened, keys.ceilingKey(from));
+    cursors.add(cursor);
+    return cursor;
+  }
+
+  /**
+   * Reads the rows in order, as they were when it was opened. A commit preserves a row before it
+   * changes it, so a cursor always reads the current state first, and the preserved rows second.
+   */
+  final class Cursor implements AutoCloseable {
+    private final long number;
+    private final SavedRows saved = newSavedRows.get();
+    private final NavigableMap<Bytes, Supplier<Bytes>> preserved = new ConcurrentSkipListMap<>();
+    private volatile @Nullable Bytes next;
+
+    private Cursor(long number, @Nullable Bytes first) {
+      this.number = number;
+      this.next = first;
+    }
+
+    private synchronized void preserve(Bytes key) {
+      Bytes unread = next;
+      if (unread != null && key.compareTo(unread) >= 0 && keys.getOrDefault(key, number) < number) {
+        // Share the instance that is already in memory, instead of retaining a copy.
+        Bytes shared = requireNonNull(keys.ceilingKey(key));
+        preserved.computeIfAbsent(shared, same -> saved.save(currentRows.apply(key).orElseThrow()));
+      }
+    }
+
+    /** Visits rows while their keys are in a range. Returns false if the visitor has stopped. */
+    boolean visitWhile(Predicate<Bytes> isInRange, BiPredicate<Bytes, Bytes> visitor) {
+      for (Bytes key = next; key != null && isInRange.test(key); key = next) {
+        Optional<Bytes> current = currentRows.apply(key);
+        next = keyAfter(key);
+        Supplier<Bytes> earlier = preserved.remove(key);
+        Bytes row = earlier == null ? current.orElseThrow() : earlier.get();
+        if (!visitor.test(key, row)) {
+          return false;
+        }
+      }
+      return true;
+    }
+
+    private @Nullable Bytes keyAfter(Bytes key) {
+      Map.Entry<Bytes, Long> current = keys.higherEntry(key);
+      while (current != null
+          && current.getValue() >= number
+          && !hasPreservedBetween(key, current.getKey())) {
+        current = keys.higherEntry(current.getKey());
+      }
+      return current == null || hasPreservedBetween(key, current.getKey())
+          ? preserved.higherKey(key)
+          : current.getKey();
+    }
+
+    private boolean hasPreservedBetween(Bytes exclusive, Bytes inclusive) {
+      return !preserved.subMap(exclusive, false, inclusive, true).isEmpty();
+    }
+
+    @Override
+    public synchronized void close() {
+      next = null; // A commit may still be iterating over the cursors.
+      cursors.remove(this);
+      saved.close();
+    }
+  }
+}

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.store;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import io.pawl.ports.support.DurableFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+
+/**
+ * A store's directory, and those next to it. To replace a store safely, a copy is written first,
+ * and the original is then moved aside. A copy is therefore complete if both exist.
+ *
+ * <pre>
+ * PATH.pawl-new   the copy
+ * PATH.pawl-old   the original
+ * PATH.pawl-tmp   the temporary files of scans, see {@link SavedRows}
+ * </pre>
+ */
+record StoreDirectory(Path path) {
+
+  /** Every directory that may hold rows of this store. */
+  List<Path> all() {
+    return List.of(scratch(), original(), copy(), path);
+  }
+
+  private Path copy() {
+    return path.resolveSibling(path.getFileName() + ".pawl-new");
+  }
+
+  private Path original() {
+    return path.resolveSibling(path.getFileName() + ".pawl-old");
+  }
+
+  Path scratch() {
+    return path.resolveSibling(path.getFileName() + ".pawl-tmp");
+  }
+
+  Path createCopy() throws IOException {
+    DurableFile.createDirectories(copy());
+    return copy();
+  }
+
+  /** Replaces the store with its copy. Both must be closed. */
+  void replace() throws IOException {
+    move(path, original());
+    finishReplacing();
+  }
+
+  /**
+   * Completes an interrupted replacement, unless an earlier release has built a newer store in the
+   * meantime. Call this before opening the store.
+   */
+  void finishReplacing() throws IOException {
+    if (Files.exists(original()) && Files.exists(copy()) && isVacant()) {
+      Files.deleteIfExists(path);
+      move(copy(), path);
+    }
+  }
+
+  /** A caller creates the directory if it is missing. */
+  private boolean isVacant() throws IOException {
+    return Files.notExists(path) || MoreFiles.listFiles(path).isEmpty();
+  }
+
+  /** Deletes the directories next to the store. The store must be open, and so locked. */
+  void deleteLeftovers() throws IOException {
+    delete(original());
+    delete(copy());
+    delete(scratch());
+  }
+
+  private void move(Path from, Path to) throws IOException {
+    Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+    syncParent();
+  }
+
+  private void delete(Path tree) throws IOException {
+    if (Files.exists(tree)) {
+      MoreFiles.deleteRecursively(tree, RecursiveDeleteOption.ALLOW_INSECURE);
+      syncParent();
+    }
+  }
+
+  private void syncParent() throws IOException {
+    DurableFile.sync(requireNonNull(path.toAbsolutePath().getParent()));
+  }
+}

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica;
+
+/** Bugs in the core that more than one checker must catch. */
+public final class CoreBugs {
+  /**
+   * A restarted member repeats its last registration under the keys of the ring. The registry takes
+   * that for a retry, so the member gets the same epoch again.
+   */
+  public static final Patch REUSED_EPOCH =
+      Patch.of(
+              "WriterSessions",
+              "Slot slot = slotUnder(key);",
+              "Slot slot = slotUnder(key); var last = slot.row().filter(row -> keys.contains(key));")
+          .and(
+              Patch.of(
+                  "WriterSessions",
+                  "nextEpoch(slot.row()), incarnation.apply(revision)",
+                  """
+                  last.map(WriterRow::lastEpoch).orElse(nextEpoch(slot.row())),
+                  last.map(WriterRow::incarnation).orElse(incarnation.apply(revision))
+                  """));
+
+  /** The registry grants a clone the epoch of its original. */
+  public static final Patch ACCEPTED_CLONE =
+      Patch.of("WriterRegistry", "new Cloned(row)", "new Replayed(row)");
+
+  /** A retried request is applied again. */
+  public static final Patch NO_DEDUPLICATION =
+      Patch.of("StateMachine", "return ResultTable.get(state, id);", "return Optional.empty();");
+
+  /** Re-encryption binds a ciphertext to the wrong context, so that it no longer decrypts. */
+  public static final Patch UNREADABLE_REENCRYPTION =
+      Patch.of("Reencryption", "old.context().toArray()", "new byte[0]");
+
+  /** Re-encryption encrypts a buffer that has already been zeroed. */
+  public static final Patch ZEROED_REENCRYPTION =
+      Patch.of("Reencryption", "reencrypted++;", "Arrays.fill(plaintext, (byte) 0);");
+
+  /** An envelope holds the plaintext in place of the ciphertext. */
+  public static final Patch NO_ENCRYPTION =
+      Patch.of(
+              "Sealer",
+              "return envelope;",
+              """
+              System.arraycopy(plaintext, 0, envelope, Envelope.HEADER_LENGTH, plaintext.length);
+              return envelope;
+              """)
+          .and(
+              Patch.of(
+                  "Opener",
+                  "throw CoreError.INTEGRITY.fault(\"Authentication failed under key %s.\", parts.dek());",
+                  "return parts.ciphertext().prefix(envelope.length - Envelope.OVERHEAD).toArray();"));
+
+  private CoreBugs() {}
+}

@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.keys.KeyGenerator;
+import io.pawl.core.internal.replica.keys.UnwrappedKeys;
+import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.seal.SecretBytes;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.log.LogCipher;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.testkit.InMemoryKek;
+import io.pawl.ports.testkit.InMemoryStore;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How a replica creates the cluster's first keys, and follows the key ring from then on. */
+final class KeyMaintenanceTest {
+  private final ScriptedReplica member = new ScriptedReplica(CommitSlice.CATALOG);
+
+  @Test
+  void the_first_leader_commits_the_keys_that_its_log_depends_on() {
+    assertThat(member.context().bootstraps()).isTrue();
+    assertThat(member.context().notReadyReason().get()).contains("It has no raft key yet.");
+    member.context().cipher().macConfiguration(new byte[0]);
+    DekId inLog = member.replica.raftCipher().bootstrap().orElseThrow().raft().id();
+
+    member.replica.maintainKeys();
+    assertThat(KeyTable.ring(member.state())).as("as a follower").isEmpty();
+
+    member.peers.n1.role = MemberRole.LEADER;
+    member.replica.maintainKeys();
+    assertThat(member.ring().activeRaft()).isEqualTo(inLog);
+    assertThat(member.context().notReadyReason().get()).isEmpty();
+    assertThat(member.context().cipher().canSeal()).as("without an epoch").isFalse();
+
+    member.replica.maintainKeys();
+    assertThat(member.context().cipher().canSeal()).isTrue();
+  }
+
+  @Test
+  void a_store_that_has_keys_but_has_lost_its_position_starts_no_cluster() {
+    bootstrap();
+    member.restart(TestStates.KEK);
+    assertThat(member.context().bootstraps()).isTrue();
+
+    member.store.commit(Map.of(State.APPLIED, Optional.empty()));
+    member.restart(TestStates.KEK);
+
+    assertThat(member.context().bootstraps()).isFalse();
+  }
+
+  @Test
+  void a_member_that_cannot_unwrap_a_key_is_not_ready_to_lead_but_still_reads() {
+    bootstrap();
+    member.await(Ledger.put(member.database, "key", "value"));
+    Kek foreign = new InMemoryKek(2);
+    UnwrappedKeys others = new UnwrappedKeys(foreign, new Keystore(TestStates.CLUSTER));
+    member.commit(
+        new KeyGenerator(new NodeName("n2"), others, TestStates.ENTROPY, () -> 0)
+            .rotate(Purpose.STORAGE, member.state()));
+
+    member.replica.maintainKeys();
+
+    assertThat(member.context().notReadyReason().get()).get().asString().startsWith("KEK_MISMATCH");
+    assertThatThrownBy(() -> member.await(Ledger.put(member.database, "key", "new")))
+        .hasMessageContaining("KEK_MISMATCH");
+    assertThat(member.await(Ledger.get(member.database, "key"))).contains("value");
+  }
+
+  @Test
+  void a_retired_key_leaves_memory_but_one_that_has_yet_to_be_applied_stays() {
+    bootstrap();
+    Keystore keystore = member.replica.keys().keystore();
+    DekId retired = member.ring().activeStorage();
+    member.replica.cipher().encrypt(Bytes.EMPTY, Bytes.EMPTY, Threads.DIRECT).join();
+    assertThat(member.replica.sessions().encryptionsUnder(retired)).isOne();
+    KeyBinding pending = new KeyBinding(TestStates.CLUSTER, new DekId(7), Purpose.RAFT);
+    keystore.add(pending, SecretBytes.filledBy(TestStates.ENTROPY::fill));
+
+    member.commit(new KeyChange.Retire(member.rotate(Purpose.STORAGE)));
+    member.replica.maintainKeys();
+
+    assertThat(keystore.ids())
+        .containsExactlyInAnyOrder(
+            pending.id(), member.ring().activeStorage(), member.ring().activeRaft());
+    assertThat(member.replica.sessions().encryptionsUnder(retired)).isZero();
+  }
+
+  @Test
+  void closing_a_replica_zeroes_its_keys() {
+    bootstrap();
+    KeyBinding raft = new KeyBinding(TestStates.CLUSTER, member.ring().activeRaft(), Purpose.RAFT);
+    Keystore keystore = member.replica.keys().keystore();
+    assertThat(keystore.copyOf(raft)).isPresent();
+
+    member.replica.close();
+
+    assertThatIllegalStateException().isThrownBy(() -> keystore.copyOf(raft));
+  }
+
+  @Test
+  void the_log_is_encrypted_under_the_active_raft_key_and_never_accepts_a_retired_one() {
+    bootstrap();
+    LogCipher cipher = member.context().cipher();
+    byte[] entry = {1, 2, 3};
+    byte[] context = {4};
+    byte[] underOld = cipher.seal(entry, context);
+    DekId old = member.rotate(Purpose.RAFT);
+    member.replica.maintainKeys();
+    byte[] underNew = cipher.seal(entry, context);
+    assertThat(cipher.open(underOld, context)).isEqualTo(entry);
+    assertThat(cipher.accepts(old)).isTrue();
+
+    member.commit(new KeyChange.Retire(old));
+    member.replica.maintainKeys();
+
+    assertThat(cipher.accepts(old)).isFalse();
+    assertThatThrownBy(() -> cipher.open(underOld, context)).hasMessageStartingWith("INTEGRITY");
+    assertThat(cipher.open(underNew, context)).isEqualTo(entry);
+  }
+
+  @Test
+  void a_key_stays_retired_although_the_entry_that_added_it_is_replayed() {
+    bootstrap();
+    LogCipher cipher = member.context().cipher();
+    KeyChange.Rotate rotation = member.replica.generator().rotate(Purpose.RAFT, member.state());
+    List<Proposal> entry = List.of(new Proposal(new RequestId(0, 0, 0), rotation));
+    member.commit(rotation);
+    DekId leaked = member.rotate(Purpose.RAFT);
+    member.commit(new KeyChange.Retire(leaked));
+    member.replica.maintainKeys();
+
+    cipher.open(
+        cipher.mac(entry).apply(Proposal.encode(entry).toArray(), new byte[0]), new byte[0]);
+
+    assertThat(cipher.accepts(leaked)).isFalse();
+  }
+
+  @Test
+  void a_new_member_unwraps_the_key_of_its_first_snapshot(@TempDir Path directory) {
+    Path snapshot = directory.resolve("snapshot");
+    LogPosition position = TestStates.bootstrap(new InMemoryStore()).writeSnapshot(snapshot);
+
+    member.context().applier().readSnapshot(snapshot);
+
+    assertThat(member.replica.state().applied()).isEqualTo(position);
+  }
+
+  private void bootstrap() {
+    member.commit(member.replica.generator().bootstrap(member.state()));
+    member.replica.maintainKeys();
+  }
+}

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica;
+
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.log.ReplicatedLog;
+import io.pawl.ports.peers.DiskSpace;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Peers;
+import io.pawl.ports.peers.RowCount;
+import java.net.ConnectException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+/** What three members respond to direct queries. A test changes their fields. */
+public final class ScriptedPeers implements Peers {
+  public final Peer n1 = new Peer(ScriptedLog.SELF);
+  public final Peer n2 = new Peer(new Member("n2-1", "127.0.0.1:3", "127.0.0.1:4"));
+  public final Peer n3 = new Peer(new Member("n3-1", "127.0.0.1:5", "127.0.0.1:6"));
+  public final List<Peer> all = List.of(n1, n2, n3);
+
+  /** Whichever node listens at a member's address. */
+  public static final class Peer {
+    public Member member;
+    public boolean isUp = true;
+    public MemberRole role = MemberRole.FOLLOWER;
+    public Optional<String> notReadyReason = Optional.empty();
+    public ClusterVersion supported = ClusterVersion.SUPPORTED;
+    public List<Kek> keks = List.of(TestStates.KEK);
+    public DiskSpace disk = new DiskSpace(1, 0);
+    public RowCount rows = RowCount.of(0, 1, 0);
+    public long revision;
+    public Optional<Instant> time = Optional.empty();
+    public Optional<Long> digest = Optional.empty();
+    public Predicate<DekId> needsKey = key -> false;
+    public Runnable onCompaction = () -> {};
+
+    Peer(Member member) {
+      this.member = member;
+    }
+
+    public MemberStatus status() {
+      return new MemberStatus(
+          member,
+          TestStates.CLUSTER,
+          new ReplicatedLog.Status(role, 1, 1, 1, new LogPosition(1, 1)),
+          Optional.empty(),
+          revision,
+          "memory",
+          new MemberStatus.Versions("test", supported, ClusterVersion.INITIAL),
+          "memory",
+          keks.stream().map(Kek::id).toList(),
+          notReadyReason,
+          Optional.empty(),
+          time.map(it -> new MemberStatus.Clock(it, true)),
+          disk,
+          Optional.of(rows),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
+    }
+  }
+
+  @Override
+  public CompletableFuture<MemberStatus> status(Member member) {
+    return reach(member).thenApply(Peer::status);
+  }
+
+  @Override
+  public CompletableFuture<Optional<Long>> digest(Member member, long index) {
+    return reach(member).thenApply(peer -> peer.digest);
+  }
+
+  @Override
+  public CompletableFuture<?> compact(Member member) {
+    return reach(member).thenAccept(peer -> peer.onCompaction.run());
+  }
+
+  @Override
+  public CompletableFuture<Boolean> needsKey(Member member, DekId key) {
+    return reach(member).thenApply(peer -> peer.needsKey.test(key));
+  }
+
+  @Override
+  public String url(Member member) {
+    return member.clientAddress();
+  }
+
+  private CompletableFuture<Peer> reach(Member member) {
+    return all.stream()
+        .filter(peer -> peer.isUp && peer.member.address().equals(member.address()))
+        .findFirst()
+        .map(CompletableFuture::completedFuture)
+        .orElseGet(() -> failedFuture(new ConnectException()));
+  }
+}

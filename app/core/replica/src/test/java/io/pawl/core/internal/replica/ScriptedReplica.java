@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.core.internal.replica.clock.ClockComparison;
+import io.pawl.core.internal.replica.clock.TrustedClock;
+import io.pawl.core.internal.replica.database.Calls;
+import io.pawl.core.internal.replica.database.Database;
+import io.pawl.core.internal.replica.jobs.Task;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.testkit.InMemoryStore;
+import io.pawl.ports.testkit.VirtualTime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The production {@link Replica} of member n1, in virtual time. The test plays its log and the
+ * other members, and decides when its periodic tasks run.
+ */
+public final class ScriptedReplica {
+  public final VirtualTime time = new VirtualTime();
+  public final TrustedClock clock = new TrustedClock(time);
+  public final ScriptedPeers peers = new ScriptedPeers();
+  public final InMemoryStore store = new InMemoryStore();
+  public final Log log;
+  public Replica replica;
+  public final Calls calls =
+      new Calls(
+          () -> requireNonNull(replica),
+          time,
+          TestStates.ENTROPY,
+          task -> time.schedule(Duration.ZERO, task),
+          task -> time.schedule(Duration.ZERO, task));
+  public final Database database = new Database(calls);
+
+  private final Catalog catalog;
+  private Replica.@Nullable LogContext context;
+  private List<Task> jobs = List.of();
+
+  /** Starts the first member of a cluster that has no keys yet. */
+  public ScriptedReplica(Catalog catalog) {
+    this.catalog = catalog;
+    log = new Log(catalog);
+    clock.observe(new ClockComparison(List.of(), 0), time.millis());
+    restart(TestStates.KEK);
+  }
+
+  /** Starts a follower in a cluster that has its keys. */
+  public static ScriptedReplica bootstrapped(Catalog catalog) {
+    ScriptedReplica member = new ScriptedReplica(catalog);
+    member.commit(member.replica.generator().bootstrap(member.replica.state()));
+    return member;
+  }
+
+  /** Replaces the replica with a new process on the same store. */
+  public void restart(Kek kek) {
+    Replica.Settings settings =
+        new Replica.Settings(
+            catalog,
+            TestStates.CLUSTER,
+            peers.n1.member.name(),
+            /* isFirstMember= */ true,
+            new Replica.Ports(kek, peers, TestStates.ENTROPY, time, clock),
+            0,
+            version -> {},
+            peers.n1::status,
+            () -> {},
+            failure -> {});
+    replica =
+        Replica.open(
+            settings,
+            store,
+            started -> {
+              context = started;
+              return log.deliverTo(started.applier());
+            });
+    jobs = replica.jobs();
+  }
+
+  /** What the latest replica has passed to its log. */
+  public Replica.LogContext context() {
+    return requireNonNull(context);
+  }
+
+  public <T> T await(CompletableFuture<T> future) {
+    return time.await(future);
+  }
+
+  public void advance(Duration duration) {
+    await(time.after(duration));
+  }
+
+  /** Commits a command through another member, and applies it here. */
+  public void commit(Command command) {
+    log.commitElsewhere(command);
+    log.catchUp();
+  }
+
+  /** Rotates a key through another member, and returns the key that was replaced. */
+  public DekId rotate(Purpose purpose) {
+    DekId old = ring().active(purpose).id();
+    commit(replica.generator().rotate(purpose, state()));
+    return old;
+  }
+
+  /** Makes this member the leader, and runs its jobs for a second. */
+  public void runJobs() {
+    peers.n1.role = MemberRole.LEADER;
+    log.catchUp();
+    jobs.forEach(job -> job.action().run());
+    advance(Duration.ofSeconds(1));
+  }
+
+  /** The committed state, which this member may not have applied yet. */
+  public State state() {
+    return log.leader.readableState();
+  }
+
+  public KeyRing ring() {
+    return KeyTable.ring(state()).orElseThrow();
+  }
+
+  /** Takes the members and their roles from the {@link #peers}, and records what it is asked. */
+  public final class Log extends ScriptedLog {
+    public final List<String> requests = new ArrayList<>();
+    private final List<Member> members = peers.all.stream().map(peer -> peer.member).toList();
+
+    private Log(Catalog catalog) {
+      super(catalog);
+    }
+
+    @Override
+    public CompletableFuture<Result> propose(Proposal proposal) {
+      CompletableFuture<Result> result = super.propose(proposal);
+      if (peers.n1.role == MemberRole.LEADER) {
+        catchUp(); // A leader applies an entry before it responds.
+      }
+      return result;
+    }
+
+    @Override
+    public Status status() {
+      return peers.n1.status().log();
+    }
+
+    @Override
+    public Optional<Member> leader() {
+      return peers.all.stream()
+          .filter(peer -> peer.role == MemberRole.LEADER)
+          .map(peer -> peer.member)
+          .findFirst();
+    }
+
+    @Override
+    public List<Member> members() {
+      return members;
+    }
+
+    @Override
+    public CompletableFuture<Long> join(Member node, ClusterVersion supported, boolean wasMember) {
+      requests.add("join " + node.id());
+      return completedFuture(leader.applied().index());
+    }
+
+    @Override
+    public CompletableFuture<?> transferLeadership(Set<String> candidates) {
+      requests.add("transfer to " + new TreeSet<>(candidates));
+      return completedFuture(null);
+    }
+
+    /** The script decides each step of a removal, as if it were a proposal. */
+    @Override
+    public CompletableFuture<Void> remove(String id) {
+      requests.add("remove " + id);
+      return propose(new Proposal(TestStates.ENTROPY.requestId(0), new Command.Noop()))
+          .thenAccept(Result::orThrow);
+    }
+
+    @Override
+    public void compact() {
+      requests.add("compact");
+    }
+
+    @Override
+    public boolean needsKey(DekId key) {
+      return peers.n1.needsKey.test(key);
+    }
+  }
+}

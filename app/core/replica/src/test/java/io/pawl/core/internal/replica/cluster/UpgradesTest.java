@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.core.internal.replica.ScriptedReplica;
+import io.pawl.core.internal.replica.TestStates;
+import io.pawl.domain.commit.Commit;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.ports.store.StoreError;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class UpgradesTest {
+  private static final ClusterVersion OLD = ClusterVersion.V4;
+  private static final ClusterVersion NEW = ClusterVersion.V5;
+
+  private final ScriptedReplica member = new ScriptedReplica(TestStates.CATALOG);
+
+  @BeforeEach
+  void bootstrapAtTheOldVersionAndInstallTheNewRelease() {
+    KeyChange.Bootstrap keys = member.replica.generator().bootstrap(member.state());
+    member.commit(
+        new KeyChange.Bootstrap(keys.createdAt(), keys.storage(), keys.raft(), keys.cohort(), OLD));
+    member.peers.all.forEach(peer -> peer.supported = NEW);
+  }
+
+  @Test
+  void the_version_is_raised_once() {
+    assertThat(upgrade()).isEqualTo(new Upgrades.Upgraded(NEW, true));
+    assertThat(upgrade()).isEqualTo(new Upgrades.Upgraded(NEW, false));
+    assertThat(member.state().clusterVersion()).isEqualTo(NEW);
+  }
+
+  @Test
+  void every_member_that_is_outdated_or_unreachable_blocks_an_upgrade() {
+    member.peers.n2.supported = OLD;
+    member.peers.n3.isUp = false;
+
+    assertThatThrownBy(this::upgrade)
+        .hasMessageContainingAll("UPGRADE_BLOCKED", "n2 runs test", "n3 is unreachable");
+    assertThat(member.state().clusterVersion()).isEqualTo(OLD);
+  }
+
+  @Test
+  void an_upgrade_names_the_members_that_were_asked_and_fails_if_the_leader_refuses_it() {
+    member.log.script.add(
+        proposal -> {
+          assertThat(proposal.command())
+              .isEqualTo(new Command.Upgrade(NEW, List.of("n1-1", "n2-1", "n3-1")));
+          return new Result.Refused(StoreError.DISK_SPACE_LOW, "");
+        });
+
+    assertThatThrownBy(this::upgrade).hasMessageContaining("DISK_SPACE_LOW");
+  }
+
+  /** A member of the old release would halt on it. */
+  @Test
+  void a_new_command_reaches_the_log_only_after_the_upgrade() {
+    Proposal commit = new Proposal(new RequestId(0, 0, 0), new Commit(List.of(), List.of(), 0));
+    LogPosition before = member.state().applied();
+
+    assertThat(member.replica.propose(commit).join()).isInstanceOf(Result.Refused.class);
+    assertThat(member.state().applied()).isEqualTo(before);
+
+    upgrade();
+    member.log.catchUp();
+    assertThat(member.replica.propose(commit).join()).isInstanceOf(Result.Done.class);
+  }
+
+  private Upgrades.Upgraded upgrade() {
+    return member.await(member.database.upgrade());
+  }
+}

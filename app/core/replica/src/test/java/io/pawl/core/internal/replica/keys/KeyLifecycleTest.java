@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.pawl.core.internal.replica.Ledger;
+import io.pawl.core.internal.replica.ScriptedReplica;
+import io.pawl.core.internal.replica.TestStates;
+import io.pawl.core.internal.replica.clock.ClockComparison;
+import io.pawl.core.internal.replica.database.Keys;
+import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.kek.KekReplacement;
+import io.pawl.ports.testkit.InMemoryKek;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+final class KeyLifecycleTest {
+  private static final Kek OLD = TestStates.KEK;
+  private static final Kek NEW = new InMemoryKek(2);
+
+  private final ScriptedReplica member = ScriptedReplica.bootstrapped(CommitSlice.CATALOG);
+  private final Keys keys = member.database.keys();
+
+  @Test
+  void the_listing_shows_what_depends_on_each_key() {
+    member.await(Ledger.put(member.database, "key", "value"));
+    DekId old = member.rotate(Purpose.STORAGE);
+    member.await(keys.scheduleRotation(Duration.ofDays(1)));
+
+    KeyLifecycle.Listing listing = member.await(keys.list());
+
+    assertThat(listing.rotationPeriod()).isEqualTo(Duration.ofDays(1));
+    assertThat(listing.keys())
+        .extracting(it -> it.key().id(), it -> it.ciphertexts(), it -> it.writers().writers())
+        .containsExactlyInAnyOrder(
+            tuple(old, 1L, 1L),
+            tuple(member.ring().activeStorage(), 0L, 1L),
+            tuple(member.ring().activeRaft(), 0L, 0L));
+  }
+
+  @Test
+  void a_retried_rotation_adds_one_key_and_returns_that_one() {
+    List<DekId> added = new ArrayList<>();
+    member.log.loseNextResponse(() -> added.add(member.rotate(Purpose.STORAGE)));
+
+    RingKey key = member.await(keys.rotate(Purpose.STORAGE));
+
+    assertThat(added).containsExactly(key.id());
+    assertThat(member.ring().keys()).hasSize(4);
+  }
+
+  /** The key's date schedules the next rotation. */
+  @Test
+  void a_member_with_an_untrusted_clock_does_not_rotate() {
+    member.clock.observe(
+        new ClockComparison(List.of(Duration.ofDays(1), Duration.ofDays(1)), 0),
+        member.time.millis());
+
+    assertThatThrownBy(() -> member.await(keys.rotate(Purpose.RAFT)))
+        .hasMessageContaining("CLOCK_UNTRUSTED");
+    assertThat(member.ring().keys()).hasSize(2);
+  }
+
+  @Test
+  void after_a_rewrap_the_new_kek_alone_decrypts_the_data() {
+    member.await(Ledger.put(member.database, "key", "value"));
+    installNewKek();
+    AtomicInteger compactions = new AtomicInteger();
+    member.peers.n2.onCompaction = compactions::incrementAndGet;
+
+    assertThat(rewrap().keys()).isEqualTo(2);
+    assertThat(compactions).hasValue(1);
+    assertThat(rewrap().keys()).isZero();
+
+    assertThatThrownBy(() -> member.restart(OLD)).hasMessageStartingWith("KEK_MISMATCH");
+    member.restart(NEW);
+    assertThat(member.await(Ledger.get(member.database, "key"))).contains("value");
+  }
+
+  @Test
+  void nothing_is_rewrapped_until_the_new_kek_is_the_current_one_on_every_member() {
+    installNewKek();
+    KeyRing before = member.ring();
+
+    for (List<Kek> keks : List.of(List.of(OLD), List.of(OLD, NEW))) {
+      member.peers.n3.keks = keks;
+      assertThatThrownBy(this::rewrap).hasMessageContaining("n3 does not have the new KEK");
+    }
+    member.peers.n3.isUp = false;
+    assertThatThrownBy(this::rewrap).hasMessageContaining("n3 is unreachable");
+
+    assertThat(member.ring()).isEqualTo(before);
+  }
+
+  @Test
+  void a_rewrap_that_would_miss_a_new_key_is_not_reported_as_done() {
+    installNewKek();
+    member.log.script.add(
+        proposal -> {
+          member.rotate(Purpose.STORAGE);
+          return member.log.commit(proposal);
+        });
+
+    assertThatThrownBy(this::rewrap).hasMessageContaining("KEY_RING_CHANGED");
+  }
+
+  private void installNewKek() {
+    member.restart(new KekReplacement(NEW, OLD));
+    member.peers.all.forEach(peer -> peer.keks = List.of(NEW, OLD));
+  }
+
+  private KeyLifecycle.Rewrapped rewrap() {
+    return member.await(keys.rewrap());
+  }
+}

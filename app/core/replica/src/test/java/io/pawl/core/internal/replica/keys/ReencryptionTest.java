@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.core.internal.replica.Ledger;
+import io.pawl.core.internal.replica.ScriptedReplica;
+import io.pawl.core.internal.replica.TestStates;
+import io.pawl.core.internal.replica.jobs.Job;
+import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.LogError;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+final class ReencryptionTest {
+  private final ScriptedReplica member = ScriptedReplica.bootstrapped(CommitSlice.CATALOG);
+
+  @Test
+  void the_leader_moves_every_row_to_the_active_key() {
+    put("a");
+    DekId first = member.rotate(Purpose.STORAGE);
+    put("b");
+    DekId second = member.rotate(Purpose.STORAGE);
+    put("c");
+    Optional<Bytes> current = member.state().get(Ledger.storedKey("c"));
+
+    member.runJobs();
+
+    assertThat(List.of(first, second)).map(this::ciphertextsUnder).containsOnly(0L);
+    assertThat(member.state().get(Ledger.storedKey("c"))).isEqualTo(current);
+    assertThat(List.of("a", "b", "c")).allSatisfy(name -> assertThat(get(name)).contains(name));
+  }
+
+  @Test
+  void a_batch_that_is_refused_is_tried_again() {
+    put("a");
+    DekId old = member.rotate(Purpose.STORAGE);
+    put("b");
+    member.log.script.add(proposal -> new Result.Refused(LogError.NO_LEADER, ""));
+
+    member.runJobs();
+    assertThat(ciphertextsUnder(old)).isOne();
+
+    member.advance(Duration.ofSeconds(5));
+    member.runJobs();
+    assertThat(ciphertextsUnder(old)).isZero();
+  }
+
+  @Test
+  void a_damaged_row_is_left_as_it_is_and_causes_no_further_scan() {
+    put("a");
+    put("b");
+    Reencryption job = new Reencryption(member.replica.cipher());
+    assertThat(job.plan(member.state(), 0)).isEmpty();
+    DekId old = member.rotate(Purpose.STORAGE);
+    copyRow("b", "a");
+
+    for (Job.Step step : job.plan(member.state(), 0).toList()) {
+      member.await(step.run(this::propose));
+    }
+
+    assertThat(ciphertextsUnder(old)).isOne();
+    assertThat(get("b")).contains("b");
+    assertThatThrownBy(() -> get("a")).hasMessageContaining("INTEGRITY");
+    assertThat(job.plan(member.state(), 0)).isEmpty();
+  }
+
+  /** An envelope fails authentication under another key. */
+  private void copyRow(String from, String to) {
+    Bytes table = Bytes.utf8("!sealed:entry|");
+    var change =
+        Map.of(table.concat(Bytes.utf8(to)), member.store.get(table.concat(Bytes.utf8(from))));
+    member.store.commit(change);
+    member.log.leaderStore.commit(change);
+  }
+
+  private CompletableFuture<Result> propose(Command command) {
+    return member.replica.propose(new Proposal(TestStates.ENTROPY.requestId(0), command));
+  }
+
+  private void put(String name) {
+    member.await(Ledger.put(member.database, name, name));
+  }
+
+  private Optional<String> get(String name) {
+    return member.await(Ledger.get(member.database, name));
+  }
+
+  private long ciphertextsUnder(DekId key) {
+    return KeyTable.ciphertextsUnder(member.state(), key);
+  }
+}

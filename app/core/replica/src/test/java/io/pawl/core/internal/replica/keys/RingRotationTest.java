@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.core.internal.replica.ScriptedReplica;
+import io.pawl.core.internal.replica.TestStates;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.registry.Register;
+import io.pawl.domain.writer.Incarnation;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.Registration;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+final class RingRotationTest {
+  private static final Duration HOUR = Duration.ofHours(1);
+
+  private final ScriptedReplica member = ScriptedReplica.bootstrapped(TestStates.CATALOG);
+
+  @Test
+  void both_keys_rotate_once_per_period_until_the_schedule_is_turned_off() {
+    schedule(HOUR);
+
+    for (int keys = 2; keys <= 4; keys += 2) {
+      member.advance(HOUR.minusSeconds(2));
+      member.runJobs();
+      assertThat(member.ring().keys()).hasSize(keys);
+      member.runJobs();
+      member.runJobs();
+      assertThat(member.ring().keys())
+          .hasSize(keys + 2)
+          .filteredOn(key -> key.purpose() == Purpose.RAFT)
+          .hasSize(keys / 2 + 1);
+    }
+
+    schedule(Duration.ZERO);
+    member.advance(HOUR);
+    member.runJobs();
+    assertThat(member.ring().keys()).hasSize(6);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void a_key_rotates_before_its_epochs_run_out(Purpose purpose) {
+    DekId old = member.ring().active(purpose).id();
+
+    register(old, 0xfeff);
+    member.runJobs();
+    assertThat(member.ring().keys()).hasSize(2);
+
+    register(old, 0xff00);
+    member.runJobs();
+    assertThat(member.ring().keys()).hasSize(3);
+    assertThat(member.ring().active(purpose).id()).isNotEqualTo(old);
+  }
+
+  @Test
+  void rival_leaders_rotate_a_key_once() {
+    register(member.ring().activeRaft(), 0xff00);
+    member.log.script.add(
+        proposal -> {
+          member.rotate(Purpose.RAFT);
+          return member.log.commit(proposal);
+        });
+
+    member.runJobs();
+
+    assertThat(member.ring().keys()).hasSize(3);
+  }
+
+  /** Without an epoch under the raft key, no other command can be logged. */
+  @Test
+  void the_raft_key_rotates_first() {
+    KeyRing before = member.ring();
+    register(before.activeStorage(), 0xff00);
+    register(before.activeRaft(), 0xff00);
+
+    member.runJobs();
+
+    assertThat(member.ring().active(Purpose.RAFT).revision())
+        .isGreaterThan(before.active(Purpose.RAFT).revision())
+        .isLessThan(member.ring().active(Purpose.STORAGE).revision());
+  }
+
+  private void schedule(Duration period) {
+    member.await(member.database.keys().scheduleRotation(period));
+  }
+
+  private void register(DekId key, int epoch) {
+    member.commit(
+        new Register(
+            new Registration(
+                key, new NodeId(7), new LocalEpoch(epoch), new Incarnation.Present(1, epoch))));
+  }
+}

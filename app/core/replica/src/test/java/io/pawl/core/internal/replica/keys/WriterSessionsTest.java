@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.core.internal.replica.ScriptedReplica;
+import io.pawl.core.internal.replica.TestStates;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.registry.Register;
+import io.pawl.domain.registry.WriterTable;
+import io.pawl.domain.seal.Sealer;
+import io.pawl.domain.writer.Incarnation;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.writer.Registration;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The ways in which a registration ends. {@link NoncesProperties} checks the nonces. */
+final class WriterSessionsTest {
+  private final ScriptedReplica member = ScriptedReplica.bootstrapped(TestStates.CATALOG);
+  private final WriterSessions sessions = member.replica.sessions();
+  private final DekId key = member.ring().activeStorage();
+
+  @BeforeEach
+  void unwrapKeys() {
+    member.replica.keys().load(member.ring());
+  }
+
+  @Test
+  void a_process_registers_once_per_key() {
+    long before = member.state().revision();
+
+    assertThat(sessions.sealer(key).join()).isSameAs(sessions.sealer(key).join());
+    assertThat(member.state().revision()).isEqualTo(before + 1);
+  }
+
+  @Test
+  void keys_outside_the_ring_take_one_registration_each_and_share_a_counter() {
+    long before = member.state().revision();
+    assertThat(sessions.sharedEncryptions()).isZero();
+
+    // The registry treats all keys alike.
+    for (DekId shared : List.of(key, member.ring().activeRaft(), key)) {
+      var unused =
+          new Sealer(
+                  member.replica.keys().keystore(),
+                  sessions.sharedNonces(shared).join(),
+                  TestStates.ENTROPY)
+              .seal(new byte[1], new byte[1]);
+    }
+
+    assertThat(member.state().revision()).isEqualTo(before + 2);
+    assertThat(sessions.sharedEncryptions()).isEqualTo(3);
+  }
+
+  @Test
+  void an_epoch_whose_registration_was_not_confirmed_is_never_used() {
+    member.log.loseNextResponse(() -> {});
+
+    assertThatThrownBy(sessions.sealer(key)::join).hasMessageContaining("NO_LEADER");
+    assertThat(sessions.encryptionsUnder(key)).isZero();
+    sessions.sealer(key).join();
+
+    assertThat(WriterTable.summary(member.state(), key).highestEpoch()).isOne();
+  }
+
+  @Test
+  void a_lost_race_is_retried_but_not_forever() {
+    loseRaces(6);
+    assertThatThrownBy(sessions.sealer(key)::join).hasMessageContaining("WRITER_CLONED");
+
+    loseRaces(5);
+    assertThat(sessions.sealer(key)).isCompleted();
+  }
+
+  @Test
+  void the_epoch_does_not_wrap_around() {
+    NodeId self = NodeId.of(new NodeName("n1"));
+    member.commit(
+        new Register(
+            new Registration(
+                key, self, new LocalEpoch(LocalEpoch.MAX), new Incarnation.Present(1, 1))));
+
+    assertThatThrownBy(sessions.sealer(key)::join).hasMessageContaining("EPOCH_EXHAUSTED");
+  }
+
+  private void loseRaces(int count) {
+    member.log.script.addAll(
+        Collections.nCopies(count, proposal -> new Result.Refused(CoreError.WRITER_CLONED, "")));
+  }
+}

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.snapshot;
+
+import static io.pawl.core.internal.replica.TestStates.CLUSTER;
+import static io.pawl.core.internal.replica.TestStates.KEK;
+import static io.pawl.core.internal.replica.TestStates.rows;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.core.internal.replica.StoreApplier;
+import io.pawl.core.internal.replica.TestDirectories;
+import io.pawl.core.internal.replica.TestStates;
+import io.pawl.core.internal.replica.keys.UnwrappedKeys;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.kek.KekReplacement;
+import io.pawl.ports.testkit.InMemoryKek;
+import io.pawl.ports.testkit.InMemoryStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class SnapshotFileTest {
+  @TempDir Path directory;
+  private Path file;
+  private final InMemoryStore store = new InMemoryStore();
+  private final StoreApplier applier = TestStates.bootstrap(store);
+
+  @BeforeEach
+  void chooseFile() {
+    file = directory.resolve("snapshot");
+  }
+
+  private static Map<Bytes, Bytes> read(Path file, Kek kek) {
+    Map<Bytes, Bytes> rows = new TreeMap<>();
+    SnapshotFile.verify(file, kek::unwrap).forEachRow(rows::put);
+    return rows;
+  }
+
+  @Test
+  void a_snapshot_reveals_no_names_and_never_repeats_its_ciphertext() throws IOException {
+    TestStates.apply(applier, new KeyChange.ScheduleRotation(0));
+    Path again = directory.resolve("again");
+
+    applier.writeSnapshot(file);
+    applier.writeSnapshot(again);
+
+    assertThat(TestDirectories.filesContaining("rotation-period", directory)).isEmpty();
+    assertThat(Files.readAllBytes(file)).isNotEqualTo(Files.readAllBytes(again));
+    assertThat(read(file, KEK)).isEqualTo(read(again, KEK)).isEqualTo(rows(store));
+  }
+
+  @Test
+  void a_snapshot_is_not_written_through_a_symlink() throws IOException {
+    Path victim = Files.writeString(directory.resolve("victim"), "intact");
+    Files.createSymbolicLink(file, victim);
+
+    applier.writeSnapshot(file);
+
+    assertThat(victim).hasContent("intact");
+    assertThat(read(file, KEK)).isEqualTo(rows(store));
+  }
+
+  @Test
+  void a_snapshot_is_written_while_the_kek_is_unavailable() {
+    Kek kek = new InMemoryKek(1);
+    UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(CLUSTER));
+    keys.load(KeyTable.ring(TestStates.CATALOG.state(store)).orElseThrow());
+    kek.close();
+
+    new StoreApplier(TestStates.CATALOG, CLUSTER, store, keys::find).writeSnapshot(file);
+
+    assertThat(read(file, KEK)).isEqualTo(rows(store));
+  }
+
+  @Test
+  void a_snapshot_that_races_with_a_rewrap_needs_only_the_new_kek() {
+    Kek next = new InMemoryKek(2);
+    Command rewrap =
+        new KeyChange.Rewrap(
+            new CreatedAt.Recorded(2),
+            List.of(
+                TestStates.newKey(next, 1, Purpose.STORAGE),
+                TestStates.newKey(next, 2, Purpose.RAFT)));
+    OrderedBytes racing =
+        new OrderedBytes() {
+          @Override
+          public Optional<Bytes> get(Bytes key) {
+            return store.get(key);
+          }
+
+          @Override
+          public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+            if (applier.applied().index() == 1) {
+              TestStates.apply(applier, rewrap);
+            }
+            store.scan(from, visitor);
+          }
+        };
+
+    SnapshotFile.write(file, CLUSTER, racing, new KekReplacement(next, KEK)::unwrap, 0);
+
+    assertThat(read(file, next)).isEqualTo(rows(store));
+  }
+
+  @Test
+  void a_file_that_changes_after_it_was_verified_is_still_rejected() throws IOException {
+    applier.writeSnapshot(file);
+    SnapshotFile verified = SnapshotFile.verify(file, KEK::unwrap);
+
+    TestDirectories.corrupt(file);
+
+    assertThatThrownBy(() -> verified.forEachRow((key, row) -> {}))
+        .hasMessageStartingWith("SNAPSHOT_MALFORMED");
+  }
+
+  @Test
+  void a_snapshot_of_another_cluster_with_the_same_kek_is_not_installed() {
+    applier.writeSnapshot(file);
+    StoreApplier other =
+        new StoreApplier(TestStates.CATALOG, new ClusterId(3, 4), new InMemoryStore(), KEK::unwrap);
+
+    assertThatThrownBy(() -> other.readSnapshot(file)).hasMessageStartingWith("SNAPSHOT_FOREIGN");
+  }
+
+  @Test
+  void a_verification_reports_its_progress_up_to_the_end_of_the_file() throws IOException {
+    store.commit(Map.of(Bytes.utf8("large"), Optional.of(Bytes.wrap(new byte[200 << 10]))));
+    applier.writeSnapshot(file);
+    List<Long> progress = new ArrayList<>();
+
+    SnapshotFile.verify(file, KEK::unwrap, progress::add);
+
+    assertThat(progress).isSorted().endsWith(Files.size(file));
+    assertThat(progress.get(0)).isLessThan(Files.size(file));
+  }
+}

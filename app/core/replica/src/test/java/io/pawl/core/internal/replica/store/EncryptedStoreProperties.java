@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.store;
+
+import static io.pawl.core.internal.replica.TestStates.KEK;
+import static io.pawl.core.internal.replica.TestStates.rows;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.core.internal.replica.TestStates;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.kek.KekReplacement;
+import io.pawl.ports.store.WriterRegistryStore;
+import io.pawl.ports.testkit.InMemoryKek;
+import io.pawl.ports.testkit.InMemoryStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import net.jqwik.api.constraints.IntRange;
+
+/** Encryption is invisible above the port, even in a table whose keys are secret. */
+final class EncryptedStoreProperties {
+  @Provide
+  Arbitrary<Catalog> catalogs() {
+    return Arbitraries.of("!l|", "!m|", "!n|").set().map(TestStates::catalogHiding);
+  }
+
+  @Provide
+  Arbitrary<Bytes> keys() {
+    return Combinators.combine(
+            Arbitraries.of("!l|", "!m", "!m|", "!n|"),
+            Arbitraries.strings().withChars("abc").ofMaxLength(2))
+        .as((table, rest) -> Bytes.utf8(table + rest));
+  }
+
+  @Provide
+  Arbitrary<List<Map<Bytes, Optional<Bytes>>>> commits() {
+    Arbitrary<Bytes> rows = Arbitraries.strings().ofMaxLength(20).map(Bytes::utf8);
+    return Arbitraries.maps(keys(), rows.optional(0.8)).ofMaxSize(8).list().ofMaxSize(5);
+  }
+
+  @Property(tries = 50)
+  void it_behaves_like_the_store_below_it_across_restarts_other_secret_tables_and_a_new_kek(
+      @ForAll("catalogs") Catalog earlier,
+      @ForAll("catalogs") Catalog catalog,
+      @ForAll boolean replacesKek,
+      @ForAll("commits") List<Map<Bytes, Optional<Bytes>>> commits,
+      @ForAll("keys") Bytes from,
+      @ForAll @IntRange(min = 1, max = 20) int limit) {
+    InMemoryStore model = new InMemoryStore();
+    InMemoryStore disk = new InMemoryStore();
+    for (Map<Bytes, Optional<Bytes>> commit : commits) {
+      model.commit(commit);
+      TestStates.open(disk, earlier, KEK).commit(commit);
+    }
+    Kek kek = replacesKek ? new InMemoryKek(2) : KEK;
+    if (replacesKek) {
+      var unused = TestStates.open(disk, catalog, new KekReplacement(kek, KEK));
+    }
+
+    WriterRegistryStore store = TestStates.open(disk, catalog, kek);
+
+    assertThat(store.get(from)).isEqualTo(model.get(from));
+    rows(model).forEach((key, row) -> assertThat(store.get(key)).contains(row));
+    assertThat(page(store, from, limit)).isEqualTo(page(model, from, limit));
+    assertThat(page(store, Bytes.EMPTY, 100)).isEqualTo(page(model, Bytes.EMPTY, 100));
+    assertThat(rows(disk).keySet())
+        .noneMatch(key -> catalog.tablesWithSecretKeys().stream().anyMatch(key::startsWith));
+  }
+
+  @Property(tries = 300)
+  void a_scan_sees_no_later_commit(
+      @ForAll("catalogs") Catalog catalog,
+      @ForAll("commits") List<Map<Bytes, Optional<Bytes>>> before,
+      @ForAll("commits") List<Map<Bytes, Optional<Bytes>>> during) {
+    InMemoryStore model = new InMemoryStore();
+    WriterRegistryStore store = TestStates.open(new InMemoryStore(), catalog, KEK);
+    before.forEach(model::commit);
+    before.forEach(store::commit);
+
+    assertThat(scanWhileCommitting(store, during)).isEqualTo(scanWhileCommitting(model, during));
+    assertThat(rows(store)).isEqualTo(rows(model));
+  }
+
+  private static List<Map.Entry<Bytes, Bytes>> scanWhileCommitting(
+      WriterRegistryStore store, List<Map<Bytes, Optional<Bytes>>> commits) {
+    List<Map.Entry<Bytes, Bytes>> seen = new ArrayList<>();
+    store.scan(
+        Bytes.EMPTY,
+        (key, row) -> {
+          if (seen.size() < commits.size()) {
+            store.commit(commits.get(seen.size()));
+          }
+          return seen.add(Map.entry(key, row));
+        });
+    return seen;
+  }
+
+  private static List<Map.Entry<Bytes, Bytes>> page(OrderedBytes store, Bytes from, int limit) {
+    List<Map.Entry<Bytes, Bytes>> page = new ArrayList<>();
+    store.scan(from, (key, row) -> page.add(Map.entry(key, row)) && page.size() < limit);
+    return page;
+  }
+}

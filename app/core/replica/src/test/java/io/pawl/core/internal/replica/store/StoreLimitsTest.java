@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.store;
+
+import static io.pawl.core.internal.replica.TestStates.CLUSTER;
+import static io.pawl.core.internal.replica.TestStates.KEK;
+import static io.pawl.core.internal.replica.TestStates.newKey;
+import static io.pawl.ports.store.WriterRegistryStore.MAX_COMMIT_BYTES;
+import static io.pawl.ports.store.WriterRegistryStore.MAX_COMMIT_CHANGES;
+import static io.pawl.ports.store.WriterRegistryStore.MAX_KEY_BYTES;
+import static io.pawl.ports.store.WriterRegistryStore.MAX_ROW_BYTES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.core.internal.replica.StoreApplier;
+import io.pawl.core.internal.replica.TestStates;
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.WriteLimits;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.registry.RegistrySlice;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.store.WriterRegistryStore;
+import io.pawl.ports.support.InterceptedStore;
+import io.pawl.ports.testkit.InMemoryStore;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What reaches an engine stays within the limits of the port. */
+final class StoreLimitsTest {
+  private static final Bytes OVERLONG = Bytes.utf8("p".repeat(MAX_KEY_BYTES + 1));
+
+  private final StrictStore engine = new StrictStore();
+  private final WriterRegistryStore store =
+      TestStates.open(engine, TestStates.catalogHiding(Set.of("s")), KEK);
+
+  /** Rejects the keys that the port rules out. */
+  private static final class StrictStore extends InterceptedStore {
+    Runnable duringCommit = () -> {};
+    Map<Bytes, Optional<Bytes>> lastCommit = Map.of();
+    long largestCommit;
+
+    StrictStore() {
+      super(new InMemoryStore());
+    }
+
+    @Override
+    protected <T> T intercept(Supplier<T> operation) {
+      return operation.get();
+    }
+
+    @Override
+    public Optional<Bytes> get(Bytes key) {
+      assertThat(key.length()).isBetween(1, MAX_KEY_BYTES);
+      return super.get(key);
+    }
+
+    @Override
+    public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+      assertThat(from.length()).isLessThanOrEqualTo(MAX_KEY_BYTES);
+      super.scan(from, visitor);
+    }
+
+    @Override
+    public void commit(Map<Bytes, Optional<Bytes>> changes) {
+      assertThat(changes.keySet()).allMatch(key -> !key.isEmpty() && key.length() <= MAX_KEY_BYTES);
+      duringCommit.run();
+      lastCommit = Map.copyOf(changes);
+      largestCommit = Math.max(largestCommit, changes.size());
+      super.commit(changes);
+    }
+  }
+
+  @Test
+  void the_write_limits_leave_room_for_the_encryption() {
+    Bytes secretKey = Bytes.utf8("s".repeat(WriteLimits.MAX_KEY_BYTES));
+
+    store.commit(Map.of(secretKey, Optional.of(Bytes.EMPTY)));
+
+    Bytes storedKey =
+        engine.lastCommit.keySet().stream().filter(RowCipher::isEncrypted).findAny().orElseThrow();
+    int storedRowBytes = engine.get(storedKey).orElseThrow().length();
+    assertThat(WriteLimits.MAX_ROW_BYTES + storedRowBytes).isLessThan(MAX_ROW_BYTES);
+    assertThat(WriteLimits.sizeOf(secretKey, Optional.of(Bytes.EMPTY)))
+        .isGreaterThan(storedKey.length() + storedRowBytes);
+    // A mebibyte is more than the results, their cleanup, the position and the digest need.
+    long entryBytes = WriteLimits.MAX_TOTAL_BYTES + (1 << 20);
+    assertThat(entryBytes).isLessThan(MAX_COMMIT_BYTES);
+    assertThat(WriteLimits.MAX_CHANGES + 10_000).isLessThan(MAX_COMMIT_CHANGES);
+  }
+
+  /** Outside a commit, the index answers every lookup of a missing key. */
+  @Test
+  void a_key_that_no_engine_must_accept_is_missing_and_can_be_removed() {
+    for (Bytes key : List.of(Bytes.EMPTY, OVERLONG, Bytes.utf8("s".repeat(MAX_KEY_BYTES)))) {
+      engine.duringCommit = () -> assertThat(store.get(key)).isEmpty();
+
+      store.commit(Map.of(key, Optional.empty()));
+    }
+  }
+
+  @Test
+  void a_scan_can_start_at_a_key_of_any_length() {
+    Bytes after = Bytes.utf8("q");
+    store.commit(
+        Map.of(OVERLONG.prefix(MAX_KEY_BYTES), Optional.of(after), after, Optional.of(after)));
+    List<Bytes> visited = new ArrayList<>();
+
+    store.scan(OVERLONG, (key, row) -> visited.add(key));
+
+    assertThat(visited).containsExactly(after);
+  }
+
+  @Test
+  void a_longer_key_from_before_cluster_version_4_stays_usable() {
+    WriterRegistryStore lenient = TestStates.open(new InMemoryStore(), KEK);
+
+    lenient.commit(Map.of(OVERLONG, Optional.of(OVERLONG)));
+    assertThat(lenient.get(OVERLONG)).contains(OVERLONG);
+
+    lenient.commit(Map.of(OVERLONG, Optional.empty()));
+    assertThat(TestStates.rows(lenient)).isEmpty();
+  }
+
+  @Test
+  void a_restore_removes_credentials_in_several_commits(@TempDir Path directory) {
+    Bytes prefix = Bytes.utf8("c".repeat(900));
+    Catalog catalog =
+        new Catalog(
+            List.of(
+                new RegistrySlice(),
+                schema -> schema.tables(Table.Content.CREDENTIALS, List.of(Table.index(prefix)))));
+    InMemoryStore source = new InMemoryStore();
+    StoreApplier original = TestStates.bootstrap(catalog, source, KEK);
+    int credentials = 5000;
+    for (int n = 0; n < credentials; n++) {
+      source.commit(Map.of(prefix.concat(Bytes.utf8("" + n)), Optional.of(Bytes.EMPTY)));
+    }
+    Path backup = directory.resolve("backup");
+    original.writeBackup(backup, 0);
+    StrictStore target = new StrictStore();
+
+    new StoreApplier(catalog, CLUSTER, target, KEK::unwrap)
+        .restore(
+            backup, /* keepCredentials= */ false, restored -> List.of(), StoreLimitsTest::newKeys);
+
+    assertThat(TestStates.rows(target).keySet()).noneMatch(key -> key.startsWith(prefix));
+    assertThat(target.largestCommit).isLessThan(credentials);
+  }
+
+  @Test
+  void an_offline_restore_keeps_a_longer_key_from_before_cluster_version_4(
+      @TempDir Path directory) {
+    Catalog catalog =
+        TestStates.CATALOG.with(schema -> schema.tables(List.of(Table.index(Bytes.utf8("p")))));
+    InMemoryStore source = new InMemoryStore();
+    StoreApplier original = TestStates.bootstrap(catalog, source, KEK);
+    source.commit(Map.of(OVERLONG, Optional.of(OVERLONG)));
+    TestStates.apply(original, new Command.Upgrade(ClusterVersion.V4, List.of()));
+    Path backup = directory.resolve("backup");
+    original.writeBackup(backup, 0);
+    WriterRegistryStore target = TestStates.open(new InMemoryStore(), KEK);
+
+    new StoreApplier(catalog, CLUSTER, target, KEK::unwrap)
+        .restore(
+            backup, /* keepCredentials= */ false, restored -> List.of(), StoreLimitsTest::newKeys);
+
+    assertThat(target.get(OVERLONG)).contains(OVERLONG);
+  }
+
+  private static KeyChange.Bootstrap newKeys() {
+    return new KeyChange.Bootstrap(
+        new CreatedAt.Recorded(2),
+        newKey(KEK, 3, Purpose.STORAGE),
+        newKey(KEK, 4, Purpose.RAFT),
+        List.of(),
+        ClusterVersion.INITIAL);
+  }
+}

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.simulation;
+
+import static java.util.Objects.requireNonNull;
+
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.Peers;
+import io.pawl.ports.testkit.InMemoryCluster;
+import io.pawl.ports.testkit.InMemoryStore;
+import io.pawl.ports.testkit.LossyStore;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/** Starts the processes of a cluster, and keeps the latest one under each name. */
+final class Nodes {
+  private final World world;
+  private final Setup setup;
+  private final Invariants invariants;
+  private final InMemoryCluster consensus;
+  private final Member first;
+  private final Map<String, SimulatedNode> latest = new LinkedHashMap<>();
+
+  record Setup(
+      Catalog catalog, int members, Consumer<SimulatedNode> onStart, UnaryOperator<Peers> peers) {}
+
+  Nodes(World world, Setup setup, Invariants invariants) {
+    this.world = world;
+    this.setup = setup;
+    this.invariants = invariants;
+    List<Member> members =
+        IntStream.rangeClosed(1, setup.members()).mapToObj(n -> newMember("n" + n)).toList();
+    first = members.get(0);
+    consensus = new InMemoryCluster(world.time(), world.random(), members);
+    members.forEach(member -> start(member, emptyStore()));
+  }
+
+  /** The identity of a node with a new data directory. */
+  Member newMember(String name) {
+    return new Member(Member.id(new NodeName(name), world.random().nextInt()), name, name);
+  }
+
+  static LossyStore emptyStore() {
+    return new LossyStore(new InMemoryStore());
+  }
+
+  /** Starts a process that takes over its member's name. */
+  void start(Member member, LossyStore store) {
+    latest.put(member.node(), launch(member, store));
+  }
+
+  /**
+   * Starts a process. Unless it takes over its name, the other members' requests do not reach it.
+   */
+  SimulatedNode launch(Member member, LossyStore store) {
+    SimulatedNode node;
+    try {
+      node =
+          new SimulatedNode(
+              setup.catalog(),
+              member,
+              member.equals(first),
+              store,
+              new SimulatedSystem(world),
+              isConnected ->
+                  setup.peers().apply(new SimulatedPeers(world, isConnected, this::reachable)),
+              consensus);
+    } catch (Fault fault) {
+      throw new AssertionError(member.node() + " cannot start. " + fault.getMessage(), fault);
+    }
+    node.log().setObserver(invariants.observerOf(node));
+    setup.onStart().accept(node);
+    return node;
+  }
+
+  private Optional<Replica> reachable(Member member) {
+    return Optional.of(named(member.node()))
+        .filter(node -> node.self().equals(member) && node.log().isReachable())
+        .map(SimulatedNode::replica);
+  }
+
+  SimulatedNode named(String name) {
+    return requireNonNull(latest.get(name));
+  }
+
+  /** One process for each member, running or not. */
+  List<SimulatedNode> all() {
+    return List.copyOf(latest.values());
+  }
+
+  void deposeLeader() {
+    consensus.deposeLeader();
+  }
+}

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.simulation;
+
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.seal.Envelope;
+import io.pawl.domain.seal.Nonce;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.NodeSlot;
+import io.pawl.domain.writer.Registration;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Checks that no nonce repeats. A bug in the registry rarely goes that far, so this also checks
+ * that each epoch is granted to one process, and that no other encrypts with it.
+ */
+final class Nonces {
+  private final World world;
+  private final Map<Use, Envelope> envelopes = new HashMap<>();
+  private final SetMultimap<Epoch, SimulatedNode> grants = HashMultimap.create();
+
+  /** Leaves out the salt, which would hide a failure of the writer registry. */
+  private record Use(DekId key, Nonce nonce) {}
+
+  private record Epoch(DekId key, NodeSlot slot, LocalEpoch epoch) {}
+
+  Nonces(World world) {
+    this.world = world;
+  }
+
+  void registered(SimulatedNode node, Registration registration) {
+    Epoch epoch = new Epoch(registration.dek(), registration.node().slot(), registration.epoch());
+    grants.put(epoch, node);
+    // An application may repeat another writer's registration through any member.
+    boolean isOwn = registration.node().equals(NodeId.of(node.self().name()));
+    if (isOwn && grants.get(epoch).size() > 1) {
+      world.fail(new AssertionError("Two processes were granted " + epoch));
+    }
+  }
+
+  /** Takes note of an envelope, which may have been seen before. */
+  void used(SimulatedNode node, Bytes encoded) {
+    Envelope envelope = Envelope.decode(encoded).orElseThrow();
+    Nonce nonce = envelope.nonce();
+    Envelope first = envelopes.putIfAbsent(new Use(envelope.dek(), nonce), envelope);
+    if (first == null) {
+      // The process may learn of its grant just before this class does.
+      Epoch epoch = new Epoch(envelope.dek(), nonce.slot(), nonce.epoch());
+      world.time().schedule(Duration.ZERO, () -> requireGrant(node, epoch));
+    } else if (!first.equals(envelope)) {
+      world.fail(
+          new AssertionError(
+              "A nonce was used twice under key %s: %s.".formatted(envelope.dek(), nonce)));
+    }
+  }
+
+  private void requireGrant(SimulatedNode node, Epoch epoch) {
+    if (!grants.containsEntry(epoch, node)) {
+      throw new AssertionError("%s has encrypted without a grant of %s".formatted(node, epoch));
+    }
+  }
+}

@@ -1,0 +1,246 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.simulation;
+
+import com.google.common.base.Throwables;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.database.Database;
+import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Kind;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.KeyState;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.testkit.LossyStore;
+import io.pawl.ports.testkit.VirtualTime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cluster of one run. While an action runs, virtual time passes only inside {@link #await} and
+ * {@link #call}, so it must never {@code join} a future. A wait lasts at least until any compaction
+ * has ended.
+ */
+public final class SimulatedCluster {
+  /** Long enough for the last delayed proposal to arrive. */
+  private static final Duration SETTLING_TIME = Duration.ofSeconds(5);
+
+  /** Without incidents, anything that takes longer is stuck. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+  private final World world;
+  private final Nodes nodes;
+  private final Incidents incidents;
+  private final Predicate<Throwable> isExpected;
+
+  /** The incidents and the calls that {@link #settle} must wait for. */
+  private final List<CompletableFuture<?>> started = new ArrayList<>();
+
+  /** What a client knows about one call of a {@link Database} that has ended. */
+  public enum Outcome {
+    SUCCEEDED,
+    /** It had no effect, because Pawl refused it, or its function threw an expected exception. */
+    REFUSED,
+    /** It had no effect, because its node has crashed, or it has timed out. */
+    UNAVAILABLE,
+    /** It may have taken effect, or may still do so, even after a later call. */
+    IN_DOUBT
+  }
+
+  SimulatedCluster(World world, Nodes.Setup setup, Predicate<Throwable> isExpected) {
+    this.isExpected = isExpected;
+    this.world = world;
+    Nonces nonces = new Nonces(world);
+    this.nodes = new Nodes(world, setup, new Invariants(world, nonces));
+    this.incidents = new Incidents(world, nodes, nonces);
+    awaitReady();
+  }
+
+  /** Makes a call on a random node, and throws its {@link Fault} if it fails. */
+  public <T> T call(Function<Database, CompletableFuture<T>> call) {
+    try {
+      return await(call.apply(anyNode().database()));
+    } catch (CompletionException e) {
+      Throwables.throwIfUnchecked(Threads.causeOf(e));
+      throw e;
+    }
+  }
+
+  /**
+   * Starts a call on a random node, so that it overlaps with later ones. The run fails if it ends
+   * with a sign of corruption, a failure of a codec, or an unexpected exception other than a {@link
+   * Fault}. So an assertion belongs in {@code call}: a stage that is added to the returned future
+   * would swallow it.
+   */
+  @CanIgnoreReturnValue
+  public CompletableFuture<Outcome> start(Function<Database, CompletableFuture<?>> call) {
+    SimulatedNode node = anyNode();
+    return track(
+        call.apply(node.database())
+            .handle((value, thrown) -> thrown == null ? Outcome.SUCCEEDED : failed(node, thrown)));
+  }
+
+  private Outcome failed(SimulatedNode node, Throwable thrown) {
+    Throwable cause = Threads.causeOf(thrown);
+    // A fault keeps its meaning even if the test expects one of its supertypes.
+    if (!(cause instanceof Fault) && isExpected.test(cause)) {
+      record(node, "call is refused with " + cause);
+      return Outcome.REFUSED;
+    }
+    Sentinel error = Incidents.expected(thrown);
+    if (error == CoreError.CODEC_FAILED) {
+      throw new AssertionError(cause);
+    }
+    record(node, "call fails with " + error);
+    if (error.isAnyOf(CoreError.OUTCOME_UNKNOWN, ClusterError.COMPACTION_INCOMPLETE)) {
+      return Outcome.IN_DOUBT;
+    }
+    return error.kind().retry() == Kind.Retry.NEVER ? Outcome.REFUSED : Outcome.UNAVAILABLE;
+  }
+
+  /** Starts an incident. The future completes once it has ended. */
+  @CanIgnoreReturnValue
+  public CompletableFuture<?> inject(Incident incident) {
+    return track(incidents.inject(incident));
+  }
+
+  private <T> CompletableFuture<T> track(CompletableFuture<T> work) {
+    started.add(work.whenComplete((value, thrown) -> failOn(thrown)));
+    return work;
+  }
+
+  private void failOn(@Nullable Throwable thrown) {
+    if (thrown != null) {
+      Throwable cause = Threads.causeOf(thrown);
+      world.fail(cause instanceof AssertionError error ? error : new AssertionError(cause));
+    }
+  }
+
+  /** Runs the cluster until the future completes, and joins it. */
+  @CanIgnoreReturnValue
+  public <T> T await(CompletableFuture<T> future) {
+    return world.time().await(future);
+  }
+
+  /**
+   * A random running process, which may be a clone or still joining. If none runs, one that is
+   * down.
+   */
+  public SimulatedNode anyNode() {
+    List<SimulatedNode> running =
+        Stream.concat(nodes.all().stream(), incidents.clones().stream())
+            .filter(SimulatedNode::isRunning)
+            .toList();
+    return running.isEmpty() ? nodes.all().get(0) : running.get(random().nextInt(running.size()));
+  }
+
+  /** The true time since the start of the run, which no member knows. */
+  public VirtualTime time() {
+    return world.time();
+  }
+
+  /** The only randomness that a test may use if its runs are to repeat. */
+  public RandomGenerator random() {
+    return world.random();
+  }
+
+  /** Adds an event to the timeline. */
+  public void record(Object actor, Object event) {
+    world.record(actor, event);
+  }
+
+  /** Everything that has happened so far. A failure shows only the latest events. */
+  public List<String> timeline() {
+    return world.timeline();
+  }
+
+  /** Lets all incidents and calls end. */
+  void settle() {
+    time().runUntil(() -> started.stream().allMatch(CompletableFuture::isDone));
+    await(time().after(SETTLING_TIME));
+  }
+
+  /** Checks the members before and after each kind of restart, and that keys can be retired. */
+  void checkMembers() {
+    checkStores();
+    restartAll("restarts every member", SimulatedNode::store);
+    restartAll("restarts every member without its store", node -> Nodes.emptyStore());
+    Stream.of(Purpose.values()).forEach(this::retireOldestKey);
+    interruptInstallation(anyNode());
+  }
+
+  private void retireOldestKey(Purpose purpose) {
+    call(db -> db.keys().list()).keys().stream()
+        .filter(it -> it.key().purpose() == purpose && it.state() != KeyState.ACTIVE)
+        .map(it -> it.key().id())
+        .findFirst()
+        .ifPresent(
+            key -> {
+              record("check", "retires key " + key);
+              call(db -> db.keys().retire(key));
+            });
+  }
+
+  /** Such a crash leaves rows but no position, and the next installation must remove them. */
+  private void interruptInstallation(SimulatedNode node) {
+    record("check", "restarts %s as if it had crashed while installing a snapshot".formatted(node));
+    await(node.log().takeSnapshot());
+    node.kill();
+    Bytes stale = Bytes.utf8("~stale");
+    node.store().commit(Map.of(State.APPLIED, Optional.empty(), stale, Optional.of(Bytes.EMPTY)));
+    nodes.start(node.self(), node.store());
+    checkStores();
+  }
+
+  private void restartAll(String description, Function<SimulatedNode, LossyStore> store) {
+    record("check", description);
+    nodes.all().forEach(SimulatedNode::kill);
+    nodes.all().forEach(node -> nodes.start(node.self(), store.apply(node)));
+    checkStores();
+  }
+
+  private void checkStores() {
+    awaitReady();
+    awaitAll(
+        "apply the same entries",
+        member ->
+            member.applier().applied().equals(nodes.all().get(0).replica().applier().applied()));
+    Invariants.checkStores(nodes.all());
+  }
+
+  /** Waits until every member has caught up, could append an entry, and trusts its clock. */
+  private void awaitReady() {
+    nodes.all().forEach(node -> await(node.database().keys().active(Purpose.RAFT)));
+    awaitAll("register an epoch and trust its clock", SimulatedCluster::isReady);
+  }
+
+  private void awaitAll(String goal, Predicate<Replica> condition) {
+    Supplier<Optional<SimulatedNode>> straggler =
+        () -> nodes.all().stream().filter(node -> !condition.test(node.replica())).findFirst();
+    CompletableFuture<Void> timeout = time().after(TIMEOUT);
+    time().runUntil(() -> timeout.isDone() || straggler.get().isEmpty());
+    if (straggler.get().isPresent()) {
+      throw new AssertionError("%s does not %s.".formatted(straggler.get().get(), goal));
+    }
+  }
+
+  private static boolean isReady(Replica member) {
+    return member.raftCipher().sealsUnder(member.cipher().ring().activeRaft())
+        && member.ports().clock().problem().isEmpty();
+  }
+}

@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.simulation;
+
+import com.google.common.annotations.VisibleForTesting;
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.clock.TrustedClock;
+import io.pawl.core.internal.replica.cluster.ClockMonitor;
+import io.pawl.core.internal.replica.database.Calls;
+import io.pawl.core.internal.replica.database.Database;
+import io.pawl.core.internal.replica.jobs.Task;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.DiskSpace;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Peers;
+import io.pawl.ports.store.StoreError;
+import io.pawl.ports.testkit.InMemoryCluster;
+import io.pawl.ports.testkit.InMemoryKek;
+import io.pawl.ports.testkit.InMemoryLog;
+import io.pawl.ports.testkit.LossyStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** One process of a member, from its start to its exit. Only its store and its log outlive it. */
+public final class SimulatedNode {
+  private static final ClusterId CLUSTER = new ClusterId(1, 2);
+  private static final Duration SURVEY_INTERVAL = Duration.ofSeconds(1);
+  private static final int KEK_SEED = 1;
+  private static final List<String> KEK_IDS = List.of(new InMemoryKek(KEK_SEED).id());
+  private static final String IN_MEMORY = "memory";
+
+  private final Member self;
+  private final LossyStore store;
+  private final SimulatedSystem system;
+  private final Replica replica;
+  private final Calls calls;
+  private final Database database;
+  private BiConsumer<Proposal, CompletableFuture<Result>> listener = (proposal, result) -> {};
+  private Consumer<Proposal> applyListener = proposal -> {};
+
+  /**
+   * Starts a replica and its timers, as a {@code Node} does.
+   *
+   * @param isFirst whether it is the member that has initialized the cluster
+   */
+  SimulatedNode(
+      Catalog catalog,
+      Member self,
+      boolean isFirst,
+      LossyStore store,
+      SimulatedSystem system,
+      Function<BooleanSupplier, Peers> peers,
+      InMemoryCluster consensus) {
+    this.self = self;
+    this.store = store;
+    this.system = system;
+    TrustedClock clock = new TrustedClock(system);
+    Replica.Ports ports =
+        new Replica.Ports(
+            new InMemoryKek(KEK_SEED),
+            peers.apply(() -> log().isReachable()),
+            system,
+            system,
+            clock);
+    replica =
+        Replica.open(
+            new Replica.Settings(
+                catalog,
+                CLUSTER,
+                self.name(),
+                isFirst,
+                ports,
+                0,
+                version -> {},
+                this::status,
+                () -> {},
+                this::checkJobFailure),
+            store,
+            log -> consensus.start(self, log.applier(), log.cipher(), log.notReadyReason()));
+    calls =
+        new Calls(
+            () -> replica,
+            system,
+            system,
+            system::executeEvenAfterExit,
+            system::executeEvenAfterExit);
+    database = new Database(calls);
+
+    ClockMonitor clocks = new ClockMonitor(self, clock, system, replica.cluster());
+    repeat(new Task(ClockMonitor.STARTUP_INTERVAL, clocks::surveyIfUnchecked));
+    repeat(
+        new Task(
+            SURVEY_INTERVAL, () -> replica.cluster().memberStatuses().thenAccept(clocks::observe)));
+    repeat(new Task(Replica.KEY_CHECK_INTERVAL, replica::maintainKeys));
+    replica.jobs().forEach(this::repeat);
+  }
+
+  /** Throws in a task of its own, because the job's future would swallow the exception. */
+  private void checkJobFailure(Throwable failure) {
+    execute(
+        () -> {
+          var unused = Incidents.expected(failure);
+        });
+  }
+
+  /** What {@code Node.database()} returns. Once this process has exited, its calls fail. */
+  public Database database() {
+    return database;
+  }
+
+  /** For a server that is attached below the database, as Pawl's secret store is. */
+  public Replica replica() {
+    return replica;
+  }
+
+  /** Runs a task periodically, until this process exits. */
+  public void repeat(Task task) {
+    system.repeat(task);
+  }
+
+  /** Runs a task shortly, unless this process exits first. */
+  public void execute(Runnable task) {
+    system.execute(task);
+  }
+
+  /** Reports each proposal of this process, whether or not it is ever appended. */
+  public void onProposal(BiConsumer<Proposal, CompletableFuture<Result>> listener) {
+    this.listener = listener;
+  }
+
+  void report(Proposal proposal, CompletableFuture<Result> result) {
+    listener.accept(proposal, result);
+  }
+
+  /** Reports each proposal in the log, once this process has applied its whole entry. */
+  @VisibleForTesting
+  void onApplied(Consumer<Proposal> listener) {
+    this.applyListener = listener;
+  }
+
+  void reportApplied(Proposal proposal) {
+    applyListener.accept(proposal);
+  }
+
+  /** Completes when this process crashes or is stopped. */
+  public CompletableFuture<Void> exit() {
+    return system.exit().copy();
+  }
+
+  public boolean isRunning() {
+    return !system.exit().isDone();
+  }
+
+  /** Ends this process, without syncing its store. */
+  void kill() {
+    replica.close();
+    system.exit().complete(null);
+    calls.abort(StoreError.STORE_CLOSED.fault("%s has crashed.", this));
+  }
+
+  Member self() {
+    return self;
+  }
+
+  LossyStore store() {
+    return store;
+  }
+
+  SimulatedSystem system() {
+    return system;
+  }
+
+  InMemoryLog log() {
+    return (InMemoryLog) replica.log();
+  }
+
+  private MemberStatus status() {
+    return new MemberStatus(
+        self,
+        CLUSTER,
+        log().status(),
+        log().leader().map(Member::node),
+        replica.applier().revision(),
+        IN_MEMORY,
+        new MemberStatus.Versions(
+            "simulated", ClusterVersion.SUPPORTED, replica.applier().clusterVersion()),
+        IN_MEMORY,
+        KEK_IDS,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(
+            new MemberStatus.Clock(
+                Instant.ofEpochMilli(system.millis()),
+                replica.ports().clock().problem().isEmpty())),
+        new DiskSpace(Long.MAX_VALUE, 0),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  /** The node's name, such as {@code n1}. */
+  @Override
+  public String toString() {
+    return self.node();
+  }
+}

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.simulation;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.domain.key.DekId;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Peers;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/**
+ * One process's requests to the members, which respond as a {@code Node} does.
+ *
+ * @param isConnected whether the sender is running, and not partitioned
+ * @param reachable the replica of a member, if that is connected too
+ */
+record SimulatedPeers(
+    World world, BooleanSupplier isConnected, Function<Member, Optional<Replica>> reachable)
+    implements Peers {
+  private static final Duration MAX_LATENCY = Duration.ofMillis(5);
+
+  @Override
+  public CompletableFuture<MemberStatus> status(Member member) {
+    return call(member, replica -> completedFuture(replica.cluster().self().get()));
+  }
+
+  @Override
+  public CompletableFuture<Optional<Long>> digest(Member member, long index) {
+    return call(member, replica -> completedFuture(replica.applier().digestAt(index)));
+  }
+
+  @Override
+  public CompletableFuture<?> compact(Member member) {
+    return callOnceCurrent(member, replica -> replica.cluster().compactLocally(member.id()));
+  }
+
+  @Override
+  public CompletableFuture<Boolean> needsKey(Member member, DekId key) {
+    return callOnceCurrent(
+        member, replica -> replica.retirement().isNeededBy(member.id(), key, replica.state()));
+  }
+
+  @Override
+  public String url(Member member) {
+    return member.clientAddress();
+  }
+
+  private <T> CompletableFuture<T> callOnceCurrent(Member member, Function<Replica, T> handler) {
+    return call(
+        member,
+        replica ->
+            replica
+                .catchUp()
+                // The handler may block, which it must not do on the log's stack.
+                .thenCompose(current -> world.time().blocking(() -> handler.apply(replica))));
+  }
+
+  private <T> CompletableFuture<T> call(
+      Member member, Function<Replica, CompletableFuture<T>> handler) {
+    return send(member)
+        .thenCompose(handler)
+        .thenCompose(value -> send(member).thenApply(any -> value));
+  }
+
+  /** Delivers one message in either direction, or fails if one of the two is not connected. */
+  private CompletableFuture<Replica> send(Member member) {
+    return world
+        .time()
+        .after(world.upTo(MAX_LATENCY))
+        .thenApply(
+            elapsed ->
+                reachable
+                    .apply(member)
+                    .filter(any -> isConnected.getAsBoolean())
+                    .orElseThrow(() -> new UncheckedIOException(new ConnectException())));
+  }
+}

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.simulation;
+
+import io.pawl.core.internal.replica.jobs.Task;
+import io.pawl.ports.system.Entropy;
+import io.pawl.ports.system.Scheduler;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** The clocks, threads and randomness of one process. Nothing runs on it after it has exited. */
+final class SimulatedSystem implements Scheduler, Entropy {
+  /** What a correct wall clock shows when the simulation starts. */
+  private static final long START_MILLIS = 1_700_000_000_000L;
+
+  private static final Duration MAX_TASK_DELAY = Duration.ofMillis(1);
+
+  private final World world;
+  private final CompletableFuture<Void> exit = new CompletableFuture<>();
+  private Duration clockError = Duration.ZERO;
+
+  SimulatedSystem(World world) {
+    this.world = world;
+  }
+
+  CompletableFuture<Void> exit() {
+    return exit;
+  }
+
+  void shiftClock(Duration offset) {
+    clockError = clockError.plus(offset);
+  }
+
+  /** The delay lets entries be applied between any two steps of a call. */
+  void execute(Runnable task) {
+    schedule(world.upTo(MAX_TASK_DELAY), task);
+  }
+
+  /** Lets a test learn how the calls of a crashed process have ended. */
+  void executeEvenAfterExit(Runnable task) {
+    world.time().schedule(world.upTo(MAX_TASK_DELAY), task);
+  }
+
+  /** Runs a task now, and then periodically. */
+  void repeat(Task task) {
+    execute(
+        () -> {
+          task.action().run();
+          schedule(task.interval(), () -> repeat(task));
+        });
+  }
+
+  private void schedule(Duration delay, Runnable task) {
+    world
+        .time()
+        .schedule(
+            delay,
+            () -> {
+              if (!exit.isDone()) {
+                task.run();
+              }
+            });
+  }
+
+  @Override
+  public long millis() {
+    return START_MILLIS + world.time().millis() + clockError.toMillis();
+  }
+
+  @Override
+  public long nanos() {
+    return world.time().nanos();
+  }
+
+  @Override
+  public CompletableFuture<Void> after(Duration delay) {
+    return CompletableFuture.runAsync(() -> {}, task -> schedule(delay, task));
+  }
+
+  @Override
+  public <T> CompletableFuture<T> blocking(Supplier<T> task) {
+    return CompletableFuture.supplyAsync(task, this::execute);
+  }
+
+  @Override
+  public void fill(byte[] bytes) {
+    world.random().nextBytes(bytes);
+  }
+}

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.simulation;
+
+import static io.pawl.core.internal.replica.Ledger.ENTRIES;
+import static io.pawl.core.simulation.SimulatedCluster.Outcome.REFUSED;
+import static io.pawl.core.simulation.SimulatedCluster.Outcome.SUCCEEDED;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.pawl.core.internal.replica.Ledger;
+import io.pawl.core.internal.replica.database.Transaction;
+import io.pawl.core.simulation.Simulation.Attempt;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** What {@link Simulation#run} tells a test about each call. */
+final class AttemptTest {
+  private final Simulation simulation =
+      Simulation.of(1).setUp(db -> Ledger.put(db, "key", "draft"));
+
+  @Test
+  void the_values_show_which_compare_and_set_has_won() {
+    simulation.run(
+        scenario("a", "b", "c"),
+        (db, text) -> db.transact(tx -> replaceDraft(tx, text)),
+        (cluster, attempts) -> {
+          Optional<String> stored = cluster.call(db -> db.transact(tx -> tx.get(ENTRIES, "key")));
+          assertThat(attempts)
+              .filteredOn(attempt -> attempt.value().orElseThrow())
+              .map(Attempt::action)
+              .containsExactly(stored.orElseThrow());
+        });
+  }
+
+  @Test
+  void a_call_that_returns_nothing_or_fails_has_no_value() {
+    simulation
+        .expecting(NoSuchElementException.class)
+        .run(
+            scenario("key", "missing"),
+            (db, key) -> db.run(tx -> tx.put(ENTRIES, "copy", tx.get(ENTRIES, key).orElseThrow())),
+            (cluster, attempts) ->
+                assertThat(attempts)
+                    .map(attempt -> tuple(attempt.outcome(), attempt.value()))
+                    .containsExactly(
+                        tuple(SUCCEEDED, Optional.empty()), tuple(REFUSED, Optional.empty())));
+  }
+
+  private static boolean replaceDraft(Transaction tx, String text) {
+    boolean isDraft = tx.get(ENTRIES, "key").orElseThrow().equals("draft");
+    if (isDraft) {
+      tx.put(ENTRIES, "key", text);
+    }
+    return isDraft;
+  }
+
+  private static Scenario<String> scenario(String... actions) {
+    return new Scenario<>(
+        0, Stream.of(actions).map(action -> new Scenario.Step<>(List.of(), action)).toList());
+  }
+}

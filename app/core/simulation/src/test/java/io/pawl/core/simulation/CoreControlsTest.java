@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.simulation;
+
+import static org.junit.jupiter.params.provider.Arguments.argumentSet;
+
+import io.pawl.core.internal.replica.CoreBugs;
+import io.pawl.core.internal.replica.Patch;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import net.jqwik.api.sessions.JqwikSession;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Plants bugs in the core, which the scenarios of {@link CoreProperties} must find. */
+@Tag("faults")
+final class CoreControlsTest {
+  static Stream<Arguments> bugs() {
+    return Stream.of(
+        argumentSet(
+            "a restarted member reuses its epoch",
+            CoreBugs.REUSED_EPOCH,
+            "Two processes were granted"),
+        argumentSet(
+            "the registry accepts a clone", CoreBugs.ACCEPTED_CLONE, "Two processes were granted"),
+        argumentSet(
+            "the counter wraps around",
+            Patch.of("NonceSequence", "last + 1", "last % 8 + 1"),
+            "A nonce was used twice"),
+        argumentSet(
+            "a member takes a lost response for a grant",
+            Patch.of(
+                "WriterSessions",
+                "if (result instanceof Result.Unknown) {",
+                "if (result instanceof Result.Unknown) { if (true) return new Receipt(registration, 1);"),
+            "has encrypted without a grant"),
+        argumentSet(
+            "a member stays with its first raft key",
+            Patch.of(
+                "RaftCipher",
+                "session -> sealer = session",
+                "session -> sealer = canSeal() ? sealer : session"),
+            "does not register an epoch"),
+        argumentSet(
+            "re-encryption damages a row",
+            CoreBugs.UNREADABLE_REENCRYPTION,
+            "cannot decrypt a row of table"),
+        argumentSet(
+            "installing a snapshot leaves old rows behind",
+            Patch.of("StoreApplier", "install.put(key, Optional.empty());", ""),
+            "have different rows"),
+        argumentSet(
+            "a member rejects its own snapshot",
+            Patch.of("SnapshotFile", "!cluster().equals(expected)", "cluster() != expected"),
+            "cannot start"),
+        argumentSet(
+            "a call never completes",
+            Patch.of(
+                "Replica", "return log.readBarrier()", "return new CompletableFuture<Boolean>()"),
+            "still waiting for the leader"),
+        argumentSet(
+            "a read skips its barrier",
+            Patch.of(
+                "Replica",
+                "return log.readBarrier()",
+                "return (applier.revision() > 0 ? completedFuture(true) : log.readBarrier())"),
+            "Stale or inconsistent"),
+        argumentSet(
+            "a retry is applied again", CoreBugs.NO_DEDUPLICATION, "Committed more than once"),
+        argumentSet(
+            "the commit rule checks no reads",
+            Patch.of("Commit", "read.holdsIn(tx)", "true"),
+            "Not serializable"),
+        argumentSet(
+            "it does not check absent rows",
+            Patch.of("Read", "return equals(", "return version.isEmpty() || equals("),
+            "Not serializable"),
+        argumentSet(
+            "it does not check ranges",
+            Patch.of("Read", "current.digest().equals(digest)", "true"),
+            "Not serializable"),
+        argumentSet(
+            "a scan misses its own log entry",
+            Patch.of(
+                "WriteBuffer",
+                "Merge merge = new Merge(visitor);",
+                "Merge merge = new Merge(visitor); Map<Bytes, Optional<Bytes>> writes = Map.of();"),
+            "Not serializable"),
+        argumentSet(
+            "a function runs again after a lost response",
+            Patch.of(
+                "TransactionAttempts",
+                "if (isConflict(result))",
+                "if (!(result instanceof Result.Done))"),
+            "The run whose value was returned"),
+        argumentSet(
+            "an unknown outcome is reported as a failure",
+            Patch.of("database/Call", "unsettled.isPresent() || mayHaveStepped", "false"),
+            "Committed despite a failure"),
+        argumentSet(
+            "a command reads the clock",
+            Patch.of(
+                "Commit",
+                "return tx.done();",
+                "return new io.pawl.domain.log.Result.Done(tx.newRevision(), System.nanoTime());"),
+            "has diverged"),
+        argumentSet(
+            "a command throws after a race",
+            Patch.of(
+                "Commit",
+                "Refusal.of(CoreRefusal.READS_CHANGED)",
+                "List.<StoredResult>of().get(0)"),
+            "halted at entry"),
+        argumentSet(
+            "a table's decoder does not match its rows",
+            Patch.of("EnvelopeCounts", "in.u32(", "in.u64("),
+            "cannot decode its row"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("bugs")
+  void the_simulation_fails(Patch bug, String message, @TempDir Path directory) throws Exception {
+    bug.assertCaught(Scenarios.class, message, directory);
+  }
+
+  private static final class Scenarios implements Supplier<Stream<Runnable>> {
+    private static final int TRIES = 100;
+
+    @Override
+    public Stream<Runnable> get() {
+      List<Scenario<List<Program>>> scenarios = new ArrayList<>();
+      JqwikSession.run(
+          /* randomSeed= */ "1",
+          () -> SerialModel.scenarios().sampleStream().limit(TRIES).forEach(scenarios::add));
+      return scenarios.stream().map(scenario -> () -> SerialModel.check(scenario, 3));
+    }
+  }
+}

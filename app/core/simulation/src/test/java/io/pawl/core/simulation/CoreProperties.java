@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.Iterables;
+import io.pawl.core.simulation.SimulatedCluster.Outcome;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.writer.Registration;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
+import net.jqwik.api.constraints.IntRange;
+
+/** The core's guarantees, for an application without the secret store. */
+final class CoreProperties {
+  @Property(tries = 30, seed = "1")
+  void transactions_are_strictly_serializable_under_all_incidents(
+      @ForAll("scenarios") Scenario<List<Program>> scenario,
+      @ForAll @IntRange(min = 1, max = 5) int members) {
+    SerialModel.check(scenario, members);
+  }
+
+  @Property(tries = 300)
+  @Tag("faults")
+  void the_same_holds_for_many_more_scenarios(
+      @ForAll("scenarios") Scenario<List<Program>> scenario,
+      @ForAll @IntRange(min = 1, max = 5) int members) {
+    SerialModel.check(scenario, members);
+  }
+
+  @Provide
+  Arbitrary<Scenario<List<Program>>> scenarios() {
+    return SerialModel.scenarios();
+  }
+
+  @Property(tries = 3)
+  void a_scenario_determines_the_timeline(@ForAll("scenarios") Scenario<List<Program>> scenario) {
+    assertThat(SerialModel.check(scenario, 3)).isEqualTo(SerialModel.check(scenario, 3));
+  }
+
+  @Property(tries = 20, seed = "1")
+  void a_retirement_that_has_destroyed_its_key_is_never_reported_as_without_effect(
+      @ForAll long seed, @ForAll @IntRange(max = 100) int delayMillis) {
+    Simulation.of(3)
+        .drive(
+            new Scenario<>(seed, List.of(new Scenario.Step<>(List.of(), "retire"))),
+            (cluster, action) -> {
+              DekId old = cluster.call(db -> db.keys().active(Purpose.STORAGE));
+              cluster.call(db -> db.keys().rotate(Purpose.STORAGE));
+              CompletableFuture<Outcome> retirement = cluster.start(db -> db.keys().retire(old));
+              cluster.await(cluster.time().after(Duration.ofMillis(delayMillis)));
+              cluster.await(
+                  cluster.inject(new Incident(Incident.Kind.CRASH, 1, Duration.ofSeconds(1))));
+
+              Outcome outcome = cluster.await(retirement);
+              if (cluster.call(db -> db.keys().list()).keys().stream()
+                  .noneMatch(it -> it.key().id().equals(old))) {
+                assertThat(outcome).isIn(Outcome.SUCCEEDED, Outcome.IN_DOUBT);
+              }
+            });
+  }
+
+  @Example
+  void generated_registrations_provoke_every_outcome() {
+    Set<String> outcomes = new HashSet<>();
+
+    Simulation.of(1)
+        .drive(
+            new Scenario<>(0, List.of(new Scenario.Step<>(List.of(), "registrations"))),
+            (cluster, action) -> {
+              DekId key = cluster.call(db -> db.keys().active(Purpose.STORAGE));
+              List<Registration> all =
+                  CoreArbitraries.registrations(key).allValues().orElseThrow().toList();
+              // In the second round, each one is a retry or too late.
+              Iterables.concat(all, all).forEach(it -> outcomes.add(register(cluster, it)));
+            });
+
+    assertThat(outcomes)
+        .containsExactlyInAnyOrder(
+            "INSERTED", "ADVANCED", "REPLAYED", "SLOT_TAKEN", "EPOCH_ROLLBACK", "WRITER_CLONED");
+  }
+
+  private static String register(SimulatedCluster cluster, Registration registration) {
+    try {
+      return cluster.call(db -> db.registerWriter(registration)).effect().name();
+    } catch (Fault refusal) {
+      return refusal.sentinel().name();
+    }
+  }
+}

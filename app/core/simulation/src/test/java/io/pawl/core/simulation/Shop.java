@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.simulation;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.common.io.ByteArrayDataInput;
+import com.google.common.io.ByteArrayDataOutput;
+import com.google.common.io.ByteStreams;
+import io.pawl.core.internal.replica.database.Codec;
+import io.pawl.core.internal.replica.database.Database;
+import io.pawl.core.internal.replica.database.KeyRange;
+import io.pawl.core.internal.replica.database.Page;
+import io.pawl.core.internal.replica.database.Pair;
+import io.pawl.core.internal.replica.database.Row;
+import io.pawl.core.internal.replica.database.Table;
+import io.pawl.core.internal.replica.database.Transaction;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/** The application that docs/how-to/build-on-the-core.md quotes. */
+record Shop(Database database) {
+  static final Codec<UUID> ID = Codec.UTF_8.map(UUID::toString, UUID::fromString);
+  static final Table<UUID, Long> BALANCES = Table.of("balance", ID, Codec.LONG);
+  static final Table<UUID, Customer> CUSTOMERS =
+      Table.of("customer", ID, Codec.of(Customer::toBytes, Customer::parse));
+
+  static final Table<String, UUID> BY_EMAIL = Table.of("customer-by-email", Codec.UTF_8, ID);
+
+  /** By customer and order number. */
+  static final Table<Pair<UUID, Long>, String> ORDERS =
+      Table.of("order", Codec.pair(ID, Codec.LONG), Codec.UTF_8);
+
+  /** The balance after each deposit, by the id of its payment. */
+  static final Table<UUID, Long> RECEIPTS = Table.of("receipt", ID, Codec.LONG);
+
+  record Customer(String email, String language) {
+    byte[] toBytes() {
+      ByteArrayDataOutput out = ByteStreams.newDataOutput();
+      out.writeByte(2);
+      out.writeUTF(email);
+      out.writeUTF(language);
+      return out.toByteArray();
+    }
+
+    static Customer parse(byte[] bytes) {
+      ByteArrayDataInput in = ByteStreams.newDataInput(bytes);
+      return switch (in.readByte()) {
+        case 1 -> new Customer(in.readUTF(), "en");
+        case 2 -> new Customer(in.readUTF(), in.readUTF());
+        default -> throw new IllegalArgumentException("Unknown format.");
+      };
+    }
+  }
+
+  CompletableFuture<Long> withdraw(UUID customer, long amount) {
+    return database.transact(
+        tx -> {
+          long balance = tx.get(BALANCES, customer).orElse(0L) - amount;
+          checkArgument(balance >= 0, "Insufficient funds.");
+          tx.put(BALANCES, customer, balance);
+          return balance;
+        });
+  }
+
+  CompletableFuture<Long> deposit(UUID payment, UUID customer, long amount) {
+    return database.transact(
+        tx -> {
+          Optional<Long> receipt = tx.get(RECEIPTS, payment);
+          if (receipt.isPresent()) {
+            return receipt.get();
+          }
+          long balance = tx.get(BALANCES, customer).orElse(0L) + amount;
+          tx.put(BALANCES, customer, balance);
+          tx.put(RECEIPTS, payment, balance);
+          return balance;
+        });
+  }
+
+  CompletableFuture<Void> save(UUID id, Customer customer) {
+    return database.run(
+        tx -> {
+          tx.get(CUSTOMERS, id).ifPresent(old -> tx.remove(BY_EMAIL, old.email()));
+          checkArgument(tx.get(BY_EMAIL, customer.email()).isEmpty(), "The address is taken.");
+          tx.put(BY_EMAIL, customer.email(), id);
+          tx.put(CUSTOMERS, id, customer);
+        });
+  }
+
+  CompletableFuture<List<Row<Pair<UUID, Long>, String>>> orders(UUID customer) {
+    return database.transact(tx -> tx.scan(ORDERS, KeyRange.withFirst(customer)));
+  }
+
+  CompletableFuture<Page<Pair<UUID, Long>, String>> ordersAfter(UUID customer, long lastSeen) {
+    KeyRange<Long> numbers = KeyRange.<Long>all().after(lastSeen);
+    return database.transact(tx -> tx.scan(ORDERS, KeyRange.withFirst(customer, numbers), 20));
+  }
+
+  <K> CompletableFuture<Void> removeAll(Table<K, ?> table, KeyRange<K> range) {
+    return database
+        .transact(tx -> removePage(tx, table, range))
+        .thenCompose(next -> next.isEmpty() ? completedFuture(null) : removeAll(table, next.get()));
+  }
+
+  static <K> Optional<KeyRange<K>> removePage(
+      Transaction tx, Table<K, ?> table, KeyRange<K> range) {
+    Page<K, ?> page = tx.scan(table, range, 100);
+    page.rows().forEach(row -> tx.remove(table, row.key()));
+    return page.next();
+  }
+}

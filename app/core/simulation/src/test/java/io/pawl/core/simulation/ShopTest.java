@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.core.internal.replica.database.Codec;
+import io.pawl.core.internal.replica.database.KeyRange;
+import io.pawl.core.internal.replica.database.Pair;
+import io.pawl.core.internal.replica.database.Table;
+import io.pawl.core.internal.replica.database.Transaction;
+import io.pawl.core.simulation.Shop.Customer;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Test;
+
+/** The guide's snippets do what the guide says. */
+final class ShopTest {
+  private static final UUID ALICE = new UUID(0, 1);
+  private static final UUID BOB = new UUID(0, 2);
+  private static final UUID PAYMENT = new UUID(0, 3);
+
+  @Test
+  void a_repeated_deposit_counts_once_and_returns_its_first_result() {
+    simulate(
+        (cluster, shop) -> {
+          cluster.await(shop.deposit(PAYMENT, ALICE, 10));
+          assertThat(cluster.await(shop.withdraw(ALICE, 3))).isEqualTo(7);
+
+          assertThat(cluster.await(shop.deposit(PAYMENT, ALICE, 10))).isEqualTo(10);
+          assertThatThrownBy(() -> cluster.await(shop.withdraw(ALICE, 8)))
+              .hasRootCauseMessage("Insufficient funds.");
+        });
+  }
+
+  @Test
+  void an_address_is_taken_until_its_owner_changes_it() {
+    Customer customer = new Customer("first@example.com", "en");
+    simulate(
+        (cluster, shop) -> {
+          cluster.await(shop.save(ALICE, customer));
+          cluster.await(shop.save(ALICE, customer));
+          assertThatThrownBy(() -> cluster.await(shop.save(BOB, customer)))
+              .hasRootCauseMessage("The address is taken.");
+
+          cluster.await(shop.save(ALICE, new Customer("second@example.com", "en")));
+          cluster.await(shop.save(BOB, customer));
+        });
+  }
+
+  @Test
+  void a_row_in_the_old_format_is_still_read() {
+    Table<UUID, byte[]> stored = Table.of("customer", Shop.ID, Codec.BYTES);
+    simulate(
+        (cluster, shop) -> {
+          cluster.await(shop.database().run(tx -> tx.put(stored, BOB, new byte[] {1, 0, 1, 'b'})));
+
+          Optional<Customer> read =
+              cluster.call(db -> db.transact(tx -> tx.get(Shop.CUSTOMERS, BOB)));
+          assertThat(read).contains(new Customer("b", "en"));
+        });
+  }
+
+  @Test
+  void pages_and_batches_cover_the_orders_of_one_customer() {
+    simulate(
+        (cluster, shop) -> {
+          cluster.await(shop.database().run(ShopTest::putOrders));
+          assertThat(cluster.await(shop.ordersAfter(ALICE, 148)).rows())
+              .map(row -> row.key().second())
+              .containsExactly(149L, 150L);
+
+          cluster.await(shop.removeAll(Shop.ORDERS, KeyRange.withFirst(ALICE)));
+
+          assertThat(cluster.await(shop.orders(ALICE))).isEmpty();
+          assertThat(cluster.await(shop.orders(BOB))).hasSize(1);
+        });
+  }
+
+  private static void putOrders(Transaction tx) {
+    for (long number = 1; number <= 150; number++) {
+      tx.put(Shop.ORDERS, Pair.of(ALICE, number), "tea");
+    }
+    tx.put(Shop.ORDERS, Pair.of(BOB, 1L), "coffee");
+  }
+
+  private static void simulate(BiConsumer<SimulatedCluster, Shop> test) {
+    Simulation.of(1)
+        .drive(
+            new Scenario<>(0, List.of(new Scenario.Step<>(List.of(), "the test"))),
+            (cluster, action) -> test.accept(cluster, new Shop(cluster.anyNode().database())));
+  }
+}

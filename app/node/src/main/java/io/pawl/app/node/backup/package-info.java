@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** Scheduled backups (ADR 0082). */
-@NullMarked
-package io.pawl.app.node.backup;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** Refuses writes before any member runs out of disk space or memory. */
-@NullMarked
-package io.pawl.app.node.capacity;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/**
- * Decides what a node does next, without performing any I/O (ADR 0092). Start with {@link
- * io.pawl.app.node.lifecycle.Lifecycle}.
- */
-@NullMarked
-package io.pawl.app.node.lifecycle;
-
-import org.jspecify.annotations.NullMarked;

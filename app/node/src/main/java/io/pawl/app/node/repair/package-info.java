@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** Finds damage in a member's files, and limits its repairs (ADR 0056). */
-@NullMarked
-package io.pawl.app.node.repair;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** The configuration of a node. */
-@NullMarked
-package io.pawl.app.node.settings;
-
-import org.jspecify.annotations.NullMarked;

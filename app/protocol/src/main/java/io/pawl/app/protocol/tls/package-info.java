@@ -1,9 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/**
- * Loads certificates and creates TLS contexts. Start with {@link
- * io.pawl.app.protocol.tls.Credentials}.
- */
-@NullMarked
-package io.pawl.app.protocol.tls;
-
-import org.jspecify.annotations.NullMarked;

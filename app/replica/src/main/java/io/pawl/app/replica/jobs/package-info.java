@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** Runs work of several steps, on the threads that its caller provides. */
-@NullMarked
-package io.pawl.app.replica.jobs;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** Encrypts under registered epochs, and takes each key from its generation to its retirement. */
-@NullMarked
-package io.pawl.app.replica.keys;
-
-import org.jspecify.annotations.NullMarked;

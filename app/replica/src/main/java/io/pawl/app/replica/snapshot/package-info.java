@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** The encrypted file format of snapshots and backups. */
-@NullMarked
-package io.pawl.app.replica.snapshot;
-
-import org.jspecify.annotations.NullMarked;

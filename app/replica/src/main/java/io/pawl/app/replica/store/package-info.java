@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** Decorators that encrypt, cache and monitor the rows of any storage engine. */
-@NullMarked
-package io.pawl.app.replica.store;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.api;
+
+import io.pawl.core.internal.protocol.json.Json;
+import io.pawl.domain.key.KeyState;
+import io.pawl.domain.key.Purpose;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The JSON bodies for keys and the writer registry. See {@link Api}. */
+public final class KeyApi {
+  private KeyApi() {}
+
+  /** The data encryption keys of a cluster. */
+  public record KeyList(String cluster, List<Key> keys, Schedule schedule) {
+
+    /** The number of ciphertexts that are still under old keys. */
+    public long leftToReencrypt() {
+      return keys.stream()
+          .filter(key -> key.state().equals(Json.name(KeyState.OLD)))
+          .mapToLong(Key::ciphertexts)
+          .sum();
+    }
+
+    /** Returns the id of the key that encrypts new data for this purpose, once there is one. */
+    public Optional<Long> active(Purpose purpose) {
+      return keys.stream().filter(key -> key.isActiveFor(purpose)).map(Key::id).findFirst();
+    }
+  }
+
+  /**
+   * A data encryption key and its usage.
+   *
+   * @param purpose {@code storage} or {@code raft}
+   * @param state {@code active} or {@code old}
+   * @param revision the revision that added the key
+   * @param ciphertexts the number of ciphertexts under this key, including those of older versions
+   * @param writers the number of writers registered under this key
+   * @param epochsLeft the fewest epochs that any writer has left
+   * @param origin the cluster that generated the key, if the key came from a backup
+   */
+  public record Key(
+      long id,
+      String purpose,
+      String state,
+      Optional<Instant> created,
+      long revision,
+      long ciphertexts,
+      int writers,
+      int epochsLeft,
+      Optional<String> origin) {
+
+    public boolean isActiveFor(Purpose wanted) {
+      return purpose.equals(Json.name(wanted)) && state.equals(Json.name(KeyState.ACTIVE));
+    }
+  }
+
+  /** A request to rotate the key for a purpose. */
+  public record RotateRequest(Purpose purpose) {}
+
+  /** The id of the new active key, and the revision that added it. */
+  public record RotateResponse(long revision, long key) {}
+
+  /** The number of keys that were rewrapped, and the revision that stored them. */
+  public record RewrapResponse(long revision, int keys) {}
+
+  /** The age at which the active keys are rotated, or 0 if they are not. */
+  public record Schedule(long periodSeconds) {}
+
+  /** A page of the writers registered under a key. */
+  public record WriterList(List<Writer> writers, Optional<String> next) {}
+
+  /**
+   * A row of the writer registry: the node that owns a slot under a key, and the first and last
+   * epoch that it registered. {@code slot}, {@code node} and {@code incarnation} are hexadecimal.
+   */
+  public record Writer(
+      long key, String slot, String node, int first, int last, Optional<String> incarnation) {}
+
+  /** A request to register an epoch. */
+  public record RegisterRequest(long key, int epoch, String incarnation) {}
+
+  /**
+   * The response to an accepted registration.
+   *
+   * @param outcome {@code inserted}, {@code advanced} or {@code replayed}
+   * @param writer the slot's row after the registration
+   */
+  public record RegisterResponse(long revision, String outcome, Writer writer) {}
+}

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.api;
+
+import io.pawl.core.internal.protocol.Problem;
+import io.pawl.core.internal.protocol.json.Json;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinels;
+import io.pawl.secrets.api.error.AccessError;
+import io.pawl.secrets.api.error.GroupError;
+import io.pawl.secrets.api.error.KvError;
+import io.pawl.secrets.api.error.LoginError;
+import io.pawl.secrets.api.error.TransitError;
+import java.net.http.HttpResponse;
+
+/** Translates error responses into {@link Fault}s. */
+public final class Problems {
+  /** Every error that a node of this release can report. */
+  public static final Sentinels SENTINELS =
+      Problem.NODE_SENTINELS
+          .with(AccessError.values())
+          .with(KvError.values())
+          .with(TransitError.values())
+          .with(LoginError.values())
+          .with(GroupError.values());
+
+  private Problems() {}
+
+  /** Returns the body of a response with status 200, and throws the fault of any other. */
+  public static <T extends Record> T bodyOrThrow(Class<T> type, HttpResponse<byte[]> response) {
+    if (response.statusCode() != 200) {
+      throw fromResponse(response);
+    }
+    return Json.readResponse(response.body(), type);
+  }
+
+  /** Returns the fault that an error response describes. */
+  public static Fault fromResponse(HttpResponse<byte[]> response) {
+    return Problem.faultOf(response, SENTINELS);
+  }
+}

@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.client;
+
+import com.google.errorprone.annotations.CheckReturnValue;
+import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.secrets.api.ClusterApi;
+import io.pawl.secrets.api.KeyApi;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Manages the cluster itself: its members, writers, initialization, recovery and backups. */
+@CheckReturnValue
+public final class ClusterAdmin {
+  private static final String BACKUP = "/v1/cluster/backup";
+  private static final String WRITERS = "/v1/writers";
+
+  private final HttpTransport transport;
+
+  ClusterAdmin(HttpTransport transport) {
+    this.transport = transport;
+  }
+
+  /** Returns all members, each with the status that it reports. */
+  public List<MemberApi.Member> members() {
+    return survey().members();
+  }
+
+  /**
+   * Like {@link #members}, but waits for an election to end, for up to the timeout. An election is
+   * routine, and must not be mistaken for the loss of the quorum.
+   */
+  public MemberApi.MemberList membersAfterElection() {
+    return transport.repeatWhile(this::survey, MemberApi.MemberList::isElecting);
+  }
+
+  private MemberApi.MemberList survey() {
+    return transport.read(MemberApi.MemberList.class, Call.get("/v1/members"));
+  }
+
+  /** Returns the status of the member that serves the request. Works without a quorum. */
+  public MemberApi.Member status() {
+    return transport.read(MemberApi.Member.class, Call.get("/v1/status"));
+  }
+
+  /** Takes a snapshot on the member that serves the request, and compacts its log. */
+  public LogPosition takeSnapshot() {
+    return transport.readWithoutFailover(LogPosition.class, Call.of("POST", "/v1/snapshot"));
+  }
+
+  /**
+   * Makes every member replace its log entries and snapshots with one new snapshot.
+   *
+   * @throws Fault {@code COMPACTION_INCOMPLETE}, which names the members that did not
+   */
+  public MemberApi.Compacted compact() {
+    return transport.readWithoutFailover(
+        MemberApi.Compacted.class, Call.of("POST", "/v1/compaction"));
+  }
+
+  /**
+   * Raises the cluster version to the highest one that the members support. After that, they cannot
+   * be rolled back to an older release.
+   *
+   * @throws Fault {@code UPGRADE_BLOCKED}, which names the members that are unreachable or run an
+   *     older release
+   */
+  public ClusterApi.Upgraded upgrade() {
+    return transport.read(ClusterApi.Upgraded.class, Call.of("POST", "/v1/cluster/upgrade"));
+  }
+
+  /**
+   * Removes a member, which may be down. Returns once the member has been removed.
+   *
+   * @throws Fault {@code MEMBER_UNKNOWN} if no member has this name, or {@code MEMBERS_MISSING} if
+   *     the remaining members would not have a quorum
+   */
+  public void removeMember(String name) {
+    MemberApi.Member removed =
+        members().stream()
+            .filter(member -> member.name().equals(name))
+            .findFirst()
+            .orElseThrow(() -> ClusterError.MEMBER_UNKNOWN.fault("No member is named %s.", name));
+    transport.write(Call.of("DELETE", "/v1/members/" + removed.id()));
+  }
+
+  /** Returns the writers that are registered under a key, sorted by slot. */
+  public List<KeyApi.Writer> writers(DekId key) {
+    return transport
+        .pages(
+            KeyApi.WriterList.class, WRITERS + "?key=" + key + "&after=", KeyApi.WriterList::next)
+        .flatMap(page -> page.writers().stream())
+        .toList();
+  }
+
+  /**
+   * Registers an epoch for a writer by hand. Members register their own.
+   *
+   * @throws Fault {@code SLOT_TAKEN}, {@code WRITER_CLONED} or {@code EPOCH_ROLLBACK} if the
+   *     registry refuses it
+   */
+  public KeyApi.RegisterResponse registerWriter(String name, KeyApi.RegisterRequest epoch) {
+    return transport.read(
+        KeyApi.RegisterResponse.class, Call.of("POST", Call.path(WRITERS, name), epoch));
+  }
+
+  /**
+   * Initializes a new cluster, with the node at the first address as its only member. It starts at
+   * the highest cluster version that the node supports.
+   */
+  public ClusterApi.InitResponse init() {
+    return initialize("new");
+  }
+
+  /**
+   * Initializes a new cluster from a backup. The node must have the KEK of the cluster that was
+   * backed up. Policies and roles are restored as they were when the backup was taken.
+   *
+   * @param keepTokens whether the backup's tokens stay valid, including any that have been revoked
+   *     since. If false, this client must not authenticate with one of them
+   */
+  public ClusterApi.InitResponse init(Path backup, boolean keepTokens) throws IOException {
+    return init(backup, keepTokens, List.of(), List.of());
+  }
+
+  /**
+   * Like {@link #init(Path, boolean)}, but suspends some principals before the cluster serves.
+   *
+   * @param denied principals that must exist in the backup
+   * @param deniedNew qualified names of principals that need not
+   */
+  public ClusterApi.InitResponse init(
+      Path backup, boolean keepTokens, List<String> denied, List<String> deniedNew)
+      throws IOException {
+    new BackupTransfer(transport).upload(backup, BACKUP, (bytes, totalBytes) -> {});
+    if (denied.isEmpty() && deniedNew.isEmpty()) {
+      return initialize("backup&keep_tokens=" + keepTokens);
+    }
+    Optional<List<String>> denyNew = Optional.of(deniedNew).filter(names -> !names.isEmpty());
+    return initialize(
+        Call.of("POST", BACKUP, new ClusterApi.InitRequest(keepTokens, denied, denyNew)));
+  }
+
+  /** What {@link #restore} does only on request. */
+  public enum RestoreOption {
+    /** Keeps the backup's tokens and secret IDs valid, including any that were revoked since. */
+    KEEP_TOKENS,
+    /** Destroys the transit key versions that cannot be kept, instead of refusing the restore. */
+    DESTROY_KEYS
+  }
+
+  /**
+   * Replaces all data of the running cluster with a backup, and returns once it serves again. The
+   * members, the key ring, the transit keys and every denial are kept.
+   *
+   * @param undo a new file for a backup with every write that was acknowledged before the restore
+   * @throws Fault {@code OUTCOME_UNKNOWN} if the restore may have been committed, in which case it
+   *     finishes by itself. After any other failure, the data is unchanged
+   */
+  public void restore(Path backup, Path undo, Set<RestoreOption> options, RestoreListener listener)
+      throws IOException {
+    if (!options.contains(RestoreOption.DESTROY_KEYS)
+        && ClusterVersion.V4.isAfter(status().toStatus().versions().supported())) {
+      throw CoreError.UPGRADE_REQUIRED.fault(
+          "Nothing was restored. This member's release destroys any transit key version that the backup lacks. Upgrade it, or accept that with --destroy-keys.");
+    }
+    new LiveRestore(transport, options, listener).run(backup, undo);
+  }
+
+  /**
+   * Initializes a new cluster from the data of the node at the first address, after the old one has
+   * lost its quorum or was moved.
+   *
+   * @throws Fault {@code RECOVERY_UNSAFE} if that could lose an acknowledged write
+   */
+  public ClusterApi.InitResponse recover() {
+    return initialize("data");
+  }
+
+  /**
+   * Like {@link #recover}, but accepts the loss of the writes that only unreachable or damaged
+   * members have. They may include revocations.
+   *
+   * @throws Fault {@code RECOVERY_UNSAFE}, which names a reachable node with a complete, newer log
+   */
+  public ClusterApi.InitResponse forceRecovery() {
+    return initialize("data&force=true");
+  }
+
+  private ClusterApi.InitResponse initialize(String source) {
+    return initialize(Call.of("POST", "/v1/cluster?from=" + source));
+  }
+
+  private ClusterApi.InitResponse initialize(Call call) {
+    ClusterApi.InitResponse response =
+        transport.readWithoutFailover(ClusterApi.InitResponse.class, call);
+    transport.await(
+        this::hasOwnKeys,
+        "Cluster %s was created, but its leader has not generated its keys yet."
+            .formatted(response.cluster()));
+    return response;
+  }
+
+  private boolean hasOwnKeys() {
+    return transport.read(KeyApi.KeyList.class, Call.get("/v1/keys")).keys().stream()
+        .anyMatch(key -> key.origin().isEmpty());
+  }
+
+  /**
+   * Writes a backup of the cluster to a new file with mode 0600. It contains all values with their
+   * history, the writer registry and the wrapped keys, and includes every write that was
+   * acknowledged before this call.
+   */
+  public ClusterApi.Backup backup(Path file) throws IOException {
+    return backup(file, (bytes, totalBytes) -> {});
+  }
+
+  /** Like {@link #backup(Path)}, and reports the progress of the download. */
+  public ClusterApi.Backup backup(Path file, TransferListener listener) throws IOException {
+    return new BackupTransfer(transport).download(file, listener);
+  }
+}

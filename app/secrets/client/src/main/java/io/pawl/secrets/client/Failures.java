@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.client;
+
+import com.google.common.base.Throwables;
+import io.pawl.core.internal.protocol.error.RequestError;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.ports.log.LogError;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.net.URI;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpTimeoutException;
+import java.security.cert.CertificateException;
+import java.util.Optional;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+
+/** Translates I/O failures into {@link Fault}s. */
+final class Failures {
+  private static final int PROBE_TIMEOUT_MILLIS = 500;
+
+  private Failures() {}
+
+  /** Classifies a request that got no response. The member may still have received it. */
+  static Fault of(URI member, IOException failure, boolean isRead) {
+    // A connection that drops during the handshake does not mean that a certificate was rejected.
+    boolean isConnectionLost =
+        cause(failure, EOFException.class)
+            .or(() -> cause(failure, SocketException.class))
+            .isPresent();
+    Optional<Throwable> tls =
+        isConnectionLost ? Optional.empty() : cause(failure, SSLException.class);
+    if (tls.isPresent()) {
+      Throwable reason = cause(failure, CertificateException.class).orElse(tls.get());
+      return new Fault(
+          tls.get() instanceof SSLHandshakeException
+              ? RequestError.TLS_FAILED
+              : RequestError.TLS_REQUIRED,
+          "%s: %s".formatted(member, reason.getMessage()),
+          failure);
+    }
+    if (failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException) {
+      return LogError.NO_LEADER.fault(failure, "Cannot connect to %s.", member);
+    }
+    return new Fault(
+        isRead ? LogError.NO_LEADER : CoreError.OUTCOME_UNKNOWN,
+        "No response from %s: %s.".formatted(member, failure.getMessage()),
+        failure);
+  }
+
+  private static Optional<Throwable> cause(IOException failure, Class<?> type) {
+    return Throwables.getCausalChain(failure).stream().filter(type::isInstance).findFirst();
+  }
+
+  /** Returns whether retrying is futile until someone fixes the certificates or addresses. */
+  static boolean isPermanent(Fault failure) {
+    return failure.sentinel().isAnyOf(RequestError.TLS_FAILED, RequestError.TLS_REQUIRED);
+  }
+
+  /**
+   * Returns whether a plain HTTP request failed because the server requires TLS. Such a server just
+   * closes the connection, so this probes it with a handshake.
+   */
+  static boolean serverRequiresTls(URI server, IOException failure) {
+    if (!server.getScheme().equals("http")
+        || failure instanceof ConnectException
+        || failure instanceof HttpTimeoutException) {
+      return false;
+    }
+    try (SSLSocket socket = (SSLSocket) SSLSocketFactory.getDefault().createSocket()) {
+      socket.connect(
+          new InetSocketAddress(server.getHost(), server.getPort()), PROBE_TIMEOUT_MILLIS);
+      socket.setSoTimeout(PROBE_TIMEOUT_MILLIS);
+      socket.startHandshake();
+      return true;
+    } catch (SSLHandshakeException e) {
+      // An untrusted certificate still proves that the server speaks TLS. Another EOF does not.
+      return !(e.getCause() instanceof EOFException);
+    } catch (IOException e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,399 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.client;
+
+import static com.google.common.base.Preconditions.checkState;
+
+import com.google.common.primitives.Ints;
+import com.google.common.primitives.Longs;
+import io.pawl.core.internal.protocol.error.RequestError;
+import io.pawl.core.internal.protocol.tls.DisabledSslContext;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Kind;
+import io.pawl.ports.log.LogError;
+import io.pawl.secrets.api.Api;
+import io.pawl.secrets.api.Problems;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends requests to the cluster, failing over between members until one responds or the timeout
+ * expires. Writes are safe to retry because all attempts carry the same idempotency key.
+ */
+final class HttpTransport implements AutoCloseable {
+  /** Status codes after which a retry may succeed, later or on another member. */
+  static final Set<Integer> RETRYABLE = Set.of(429, 502, 503, 504);
+
+  /** Status codes that a member can return without checking for an earlier attempt's result. */
+  private static final Set<Integer> INCONCLUSIVE = Set.of(401, 403, 500, 507);
+
+  private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
+  private static final String REVISION = "Pawl-Revision";
+
+  /** Failures which guarantee that the attempt has not taken effect, and never will. */
+  private static final Set<Kind> NO_EFFECT =
+      Set.of(Kind.STALE, Kind.NO_QUORUM, Kind.OVERLOADED, Kind.DEPENDENCY_FAILED, Kind.NOT_SERVING);
+
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+
+  /** The timeout of the first attempt, in case the member is paused. It doubles with each retry. */
+  private static final long INITIAL_ATTEMPT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  private static final long INITIAL_BACKOFF_MILLIS = 20;
+  private static final int MAX_DOUBLINGS = 5;
+
+  /**
+   * How long a confirmed revision is reused in idempotency keys. The cluster remembers the result
+   * of a write for a minute after the revision in its key.
+   */
+  private static final long MAX_REVISION_AGE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private final ClientSettings settings;
+  private final Endpoints endpoints;
+  private final Optional<Session> session;
+  private volatile @Nullable HttpClient http;
+
+  /** The last confirmed revision, or a later one that a member has reported. Initially -1. */
+  private final AtomicLong latestRevision = new AtomicLong(-1);
+
+  /** When a quorum last confirmed the revision. That of a lagging member may have expired. */
+  private volatile long confirmedAtNanos = System.nanoTime() - MAX_REVISION_AGE_NANOS;
+
+  HttpTransport(ClientSettings settings) {
+    this.settings = settings;
+    this.endpoints = new Endpoints(settings);
+    this.http =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(CONNECT_TIMEOUT)
+            .sslContext(settings.tls().orElseGet(DisabledSslContext::context))
+            .build();
+    this.session =
+        settings
+            .login()
+            .map(
+                login ->
+                    new Session(login, call -> sendWithRetries(call, true), settings.timeout()));
+  }
+
+  /**
+   * Sends a request with retries, and returns the response, which may be an error.
+   *
+   * @throws Fault if no member gave a definitive response; {@code OUTCOME_UNKNOWN} if the request
+   *     may still have taken effect
+   */
+  HttpResponse<byte[]> send(Call call) {
+    return call.isRead()
+        ? sendQuery(call)
+        : authenticated(
+            call.with(IDEMPOTENCY_KEY, newIdempotencyKey()), it -> sendWithRetries(it, false));
+  }
+
+  /** Like {@link #send}, for a request of any method that is harmless to repeat or abandon. */
+  HttpResponse<byte[]> sendQuery(Call call) {
+    return authenticated(call, it -> sendWithRetries(it, true));
+  }
+
+  /**
+   * Sends a request that must not be repeated, without a token. It fails over only if no connection
+   * could be established. The JDK itself may still resend a {@code GET} once, if the connection
+   * closes before the first byte of the response.
+   */
+  HttpResponse<byte[]> sendOnce(Call call) {
+    long deadline = System.nanoTime() + settings.timeout().toNanos();
+    for (int attempt = 0; ; attempt++) {
+      URI member = endpoints.current();
+      try {
+        return attempt(call, member, Math.max(1, deadline - System.nanoTime()));
+      } catch (IOException e) {
+        Fault failure = Failures.of(member, e, /* isRead= */ false);
+        if (failure.sentinel() != LogError.NO_LEADER || !backOff(attempt, deadline)) {
+          throw failure;
+        }
+      }
+      endpoints.failOver(member);
+    }
+  }
+
+  /**
+   * Sends a request to the current member without failing over, and waits up to the bulk timeout
+   * for the response. A write is retried only if no connection could be established. It carries no
+   * idempotency key, so do not use this to modify replicated state.
+   */
+  HttpResponse<byte[]> sendWithoutFailover(Call call) {
+    URI member = endpoints.current();
+    return authenticated(call, it -> sendTo(member, it));
+  }
+
+  private HttpResponse<byte[]> sendTo(URI member, Call call) {
+    long deadline = System.nanoTime() + settings.timeout().toNanos();
+    for (int attempt = 0; ; attempt++) {
+      try {
+        return attempt(call, member, settings.bulkTimeout().toNanos());
+      } catch (IOException e) {
+        Fault failure = Failures.of(member, e, call.isRead());
+        if (failure.sentinel() != LogError.NO_LEADER || !backOff(attempt, deadline)) {
+          throw failure;
+        }
+      }
+    }
+  }
+
+  /**
+   * Waits for something that the cluster does in the background, for up to the full timeout.
+   *
+   * @throws Fault {@code OUTCOME_UNKNOWN} with this detail, if the condition still does not hold
+   */
+  void await(BooleanSupplier condition, String detail) {
+    poll(settings.timeout(), condition, detail);
+  }
+
+  /** Like {@link #await}, for work that copies the whole state. */
+  void awaitBulk(BooleanSupplier condition, String detail) {
+    poll(settings.bulkTimeout(), condition, detail);
+  }
+
+  private void poll(Duration timeout, BooleanSupplier condition, String detail) {
+    if (!repeatWhile(timeout, condition::getAsBoolean, holds -> !holds)) {
+      throw CoreError.OUTCOME_UNKNOWN.fault(detail);
+    }
+  }
+
+  /** Returns the first result of a query that is not transient, or the last before the timeout. */
+  <T> T repeatWhile(Supplier<T> query, Predicate<T> isTransient) {
+    return repeatWhile(settings.timeout(), query, isTransient);
+  }
+
+  private <T> T repeatWhile(Duration timeout, Supplier<T> query, Predicate<T> isTransient) {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    for (int attempt = 0; ; attempt++) {
+      T result = query.get();
+      if (!isTransient.test(result) || !backOff(attempt, deadline)) {
+        return result;
+      }
+    }
+  }
+
+  private String newIdempotencyKey() {
+    if (System.nanoTime() - confirmedAtNanos >= MAX_REVISION_AGE_NANOS) {
+      latestRevision.set(revision());
+      confirmedAtNanos = System.nanoTime();
+    }
+    return latestRevision.get() + "-" + UUID.randomUUID();
+  }
+
+  /** Returns the latest revision of the cluster. */
+  long revision() {
+    HttpResponse<byte[]> response = sendQuery(Call.get("/v1/revision"));
+    return revisionOf(response).orElseThrow(() -> Problems.fromResponse(response));
+  }
+
+  private static Optional<Long> revisionOf(HttpResponse<?> response) {
+    return response.headers().firstValue(REVISION).map(Longs::tryParse);
+  }
+
+  private HttpResponse<byte[]> sendWithRetries(Call call, boolean isRead) {
+    long deadline = System.nanoTime() + settings.timeout().toNanos();
+    long lastRetry = deadline;
+    boolean mayHaveCommitted = false;
+    int permanentFailures = 0;
+    // The last error that a member reported, which says more than the final attempt's timeout.
+    Optional<Fault> reported = Optional.empty();
+    for (int attempt = 0; ; attempt++) {
+      URI member = endpoints.current();
+      long attemptTimeout = INITIAL_ATTEMPT_TIMEOUT_NANOS << Math.min(attempt, MAX_DOUBLINGS);
+      long remaining = Math.max(1, deadline - System.nanoTime());
+      Fault failure;
+      try {
+        HttpResponse<byte[]> response = attempt(call, member, Math.min(remaining, attemptTimeout));
+        boolean isSameCluster = endpoints.update(response.headers());
+        if (isSameCluster) {
+          revisionOf(response).ifPresent(it -> latestRevision.accumulateAndGet(it, Math::max));
+        }
+        if (isSameCluster && mayHaveCommitted && INCONCLUSIVE.contains(response.statusCode())) {
+          throw CoreError.OUTCOME_UNKNOWN.fault(
+              Problems.fromResponse(response), "The response was lost, and a retry was refused.");
+        }
+        if (isSameCluster && !RETRYABLE.contains(response.statusCode())) {
+          return response;
+        }
+        failure =
+            isSameCluster
+                ? Problems.fromResponse(response)
+                : LogError.NO_LEADER.fault("%s now belongs to a different cluster.", member);
+        reported = Optional.of(failure);
+        if (response.statusCode() == 429 && attempt + 1 >= endpoints.count()) {
+          // The member holds its next refusal back. A timeout would hide that it had no effect.
+          lastRetry = deadline - retryAfter(response).toNanos();
+        }
+      } catch (IOException e) {
+        failure =
+            latestRevision.get() < 0 && Failures.serverRequiresTls(member, e)
+                ? RequestError.TLS_REQUIRED.fault(e, "%s requires TLS.", member)
+                : Failures.of(member, e, isRead);
+      }
+      mayHaveCommitted |=
+          !isRead
+              && !Failures.isPermanent(failure)
+              && !NO_EFFECT.contains(failure.sentinel().kind());
+      permanentFailures = Failures.isPermanent(failure) ? permanentFailures + 1 : 0;
+      if (permanentFailures == endpoints.count() || !backOff(attempt, lastRetry)) {
+        throw mayHaveCommitted
+            ? new Fault(CoreError.OUTCOME_UNKNOWN, reported.orElse(failure).detail(), failure)
+            : failure;
+      }
+      endpoints.failOver(member);
+    }
+  }
+
+  private static Duration retryAfter(HttpResponse<?> response) {
+    int seconds = response.headers().firstValue("Retry-After").map(Ints::tryParse).orElse(0);
+    return Duration.ofSeconds(Math.max(0, seconds));
+  }
+
+  /** Sends a request with the token. If a login's token is rejected, logs in and retries once. */
+  private HttpResponse<byte[]> authenticated(Call call, Function<Call, HttpResponse<byte[]>> send) {
+    Call first = withCurrentToken(call);
+    HttpResponse<byte[]> response = send.apply(first);
+    if (!needsNewLogin(response.statusCode())) {
+      return response;
+    }
+    session.orElseThrow().discardTokenOf(first);
+    return send.apply(withCurrentToken(call));
+  }
+
+  /** Returns whether a request that got this status may succeed after logging in again. */
+  boolean needsNewLogin(int status) {
+    return status == 401 && session.isPresent();
+  }
+
+  private Call withCurrentToken(Call call) {
+    return session.map(Session::token).or(settings::token).map(call::withToken).orElse(call);
+  }
+
+  private HttpResponse<byte[]> attempt(Call call, URI member, long timeoutNanos)
+      throws IOException {
+    HttpRequest request = call.toRequest(member).timeout(Duration.ofNanos(timeoutNanos)).build();
+    try {
+      return http().send(request, BodyHandlers.ofByteArray());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw CoreError.OUTCOME_UNKNOWN.fault(e, "The request was interrupted.");
+    }
+  }
+
+  private HttpClient http() {
+    HttpClient client = http;
+    checkState(client != null, "The client is closed.");
+    return client;
+  }
+
+  /**
+   * Backs off exponentially once every member has been tried. Returns false if the next attempt
+   * would start after the deadline.
+   */
+  private boolean backOff(int attempt, long deadline) {
+    int backoffs = attempt + 1 - endpoints.count();
+    long millis = backoffs < 0 ? 0 : INITIAL_BACKOFF_MILLIS << Math.min(backoffs, MAX_DOUBLINGS);
+    if (System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis) >= deadline) {
+      return false;
+    }
+    try {
+      Thread.sleep(millis);
+    } catch (InterruptedException e) {
+      // The next attempt will fail immediately.
+      Thread.currentThread().interrupt();
+    }
+    return true;
+  }
+
+  /** Opens a streaming response. Cancel the returned future to close the connection. */
+  CompletableFuture<?> openStream(String target, HttpResponse.BodyHandler<Void> handler) {
+    HttpClient client = http;
+    if (client == null) {
+      return CompletableFuture.failedFuture(new IOException("The client is closed."));
+    }
+    Call call = withCurrentToken(Call.get(target));
+    URI member = endpoints.current();
+    CompletableFuture<HttpResponse<Void>> response =
+        client.sendAsync(
+            call.toRequest(member).build(),
+            info -> {
+              if (needsNewLogin(info.statusCode())) {
+                session.orElseThrow().discardTokenOf(call);
+              }
+              return handler.apply(info);
+            });
+    var unused = response.whenComplete((end, failure) -> endpoints.failOver(member));
+    return response;
+  }
+
+  /**
+   * Updates the endpoints from the headers of a streaming response. Returns false if it came from a
+   * different cluster.
+   */
+  boolean updateEndpoints(HttpHeaders headers) {
+    return endpoints.update(headers);
+  }
+
+  @Override
+  public void close() {
+    session.ifPresent(Session::close);
+    Object client = http;
+    http = null;
+    // HttpClient is AutoCloseable only since Java 21. Before that, it shuts down once unreferenced.
+    if (client instanceof AutoCloseable closeable) {
+      try {
+        closeable.close();
+      } catch (Exception e) {
+        throw new IllegalStateException("Failed to close the HTTP client.", e);
+      }
+    }
+  }
+
+  /** Sends a request and parses its response. Throws the fault that an error response describes. */
+  <T extends Record> T read(Class<T> type, Call call) {
+    return Problems.bodyOrThrow(type, send(call));
+  }
+
+  <T extends Record> T readWithoutFailover(Class<T> type, Call call) {
+    return Problems.bodyOrThrow(type, sendWithoutFailover(call));
+  }
+
+  void write(Call call) {
+    var unused = read(Api.WriteResponse.class, call);
+  }
+
+  /**
+   * Follows the continuation tokens of a paginated endpoint, fetching later pages on demand.
+   *
+   * @param target ends with the parameter that takes the token, such as {@code ?after=}
+   */
+  <P extends Record> Stream<P> pages(
+      Class<P> type, String target, Function<P, Optional<String>> next) {
+    Function<String, P> page = after -> read(type, Call.get(target + Call.encodeQuery(after)));
+    return Stream.iterate(
+            Optional.of(page.apply("")),
+            Optional::isPresent,
+            (Optional<P> last) -> last.flatMap(next).map(page))
+        .map(Optional::orElseThrow);
+  }
+}

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.Iterators;
+import io.pawl.core.internal.protocol.MemberApi;
+import java.time.Duration;
+import java.util.Iterator;
+import org.junit.jupiter.api.Test;
+
+class ClusterAdminTest {
+  private static final Duration LONG_TIMEOUT = Duration.ofMinutes(2);
+
+  private static final String DOWN =
+      """
+      {"name": "n2", "id": "n2-00000000", "address": "a:2", "listen": "b:2", "state": "down"}\
+      """;
+
+  private static final String ELECTING = survey(up("n1", "leader", ""), up("n2", "follower", "n1"));
+  private static final String ELECTED =
+      survey(up("n1", "leader", "n1"), up("n2", "follower", "n1"));
+
+  @Test
+  void a_survey_waits_for_an_election_to_end() {
+    assertThat(afterElection(LONG_TIMEOUT, ELECTING, ELECTING, ELECTED).leader()).contains("n1");
+  }
+
+  @Test
+  void a_survey_reports_an_election_that_outlasts_the_timeout() {
+    assertThat(afterElection(Duration.ofSeconds(3), ELECTING).isElecting()).isTrue();
+  }
+
+  @Test
+  void a_survey_does_not_wait_for_members_that_cannot_vote() {
+    String candidate = up("n1", "candidate", "");
+
+    assertThat(afterElection(LONG_TIMEOUT, survey(candidate, DOWN), ELECTED).leader()).isEmpty();
+    assertThat(
+            afterElection(LONG_TIMEOUT, survey(candidate, up("n2", "copied", "")), ELECTED)
+                .leader())
+        .isEmpty();
+  }
+
+  /** Surveys a member that cycles through the given responses. */
+  private static MemberApi.MemberList afterElection(Duration timeout, String... surveys) {
+    Iterator<String> responses = Iterators.cycle(surveys);
+    try (ScriptedMember member =
+            ScriptedMember.start(request -> ScriptedMember.json(request, 200, responses.next()));
+        PawlClient pawl =
+            PawlClient.connect(ClientSettings.of(member.address()).withTimeout(timeout))) {
+      return pawl.cluster().membersAfterElection();
+    }
+  }
+
+  private static String survey(String... members) {
+    return "{\"members\": [%s]}".formatted(String.join(", ", members));
+  }
+
+  private static String up(String name, String role, String leader) {
+    return """
+    {"name": "%1$s", "id": "%1$s-00000000", "address": "a:1", "listen": "b:1", "state": "up",
+     "role": "%2$s", "leader": "%3$s", "term": 2, "applied": 7, "committed": 7, "revision": 3,
+     "last": {"term": 2, "index": 8}, "engine": "mvstore", "version": "1.1.0",
+     "supported_version": 2, "cluster_version": 2, "kek": {"kind": "file", "ids": []},
+     "cluster": "1f1618dd7b144722bc4ddcc4ca21d36d", "disk": {"free": 1, "reserve": 0}}\
+    """
+        .formatted(name, role, leader);
+  }
+}

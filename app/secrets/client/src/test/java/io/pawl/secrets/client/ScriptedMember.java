@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.client;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsParameters;
+import com.sun.net.httpserver.HttpsServer;
+import io.pawl.core.internal.protocol.Problem;
+import io.pawl.domain.fault.Sentinel;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+
+/** A fake member that records each request and responds according to a script. */
+public final class ScriptedMember implements AutoCloseable {
+  static final long REVISION = 17;
+
+  private static final AtomicBoolean IS_JVM_COLD = new AtomicBoolean(true);
+
+  private final HttpServer http;
+  private final String address;
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final List<String> requests = new CopyOnWriteArrayList<>();
+
+  /** The revision that this member reports, unless it is asked for the latest one. */
+  volatile long applied = REVISION;
+
+  /** Handles every request except {@code /v1/status} and {@code /v1/revision}. */
+  public interface Script {
+    void respond(HttpExchange request) throws IOException;
+  }
+
+  private ScriptedMember(HttpServer http, String scheme, Script script) {
+    this.http = http;
+    this.address = "%s://127.0.0.1:%s".formatted(scheme, http.getAddress().getPort());
+    http.setExecutor(threads);
+    http.createContext("/", request -> respond(request, script));
+    http.start();
+  }
+
+  public static ScriptedMember start(Script script) {
+    try {
+      ScriptedMember member = new ScriptedMember(HttpServer.create(anyPort(), 0), "http", script);
+      if (IS_JVM_COLD.getAndSet(false)) {
+        member.warmUp();
+      }
+      return member;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  static ScriptedMember start(SSLContext tls, Script script) {
+    try {
+      HttpsServer server = HttpsServer.create(anyPort(), 0);
+      server.setHttpsConfigurator(
+          new HttpsConfigurator(tls) {
+            @Override
+            public void configure(HttpsParameters parameters) {
+              SSLParameters ssl = tls.getDefaultSSLParameters();
+              ssl.setNeedClientAuth(true);
+              parameters.setSSLParameters(ssl);
+            }
+          });
+      return new ScriptedMember(server, "https", script);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Loading the JDK's HTTP classes can take longer than a client waits for its first attempt. */
+  private void warmUp() {
+    HttpRequest request = HttpRequest.newBuilder(URI.create(address + "/v1/status")).build();
+    HttpClient.newHttpClient().sendAsync(request, BodyHandlers.ofByteArray()).join();
+  }
+
+  private static InetSocketAddress anyPort() {
+    return new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+  }
+
+  private void respond(HttpExchange request, Script script) throws IOException {
+    String path = request.getRequestURI().getPath();
+    boolean catchesUp = path.equals("/v1/revision");
+    request
+        .getResponseHeaders()
+        .set("Pawl-Revision", Long.toString(catchesUp ? REVISION : applied));
+    if (catchesUp || path.equals("/v1/status")) {
+      json(request, 200, "{}");
+      return;
+    }
+    byte[] body = request.getRequestBody().readAllBytes();
+    requests.add(
+        "%s %s %s"
+            .formatted(
+                request.getRequestMethod(),
+                request.getRequestURI(),
+                new String(body, StandardCharsets.UTF_8)));
+    request.setStreams(new ByteArrayInputStream(body), null);
+    script.respond(request);
+  }
+
+  public static void json(HttpExchange request, int status, String document) throws IOException {
+    byte[] utf8 = document.getBytes(StandardCharsets.UTF_8);
+    request.sendResponseHeaders(status, utf8.length == 0 ? -1 : utf8.length);
+    request.getResponseBody().write(utf8);
+    request.close();
+  }
+
+  public static void problem(HttpExchange request, int status, Sentinel sentinel)
+      throws IOException {
+    request.getResponseHeaders().set("Content-Type", Problem.MEDIA_TYPE);
+    json(
+        request,
+        status,
+        """
+        {"title": "…", "status": %s, "detail": "Test detail.", "sentinel": "%s", "remedy": "…"}\
+        """
+            .formatted(status, sentinel));
+  }
+
+  /** Responds like a member that has committed a write. */
+  static void committed(HttpExchange request, long version) throws IOException {
+    request.getResponseHeaders().set("ETag", "\"" + (REVISION + 1) + "\"");
+    request.getResponseHeaders().set("Pawl-Version", Long.toString(version));
+    json(request, 204, "");
+  }
+
+  /** Closes the connection like a member that is killed before it responds. */
+  static void disconnect(HttpExchange request) {
+    request.close();
+  }
+
+  public String address() {
+    return address;
+  }
+
+  /** Returns the method, target and body of each request received. */
+  List<String> requests() {
+    return requests;
+  }
+
+  @Override
+  public void close() {
+    http.stop(0);
+    threads.shutdownNow();
+  }
+}

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.features.oidc.state;
+
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.row.Rows;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import java.util.List;
+
+/**
+ * The flows that have issued a token, until they expire. A flow that is under way has no row.
+ *
+ * <pre>
+ * "!oidc-flow|" expires_at_ms u64 | random 16   empty
+ * "!oidc-bytes"                                 u64, the size of these rows
+ * </pre>
+ */
+public final class FlowTable {
+  /** Room for almost two million flows. */
+  static final long MAX_BYTES = 64L << 20;
+
+  private static final Bytes FLOWS = Bytes.utf8("!oidc-flow|");
+  private static final Bytes SIZE = Bytes.utf8("!oidc-bytes");
+
+  private FlowTable() {}
+
+  static List<Table> tables() {
+    return List.of(new Table(FLOWS, FlowTable::decode), Table.ofNumbers(SIZE));
+  }
+
+  public static boolean contains(State state, FlowId flow) {
+    return state.get(key(flow)).isPresent();
+  }
+
+  /** The flows that expire first. */
+  static List<FlowId> oldest(State state, int limit) {
+    return state.page(FLOWS, FLOWS, limit, FlowTable::decode).items();
+  }
+
+  static long bytes(State state) {
+    return state.counter(SIZE);
+  }
+
+  static void add(Transaction tx, FlowId flow) {
+    tx.putCounted(key(flow), Bytes.EMPTY, SIZE);
+  }
+
+  static void remove(Transaction tx, FlowId flow) {
+    tx.removeCounted(key(flow), SIZE);
+  }
+
+  private static Bytes key(FlowId flow) {
+    return flow.writeTo(new ByteWriter().bytes(FLOWS)).toBytes();
+  }
+
+  private static FlowId decode(Bytes key, Bytes row) {
+    return Rows.parse(key, FlowId::read);
+  }
+}

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.features.state.model;
+
+import static io.pawl.secrets.features.TestFeatures.CATALOG;
+
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.row.OrderedBytes;
+import io.pawl.secrets.server.state.TestState;
+import java.util.List;
+
+/** The state machine alone, on a sorted map. */
+public final class InMemorySystem implements SystemUnderTest {
+  private final TestState state;
+
+  public InMemorySystem() {
+    this(CATALOG);
+  }
+
+  public InMemorySystem(Catalog catalog) {
+    state = new TestState(catalog);
+  }
+
+  @Override
+  public List<Result> apply(List<Proposal> entry) {
+    return state.apply(entry);
+  }
+
+  @Override
+  public ClusterId restoreFromBackup(KeyChange.Bootstrap keys, boolean keepTokens) {
+    ClusterId origin = new ClusterId(1, 2);
+    state.restore(keys, origin, keepTokens);
+    return origin;
+  }
+
+  @Override
+  public OrderedBytes rows() {
+    return state;
+  }
+}

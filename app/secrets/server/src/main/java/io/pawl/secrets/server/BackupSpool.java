@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.server;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import io.pawl.core.internal.node.directory.DiskFaults;
+import io.pawl.core.internal.replica.StoreApplier;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.LogError;
+import io.pawl.ports.peers.ClusterError;
+import io.pawl.ports.peers.DiskSpace;
+import io.pawl.secrets.api.ClusterApi.Backup;
+import io.pawl.secrets.server.service.cluster.BackupService;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+
+/** Keeps a member's latest backup in a file until a client has downloaded it, part by part. */
+public final class BackupSpool implements BackupService.Spool {
+  private static final int MAX_PART_BYTES = 1 << 20;
+  private static final long MAX_IDLE_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+  private final Path file;
+  private final StoreApplier applier;
+  private final Supplier<DiskSpace> disk;
+
+  /** Guards the file. Only operators queue to write, because each waiter holds a pool thread. */
+  private final Lock lock = new ReentrantLock();
+
+  private volatile Optional<String> current = Optional.empty();
+  private boolean isHeldByOperator;
+  private long lastUsedNanos;
+
+  public BackupSpool(Path file, StoreApplier applier, Supplier<DiskSpace> disk) {
+    this.file = file;
+    this.applier = applier;
+    this.disk = disk;
+  }
+
+  @Override
+  public Backup write(boolean isForOperator) {
+    if (isForOperator) {
+      lock.lock();
+    } else if (!lock.tryLock()) {
+      throw LogError.OVERLOADED.fault("This member is busy with another backup.");
+    }
+    try {
+      return replace(isForOperator);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private Backup replace(boolean isForOperator) {
+    if (current.isPresent() && isHeldByOperator && !isForOperator) {
+      throw LogError.OVERLOADED.fault("An operator is downloading a backup from this member.");
+    }
+    isHeldByOperator = isForOperator;
+    current = Optional.empty();
+    try {
+      Files.deleteIfExists(file);
+      applier.writeBackup(file, isForOperator ? disk.get().floor() : disk.get().margin());
+      Backup backup = new Backup(UUID.randomUUID().toString(), Files.size(file));
+      current = Optional.of(backup.id());
+      lastUsedNanos = System.nanoTime();
+      return backup;
+    } catch (IOException e) {
+      throw DiskFaults.unavailable(file, e);
+    } finally {
+      if (current.isEmpty()) {
+        var unused = file.toFile().delete();
+      }
+    }
+  }
+
+  @Override
+  public Bytes read(String id, long offset) {
+    requireCurrent(id); // Fails fast during a write, instead of waiting for the lock.
+    lock.lock();
+    try {
+      requireCurrent(id);
+      return readPart(offset);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void requireCurrent(String id) {
+    if (!current.equals(Optional.of(id))) {
+      throw ClusterError.BACKUP_UNKNOWN.fault(
+          "This backup has been downloaded, has expired, or was replaced by a newer one.");
+    }
+  }
+
+  private Bytes readPart(long offset) {
+    lastUsedNanos = System.nanoTime();
+    try (SeekableByteChannel backup = Files.newByteChannel(file, LinkOption.NOFOLLOW_LINKS)) {
+      checkArgument(
+          offset >= 0 && offset <= backup.size(), "The offset must be within the backup.");
+      byte[] part = Channels.newInputStream(backup.position(offset)).readNBytes(MAX_PART_BYTES);
+      if (offset + part.length == backup.size()) {
+        Files.delete(file);
+        current = Optional.empty();
+      }
+      return Bytes.wrap(part);
+    } catch (IOException e) {
+      throw DiskFaults.unavailable(file, e);
+    }
+  }
+
+  /**
+   * Frees the space of a backup that its client has abandoned.
+   *
+   * @param nowNanos the time on the {@link System#nanoTime} clock
+   */
+  public void discardIfAbandoned(long nowNanos) {
+    if (!lock.tryLock()) {
+      return;
+    }
+    try {
+      if (current.isPresent() && nowNanos - lastUsedNanos >= MAX_IDLE_NANOS) {
+        current = Optional.empty();
+        var unused = file.toFile().delete();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+}

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.server.http.v1;
+
+import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.secrets.api.ClusterApi;
+import io.pawl.secrets.server.http.Call;
+import io.pawl.secrets.server.http.Response;
+import io.pawl.secrets.server.http.Routes;
+import io.pawl.secrets.server.pipeline.Operation;
+import io.pawl.secrets.server.service.cluster.InitService;
+import java.util.List;
+
+/** {@code /v1/cluster}: starts a new cluster on this node. */
+public record InitRoutes(InitService init) {
+
+  public void addTo(Routes routes) {
+    routes.post("/v1/cluster?from=new", call -> init.initialize().map(InitRoutes::started));
+    routes.post(
+        "/v1/cluster?from=backup",
+        call ->
+            init.restore(call.isTrue("keep_tokens"), List.of(), List.of())
+                .map(InitRoutes::started));
+    routes.post(
+        "/v1/cluster?from=data",
+        call -> init.recover(call.isTrue("force")).map(InitRoutes::started));
+    routes.post("/v1/cluster/promise", this::promise);
+    routes.put(
+        "/v1/cluster/backup",
+        call ->
+            init.uploadBackup(call.number("from").orElse(0L), call.body())
+                .map(stored -> Response.revision(0)));
+    routes.post(
+        "/v1/cluster/backup",
+        call -> {
+          ClusterApi.InitRequest request = call.json(ClusterApi.InitRequest.class);
+          return init.restore(
+                  request.keepTokens(), request.deny(), request.denyNew().orElse(List.of()))
+              .map(InitRoutes::started);
+        });
+  }
+
+  private Operation<Response> promise(Call call) {
+    MemberApi.PromiseRequest request = call.json(MemberApi.PromiseRequest.class);
+    return init.leave(ClusterId.parse(request.cluster()), new NodeName(request.recoverer()))
+        .map(Response::json);
+  }
+
+  private static Response started(ClusterId cluster) {
+    return Response.json(new ClusterApi.InitResponse(cluster.toString()));
+  }
+}

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.server.service.keys;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.common.base.Ascii;
+import io.pawl.core.internal.replica.keys.KeyLifecycle;
+import io.pawl.core.internal.replica.keys.Retirement;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.registry.KeyTable;
+import io.pawl.secrets.server.pipeline.Operation;
+import io.pawl.secrets.server.state.policy.Permission;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Authorizes and audits the operations on the cluster's keys. */
+public record KeyService(KeyLifecycle keys, Retirement retirement) {
+  public Operation<KeyLifecycle.Listing> list() {
+    return Operation.read(
+        "key.list",
+        Permission.AUTHENTICATED,
+        context -> context.blocking(() -> keys.list(context.state())));
+  }
+
+  /** The wrapped keys, with which a node tests its KEK before it joins. */
+  public Operation<Optional<KeyRing>> ring() {
+    return Operation.read(
+            "key.ring",
+            Permission.MEMBER,
+            context -> completedFuture(KeyTable.ring(context.state())))
+        .trustingOwnClock();
+  }
+
+  public Operation<RingKey> rotate(Purpose purpose) {
+    return Operation.write(
+            "key.rotate",
+            Permission.OPERATOR,
+            context -> keys.rotate(purpose, context.time(), context))
+        .withResources(Ascii.toLowerCase(purpose.name()));
+  }
+
+  /** Sets the age at which the leader rotates the active keys. Zero turns that off. */
+  public Operation<Done> scheduleRotation(Duration period) {
+    Command command = new KeyChange.ScheduleRotation(TimeUnit.MILLISECONDS.convert(period));
+    return Operation.proposing("key.schedule", Permission.OPERATOR, command)
+        .withResources(period.toString());
+  }
+
+  public Operation<KeyLifecycle.Rewrapped> rewrap() {
+    return Operation.readThenWrite("key.rewrap", Permission.OPERATOR, keys::rewrap);
+  }
+
+  public Operation<Done> retire(DekId key) {
+    return Operation.readThenWrite(
+            "key.retire", Permission.OPERATOR, context -> retirement.retire(key, context))
+        .withResources(key.toString());
+  }
+
+  public Operation<Boolean> isNeededBy(String member, DekId key) {
+    return Operation.read(
+            "key.needed",
+            Permission.MEMBER,
+            context -> context.blocking(() -> retirement.isNeededBy(member, key, context.state())))
+        .auditOnlyIfDenied();
+  }
+}

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.server.state.restore;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.log.Refusal;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Gate;
+import io.pawl.domain.machine.Restorer;
+import io.pawl.domain.machine.Schema;
+import io.pawl.domain.machine.Slice;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.registry.EnvelopeOwner;
+import io.pawl.domain.row.Table;
+import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.server.state.Rules;
+import io.pawl.secrets.server.state.restore.Restore.Phase;
+import io.pawl.secrets.server.state.succession.SuccessionSlice;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Restores a backup on a running cluster, and holds back the writes that a restore would lose. */
+public final class RestoreSlice implements Slice, Gate, Restorer, EnvelopeOwner {
+  @Override
+  public void declare(Schema schema) {
+    schema.command(RestoreChange.OPCODE, in -> RestoreChange.read(in, schema.slices()));
+    schema.tables(Table.Content.CLUSTER, RestoreTable.tables());
+    schema.refusals(RestoreRefusal.values());
+  }
+
+  @Override
+  public Optional<Refusal> refusal(State state, Command command) {
+    return RestoreTable.current(state)
+        .filter(restore -> !admits(restore.phase(), command, state))
+        .map(restore -> Refusal.of(RestoreRefusal.RESTORE_UNDER_WAY, restore.id()));
+  }
+
+  private static boolean admits(Phase phase, Command command, State state) {
+    boolean stopsWrites = phase == Phase.FROZEN || phase.isCommitted();
+    return !(command instanceof RestoreChange.Begin)
+        && (!stopsWrites || command.outlastsRestore(state));
+  }
+
+  @Override
+  public long envelopesUnder(State state, DekId key) {
+    return RestoreTable.current(state).filter(restore -> restore.key().equals(key)).isPresent()
+        ? state.counter(RestoreTable.ENVELOPES)
+        : 0;
+  }
+
+  /** Tools find a batch's envelopes in its log entry, and later in their own rows. */
+  @Override
+  public Optional<BoundEnvelope> envelopeIn(Bytes key, Bytes row) {
+    return Optional.empty();
+  }
+
+  /** Staged rows are either discarded, or re-encrypted by their own slices once loaded. */
+  @Override
+  public Stream<Batch> outdated(State state, Predicate<DekId> isOld, long now) {
+    return Stream.empty();
+  }
+
+  @Override
+  public Bytes reencrypt(
+      Bytes key, Bytes row, DekId target, Function<BoundEnvelope, Bytes> reseal) {
+    return row;
+  }
+
+  @Override
+  public void envelopeRestored(Transaction tx, DekId key) {}
+
+  @Override
+  public boolean isUnderWay(State state) {
+    return RestoreTable.current(state).isPresent();
+  }
+
+  @Override
+  public Optional<Fault> outage(State state) {
+    return RestoreTable.outage(state);
+  }
+
+  /** The last step of a restore changes the rules. */
+  @Override
+  public boolean mayHaveFinishedSince(long revision, State state) {
+    return revision < Rules.version(state);
+  }
+
+  @Override
+  public boolean belongsInBackup(Bytes key, Bytes row) {
+    return RestoreTable.belongsInBackup(key, row);
+  }
+
+  @Override
+  public Optional<ClusterId> originalCluster(State state) {
+    return SuccessionSlice.originalCluster(state);
+  }
+}

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.ports.peers.DiskSpace;
+import io.pawl.ports.testkit.Deadline;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class BackupSpoolTest {
+  @Test
+  void an_abandoned_backup_is_deleted(@TempDir Path directory) {
+    Path file = directory.resolve("backup");
+    BackupSpool spool =
+        new BackupSpool(file, new ScriptedFollower(List.of()).leader, () -> new DiskSpace(0, 0));
+    String id = spool.write(true).id();
+
+    spool.discardIfAbandoned(System.nanoTime());
+    assertThat(file).exists();
+
+    spool.discardIfAbandoned(System.nanoTime() + Duration.ofMinutes(5).toNanos());
+    assertThat(file).doesNotExist();
+    assertThatThrownBy(() -> spool.read(id, 0)).hasMessageContaining("has expired");
+  }
+
+  /** Otherwise, the KEK could end up wherever the operator keeps backups. */
+  @Test
+  void a_backup_is_not_read_through_a_symlink(@TempDir Path directory) throws IOException {
+    Path file = directory.resolve("backup");
+    BackupSpool spool =
+        new BackupSpool(file, new ScriptedFollower(List.of()).leader, () -> new DiskSpace(0, 0));
+    String id = spool.write(true).id();
+    Files.delete(file);
+    Files.createSymbolicLink(file, Files.writeString(directory.resolve("kek"), "secret"));
+
+    assertThatThrownBy(() -> spool.read(id, 0)).hasMessageContaining("NOFOLLOW_LINKS");
+  }
+
+  @Test
+  void a_client_cannot_break_an_operators_download(@TempDir Path directory) {
+    BackupSpool spool =
+        new BackupSpool(
+            directory.resolve("backup"),
+            new ScriptedFollower(List.of()).leader,
+            () -> new DiskSpace(0, 0));
+    String id = spool.write(true).id();
+
+    assertThatThrownBy(() -> spool.write(false)).hasMessageContaining("An operator is downloading");
+
+    assertThat(spool.read(id, 0).length()).isPositive();
+    assertThat(spool.write(false).length()).isPositive();
+  }
+
+  @Test
+  void neither_a_client_nor_the_cleanup_waits_for_a_slow_backup(@TempDir Path directory) {
+    CompletableFuture<DiskSpace> disk = new CompletableFuture<>();
+    BackupSpool spool =
+        new BackupSpool(
+            directory.resolve("backup"),
+            new ScriptedFollower(List.of()).leader,
+            () -> Deadline.join(disk));
+    var slow = CompletableFuture.supplyAsync(() -> spool.write(false));
+    Deadline.await(() -> disk.getNumberOfDependents() > 0);
+
+    assertThatThrownBy(() -> spool.write(false)).hasMessageContaining("busy with another backup");
+    assertThatThrownBy(() -> spool.read("guessed", 0)).hasMessageContaining("BACKUP_UNKNOWN");
+    spool.discardIfAbandoned(System.nanoTime());
+
+    disk.complete(new DiskSpace(0, 0));
+    assertThat(Deadline.join(slow).length()).isPositive();
+  }
+}

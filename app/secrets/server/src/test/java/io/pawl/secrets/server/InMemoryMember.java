@@ -1,0 +1,238 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.server;
+
+import com.google.common.reflect.Reflection;
+import io.pawl.core.internal.node.frontend.Initializer;
+import io.pawl.core.internal.node.monitor.Readiness;
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.StoreApplier;
+import io.pawl.core.internal.replica.TestStates;
+import io.pawl.core.internal.replica.clock.ClockComparison;
+import io.pawl.core.internal.replica.clock.TrustedClock;
+import io.pawl.core.internal.replica.jobs.Task;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.registry.KeyChange;
+import io.pawl.domain.row.OrderedBytes;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RunningLog;
+import io.pawl.ports.peers.DiskSpace;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Peers;
+import io.pawl.ports.peers.RowCount;
+import io.pawl.ports.store.StoreError;
+import io.pawl.ports.store.WriterRegistryStore;
+import io.pawl.ports.system.Entropy;
+import io.pawl.ports.system.Scheduler;
+import io.pawl.ports.testkit.InMemoryKek;
+import io.pawl.secrets.server.audit.AuditRecord;
+import io.pawl.secrets.server.metrics.Metrics;
+import io.pawl.secrets.server.pipeline.Authenticator;
+import io.pawl.secrets.server.pipeline.Caller;
+import io.pawl.secrets.server.pipeline.Environment;
+import io.pawl.secrets.server.pipeline.MemoryBudget;
+import io.pawl.secrets.server.pipeline.MemoryBudget.Lease;
+import io.pawl.secrets.server.pipeline.Operation;
+import io.pawl.secrets.server.pipeline.Outcome;
+import io.pawl.secrets.server.pipeline.Pipeline;
+import io.pawl.secrets.server.pipeline.Request;
+import io.pawl.secrets.server.service.access.AccessService;
+import io.pawl.secrets.server.service.access.TokenService;
+import io.pawl.secrets.server.service.cluster.BackupService;
+import io.pawl.secrets.server.service.cluster.InitService;
+import io.pawl.secrets.server.service.keys.KeyService;
+import io.pawl.secrets.server.spi.Feature;
+import io.pawl.secrets.server.state.token.Token;
+import java.net.ConnectException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The production {@link Replica} and {@link Server} with a list of features, on ports in memory.
+ */
+public final class InMemoryMember {
+  public static final ClusterId CLUSTER = TestStates.CLUSTER;
+  public static final Caller OPERATOR = certificate("ops");
+
+  public final Replica replica;
+  public final Server server;
+  public final List<Task> jobs;
+  public final KeyService keys;
+  public final TokenService tokens;
+  public final AccessService access = new AccessService();
+  public final Environment environment;
+  public final Pipeline pipeline;
+  public final List<AuditRecord> auditLog = new ArrayList<>();
+  public RowCount rows = RowCount.of(0, Integer.MAX_VALUE, 0);
+  private final StoreApplier applier;
+
+  /** Opens a replica, whose peers are unreachable. The member {@code n1} bootstraps its cluster. */
+  public InMemoryMember(
+      List<Feature> features,
+      Member self,
+      WriterRegistryStore store,
+      Function<Replica.LogContext, RunningLog> startLog,
+      Scheduler scheduler,
+      Entropy entropy) {
+    this(
+        features,
+        member -> {
+          TrustedClock clock = new TrustedClock(scheduler);
+          clock.observe(new ClockComparison(List.of(), 0), scheduler.millis());
+          Replica.Settings settings =
+              new Replica.Settings(
+                  Server.catalogOf(features),
+                  CLUSTER,
+                  self.name(),
+                  self.node().equals("n1"),
+                  new Replica.Ports(
+                      new InMemoryKek(1), unreachablePeers(), entropy, scheduler, clock),
+                  0,
+                  version -> {},
+                  () -> member.status(self),
+                  () -> {},
+                  failure -> {});
+          return Replica.open(settings, store, startLog);
+        });
+  }
+
+  /** Attaches a server to a running replica. */
+  public InMemoryMember(List<Feature> features, Replica replica) {
+    this(features, member -> replica);
+  }
+
+  private InMemoryMember(List<Feature> features, Function<InMemoryMember, Replica> open) {
+    replica = open.apply(this);
+    applier = replica.applier();
+    Scheduler scheduler = replica.ports().scheduler();
+    Environment node =
+        new Environment(
+            Optional.empty(),
+            replica.catalog().state(OrderedBytes.EMPTY),
+            new Authenticator(true, Set.of("ops")),
+            record -> {
+              auditLog.add(record);
+              // Other requests may run before this one continues.
+              return scheduler.blocking(() -> null);
+            },
+            new NoMetrics(),
+            scheduler,
+            replica.ports().clock(),
+            replica.ports().entropy());
+    Server.Platform platform =
+        new Server.Platform(
+            new Readiness(replica, Optional::empty, Optional::empty),
+            unavailable(BackupService.Spool.class),
+            new InitService(unavailable(Initializer.class)));
+    server = new Server(features, replica, node, platform);
+    keys = new KeyService(replica.keyLifecycle(), replica.retirement());
+    jobs = Stream.concat(replica.jobs().stream(), server.jobs().stream()).toList();
+    tokens = server.require(TokenService.class);
+    environment = node.with(replica);
+    pipeline = server.pipeline();
+  }
+
+  /** A port that needs a data directory or a network, and so fails every call. */
+  public static <T> T unavailable(Class<T> port) {
+    return Reflection.newProxy(
+        port,
+        (proxy, method, arguments) -> {
+          throw new Fault(StoreError.STORE_UNAVAILABLE, "This member has no data directory.");
+        });
+  }
+
+  private MemberStatus status(Member self) {
+    RunningLog log = replica.log();
+    return new MemberStatus(
+        self,
+        CLUSTER,
+        log.status(),
+        log.leader().map(Member::node),
+        applier.revision(),
+        "memory",
+        new MemberStatus.Versions("test", ClusterVersion.SUPPORTED, applier.clusterVersion()),
+        "memory",
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        new DiskSpace(1L << 40, 0),
+        Optional.of(rows),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  public static Caller certificate(String name) {
+    Caller.Certificate certificate = new Caller.Certificate(name, false, Long.MAX_VALUE);
+    return new Caller("10.0.0.7", Optional.of(certificate), Optional.empty());
+  }
+
+  public static Caller token(String secret) {
+    return new Caller("10.0.0.7", Optional.empty(), Optional.of(Token.digestOf(secret)));
+  }
+
+  /** Returns the value of a success, or throws the fault of a failure. */
+  public static <T> T resultOf(Outcome<T> outcome) {
+    if (outcome instanceof Outcome.Failure<T> failure) {
+      throw failure.fault();
+    }
+    return ((Outcome.Success<T>) outcome).value();
+  }
+
+  /** Proposes the cluster's first keys. */
+  public CompletableFuture<Result> bootstrap() {
+    return replica
+        .log()
+        .propose(new Proposal(environment.entropy().requestId(applier.revision()), firstKeys()));
+  }
+
+  /** The keys that the log depends on, or else new ones for a new or restored cluster. */
+  public KeyChange.Bootstrap firstKeys() {
+    return replica
+        .raftCipher()
+        .bootstrap()
+        .orElseGet(() -> replica.generator().bootstrap(applier.readableState()));
+  }
+
+  /** Returns a lease on an unlimited budget. */
+  public Lease lease(Caller caller) {
+    return new MemoryBudget(Long.MAX_VALUE).open(pipeline.accountOf(caller));
+  }
+
+  public <T> CompletableFuture<Outcome<T>> serve(Request request, Supplier<Operation<T>> parser) {
+    return pipeline.run(request, mounts -> parser.get());
+  }
+
+  private static Peers unreachablePeers() {
+    return Reflection.newProxy(
+        Peers.class,
+        (proxy, method, arguments) ->
+            method.getName().equals("url")
+                ? ((Member) arguments[0]).clientAddress()
+                : CompletableFuture.failedFuture(new ConnectException()));
+  }
+
+  private static final class NoMetrics implements Metrics {
+    @Override
+    public void record(String operation, String outcome, long nanos) {}
+
+    @Override
+    public void recordDecryptionFailure(CiphertextSource source) {}
+
+    @Override
+    public String export(List<Sample> samples) {
+      return "";
+    }
+  }
+}

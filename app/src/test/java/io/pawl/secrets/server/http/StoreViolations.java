@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.server.http;
+
+import io.pawl.adapters.ratis.OfflineLog;
+import io.pawl.app.ArchitectureViolationsTest;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.ports.store.WriterRegistryStore;
+import java.nio.file.Path;
+import java.util.Map;
+
+/** Violates three rules: it uses an adapter, commits to the store, and forms a package cycle. */
+public final class StoreViolations {
+  static final Class<?> CYCLE = ArchitectureViolationsTest.class;
+
+  private StoreViolations() {}
+
+  static void commit(WriterRegistryStore store, Path log, ClusterId cluster) {
+    if (new OfflineLog(log, cluster).canRebuildStore()) {
+      store.commit(Map.of());
+    }
+  }
+}
