@@ -4,7 +4,6 @@ package io.pawl.app;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.INTERFACES;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.have;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -13,15 +12,13 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.pawl.ports.peers.ClusterError;
 import java.util.regex.Pattern;
 
 /** What the innermost layers may use. Part of {@link ArchitectureTest}. */
 final class AllowlistRules {
   /** The code that applies commands, and the errors with which it refuses them. */
   private static final DescribedPredicate<JavaClass> APPLIES_COMMANDS =
-      resideInAnyPackage("io.pawl.domain..", "io.pawl..state..", "io.pawl..error")
-          .or(belongToAnyOf(ClusterError.class));
+      resideInAnyPackage("io.pawl.domain..", "io.pawl..state..", "io.pawl..error");
 
   private static final DescribedPredicate<JavaClass> PORTS =
       resideInAnyPackage("io.pawl.ports..").and(not(resideInAnyPackage("io.pawl.ports.support..")));

@@ -2,7 +2,7 @@
 package io.pawl.adapters.mvstore;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.store.StoreError;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.DirectoryLock;
 import io.pawl.ports.support.GuardedStore;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
-import io.pawl.ports.log.LogError;
+import io.pawl.domain.fault.LogError;
 import java.io.IOException;
 import java.io.ObjectInputFilter;
 import java.util.HashMap;

@@ -13,7 +13,7 @@ import com.google.common.io.RecursiveDeleteOption;
 import io.pawl.adapters.ratis.disk.StoredEntry;
 import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.log.LogError;
+import io.pawl.domain.fault.LogError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

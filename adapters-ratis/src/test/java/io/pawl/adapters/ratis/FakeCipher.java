@@ -2,7 +2,7 @@
 package io.pawl.adapters.ratis;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.kek.KekError;
+import io.pawl.domain.fault.KekError;
 import io.pawl.ports.testkit.FakeLogCipher;
 import java.util.concurrent.atomic.AtomicInteger;
 

@@ -3,6 +3,7 @@ package io.pawl.adapters.ratis;
 
 import com.google.common.base.Splitter;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
@@ -12,7 +13,6 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.ports.log.Applier;
-import io.pawl.ports.store.StoreError;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,7 +3,7 @@ package io.pawl.adapters.rocksdb;
 
 import com.google.common.collect.Sets;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.store.StoreError;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.DirectoryLock;
 import io.pawl.ports.support.GuardedStore;

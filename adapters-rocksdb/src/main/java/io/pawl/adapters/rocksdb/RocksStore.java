@@ -3,8 +3,8 @@ package io.pawl.adapters.rocksdb;
 
 import com.google.common.primitives.Ints;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.store.StoreError;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.ShutdownMarker;

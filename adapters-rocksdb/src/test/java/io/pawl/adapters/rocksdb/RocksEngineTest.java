@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.store.StoreError;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
 import io.pawl.ports.testkit.StoreContract;

@@ -2,8 +2,8 @@
 package io.pawl.app.cli;
 
 import io.pawl.app.cli.command.Progress;
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.RequestError;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

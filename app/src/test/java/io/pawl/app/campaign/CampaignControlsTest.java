@@ -75,7 +75,7 @@ final class CampaignControlsTest {
             Patch.of(
                     "Scrubber",
                     "log.scrub(this::pace);",
-                    "onFailure(io.pawl.ports.log.LogError.LOG_DAMAGED.fault(\"\"));")
+                    "onFailure(io.pawl.domain.fault.LogError.LOG_DAMAGED.fault(\"\"));")
                 .and(Patch.of("Scrubber", "onDamage.accept(fault);", "")),
             ONE_CRASH,
             "False alarms of"),

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.ExitCode;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.fault.Sentinels;
+import io.pawl.domain.wire.Sentinels;
 import io.pawl.secrets.api.Problems;
 import java.io.IOException;
 import java.nio.file.Files;

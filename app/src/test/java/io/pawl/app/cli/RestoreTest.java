@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pawl.app.harness.TestNode;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.TestDirectories;
-import io.pawl.ports.store.StoreError;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.api.AccessApi;
 import io.pawl.secrets.client.ClientSettings;

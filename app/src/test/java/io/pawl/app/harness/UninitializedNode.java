@@ -2,8 +2,8 @@
 package io.pawl.app.harness;
 
 import io.pawl.core.internal.node.frontend.Standby;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.peers.ClusterError;
 import java.util.Optional;
 
 /** A node that has no member. */

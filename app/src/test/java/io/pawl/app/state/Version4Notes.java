@@ -3,7 +3,6 @@ package io.pawl.app.state;
 
 import io.pawl.domain.commit.SealedRows;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
@@ -14,6 +13,7 @@ import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.refusal.RefusalCode;
 import io.pawl.domain.registry.EnvelopeCounts;
 import io.pawl.domain.registry.EnvelopeOwner;
 import io.pawl.domain.registry.KeyTable;

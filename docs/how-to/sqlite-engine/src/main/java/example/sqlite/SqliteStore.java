@@ -2,8 +2,8 @@
 package example.sqlite;
 
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.store.StoreError;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.ResourceStack;

@@ -3,7 +3,6 @@ package io.pawl.domain.commit;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.domain.fault.CoreRefusal;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
@@ -11,6 +10,7 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;

@@ -4,7 +4,7 @@ package io.pawl.domain.log;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.primitives.Longs;
-import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.refusal.RefusalCode;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;

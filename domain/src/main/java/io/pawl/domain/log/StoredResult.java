@@ -2,8 +2,8 @@
 package io.pawl.domain.log;
 
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.refusal.RefusalCode;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;

@@ -4,16 +4,16 @@ package io.pawl.domain.machine;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.fault.Sentinels;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
+import io.pawl.domain.refusal.RefusalCode;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
+import io.pawl.domain.wire.Sentinels;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
-import io.pawl.domain.fault.CoreRefusal;
 import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.row.Table;
 import java.util.List;
 

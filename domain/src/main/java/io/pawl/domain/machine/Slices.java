@@ -3,7 +3,7 @@ package io.pawl.domain.machine;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.refusal.RefusalCode;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.Bytes;
 import java.util.Collection;

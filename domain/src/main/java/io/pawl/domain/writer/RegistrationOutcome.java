@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.writer;
 
-import io.pawl.domain.fault.CoreRefusal;
-import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.refusal.CoreRefusal;
+import io.pawl.domain.refusal.RefusalCode;
 
 /**
  * How the {@link WriterRegistry} classifies a {@link Registration}.

@@ -4,6 +4,7 @@ package io.pawl.domain.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.pawl.domain.wire.Sentinels;
 import org.junit.jupiter.api.Test;
 
 class SentinelTest {

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.CoreRefusal;
-import io.pawl.domain.fault.RefusalCode;
-import io.pawl.domain.fault.RefusalCode.Format;
-import io.pawl.domain.fault.RefusalCode.Layout;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.log.Result.Refused;
+import io.pawl.domain.refusal.CoreRefusal;
+import io.pawl.domain.refusal.RefusalCode;
+import io.pawl.domain.refusal.RefusalCode.Format;
+import io.pawl.domain.refusal.RefusalCode.Layout;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.domain.writer.Incarnation;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
-import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.refusal.RefusalCode;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteReader;
 import java.util.ArrayList;

@@ -15,7 +15,6 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.CoreRefusal;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
@@ -27,6 +26,7 @@ import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.registry.KeyChange.AutoRotate;
 import io.pawl.domain.registry.KeyChange.Bootstrap;
 import io.pawl.domain.registry.KeyChange.Rewrap;

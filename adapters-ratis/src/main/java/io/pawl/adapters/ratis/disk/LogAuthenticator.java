@@ -2,10 +2,10 @@
 package io.pawl.adapters.ratis.disk;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.LogCipher;
-import io.pawl.ports.log.LogError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;

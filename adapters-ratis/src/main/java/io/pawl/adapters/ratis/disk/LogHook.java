@@ -6,7 +6,7 @@ import io.pawl.adapters.ratis.election.SoloTerms;
 import io.pawl.adapters.ratis.election.VoteTimeout;
 import io.pawl.adapters.ratis.reflection.RatisField;
 import io.pawl.adapters.ratis.sealed.LogChain;
-import io.pawl.ports.log.LogError;
+import io.pawl.domain.fault.LogError;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
 import java.io.UncheckedIOException;

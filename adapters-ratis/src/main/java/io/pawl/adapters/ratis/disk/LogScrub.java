@@ -2,8 +2,8 @@
 package io.pawl.adapters.ratis.disk;
 
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
 import io.pawl.ports.log.LogCipher;
-import io.pawl.ports.log.LogError;
 import java.io.IOException;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;

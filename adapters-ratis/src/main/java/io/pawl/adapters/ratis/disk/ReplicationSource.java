@@ -3,7 +3,7 @@ package io.pawl.adapters.ratis.disk;
 
 import com.google.common.base.Throwables;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.log.LogError;
+import io.pawl.domain.fault.LogError;
 import io.pawl.ports.support.SectorReader;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.disk;
 
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.DekId;
-import io.pawl.ports.log.LogError;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.pawl.adapters.ratis.reflection;
 
 import static java.util.stream.Collectors.joining;
 
-import io.pawl.ports.log.LogError;
+import io.pawl.domain.fault.LogError;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;

@@ -2,7 +2,7 @@
 package io.pawl.adapters.ratis.reflection;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.log.LogError;
+import io.pawl.domain.fault.LogError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.sealed;
 
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.LogPosition;
-import io.pawl.ports.log.LogError;
 import java.nio.ByteBuffer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;

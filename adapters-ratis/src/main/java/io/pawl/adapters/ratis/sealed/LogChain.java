@@ -4,10 +4,10 @@ package io.pawl.adapters.ratis.sealed;
 import static java.util.Objects.requireNonNullElse;
 
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.ports.log.Applier;
-import io.pawl.ports.log.LogError;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.Map;

@@ -3,11 +3,11 @@ package io.pawl.adapters.ratis.snapshot;
 
 import io.pawl.adapters.ratis.disk.OpenSegment;
 import io.pawl.adapters.ratis.disk.StoredLog;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.ports.log.LogError;
 import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;

@@ -5,17 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.Kind;
-import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
+import io.pawl.domain.refusal.RefusalCode;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.kek.KekError;
-import io.pawl.ports.log.LogError;
-import io.pawl.ports.store.StoreError;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

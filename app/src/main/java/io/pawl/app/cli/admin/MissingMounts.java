@@ -2,8 +2,8 @@
 package io.pawl.app.cli.admin;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.client.VaultApiClient;
 import io.pawl.secrets.client.VaultApiClient.Data;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.certs;
 
-import static io.pawl.core.internal.protocol.error.RequestError.CERTIFICATE_UNUSABLE;
+import static io.pawl.domain.fault.RequestError.CERTIFICATE_UNUSABLE;
 import static java.util.Objects.requireNonNullElse;
 
 import com.google.common.collect.Iterables;

@@ -5,7 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Strings;
-import io.pawl.core.internal.protocol.error.ShellWords;
+import io.pawl.secrets.api.error.ShellWords;
 import io.pawl.secrets.client.ClientSettings;
 import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;

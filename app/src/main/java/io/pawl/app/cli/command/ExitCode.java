@@ -2,14 +2,14 @@
 package io.pawl.app.cli.command;
 
 import com.google.common.collect.ImmutableSet;
-import io.pawl.core.internal.protocol.error.RequestError;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.Kind;
+import io.pawl.domain.fault.LogError;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.ports.kek.KekError;
-import io.pawl.ports.log.LogError;
-import io.pawl.ports.peers.ClusterError;
-import io.pawl.ports.store.StoreError;
+import io.pawl.domain.fault.StoreError;
 import java.util.stream.Stream;
 
 /** The exit codes of commands, each with the errors that cause it. Scripts depend on both. */

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.command;
 
-import io.pawl.core.internal.protocol.error.RequestError;
+import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.ports.peers.ClusterError;
-import io.pawl.ports.store.StoreError;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.api.error.KvError;
 import java.util.Map;

@@ -3,9 +3,9 @@ package io.pawl.app.cli.command;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.wire.Bytes;
 import java.io.FileInputStream;
 import java.io.IOException;

@@ -2,8 +2,8 @@
 package io.pawl.app.cli.migrate;
 
 import io.pawl.app.cli.migrate.Finding.Status;
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.secrets.client.VaultApiClient.Data;
 import java.util.Set;
 import java.util.function.BiConsumer;

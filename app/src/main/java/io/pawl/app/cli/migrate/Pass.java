@@ -3,10 +3,10 @@ package io.pawl.app.cli.migrate;
 
 import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.migrate.Finding.Status;
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.secrets.client.VaultApiClient;
 import io.pawl.secrets.client.VaultApiClient.Data;

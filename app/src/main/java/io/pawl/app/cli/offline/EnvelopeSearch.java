@@ -3,11 +3,11 @@ package io.pawl.app.cli.offline;
 
 import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.core.internal.kek.KekSource;
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.KekError;
+import io.pawl.domain.fault.RequestError;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.seal.Envelope;
-import io.pawl.ports.kek.KekError;
-import io.pawl.ports.store.StoreError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

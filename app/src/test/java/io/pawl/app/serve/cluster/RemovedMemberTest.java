@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestCluster.Kind;
-import io.pawl.ports.log.LogError;
+import io.pawl.domain.fault.LogError;
 import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.pawl.ports.support;
 
 import com.google.common.collect.Sets;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.store.StoreError;
+import io.pawl.domain.fault.StoreError;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

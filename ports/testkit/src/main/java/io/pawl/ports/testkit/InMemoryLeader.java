@@ -6,12 +6,12 @@ import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.partitioningBy;
 
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.LogCipher;
-import io.pawl.ports.log.LogError;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

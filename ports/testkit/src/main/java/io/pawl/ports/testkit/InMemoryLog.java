@@ -4,6 +4,7 @@ package io.pawl.ports.testkit;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
@@ -14,7 +15,6 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.LogCipher;
-import io.pawl.ports.log.LogError;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.log.RunningLog;

@@ -4,15 +4,15 @@ package io.pawl.ports.testkit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.KekError;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.MacEnvelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
-import io.pawl.ports.kek.KekError;
 import io.pawl.ports.log.LogCipher;
-import io.pawl.ports.log.LogError;
 import io.pawl.ports.log.Snapshots;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -5,8 +5,8 @@ import static io.pawl.ports.testkit.EngineFixture.bytes;
 import static io.pawl.ports.testkit.StoreAssertions.assertSentinel;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.store.StoreError;
 import io.pawl.ports.store.WriterRegistryStore;
 import java.io.IOException;
 import java.lang.ref.Reference;

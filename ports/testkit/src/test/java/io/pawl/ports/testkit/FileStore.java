@@ -4,10 +4,10 @@ package io.pawl.ports.testkit;
 import static io.pawl.ports.testkit.EngineFixture.scanAll;
 
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.store.StoreError;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.DirectoryLock;
 import io.pawl.ports.support.DurableFile;

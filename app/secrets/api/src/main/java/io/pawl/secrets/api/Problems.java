@@ -4,7 +4,7 @@ package io.pawl.secrets.api;
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinels;
+import io.pawl.domain.wire.Sentinels;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.api.error.GroupError;
 import io.pawl.secrets.api.error.KvError;

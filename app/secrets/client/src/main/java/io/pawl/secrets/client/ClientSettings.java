@@ -5,9 +5,9 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.RequestError;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,12 +3,12 @@ package io.pawl.secrets.client;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
-import io.pawl.ports.peers.ClusterError;
 import io.pawl.secrets.api.ClusterApi;
 import io.pawl.secrets.api.KeyApi;
 import java.io.IOException;

@@ -2,10 +2,10 @@
 package io.pawl.secrets.client;
 
 import com.google.common.base.Throwables;
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.log.LogError;
+import io.pawl.domain.fault.LogError;
+import io.pawl.domain.fault.RequestError;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -5,12 +5,12 @@ import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.core.internal.protocol.tls.DisabledSslContext;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
-import io.pawl.ports.log.LogError;
+import io.pawl.domain.fault.LogError;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.secrets.api.Api;
 import io.pawl.secrets.api.Problems;
 import java.io.IOException;

@@ -2,8 +2,8 @@
 package io.pawl.secrets.client;
 
 import com.google.common.collect.ImmutableSortedMap;
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.secrets.api.SecretPath;
 import io.pawl.secrets.api.ValueApi;
 import io.pawl.secrets.api.error.AccessError;

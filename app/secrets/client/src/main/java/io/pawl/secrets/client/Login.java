@@ -2,7 +2,7 @@
 package io.pawl.secrets.client;
 
 import com.google.common.base.CharMatcher;
-import io.pawl.core.internal.protocol.error.RequestError;
+import io.pawl.domain.fault.RequestError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package io.pawl.secrets.client;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
-import io.pawl.ports.log.LogError;
+import io.pawl.domain.fault.LogError;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.secrets.api.Problems;
 import java.lang.System.Logger.Level;
 import java.net.http.HttpResponse;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.client;
 
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.Problems;
 import io.pawl.secrets.api.error.AccessError;

@@ -5,10 +5,10 @@ import static java.util.stream.Collectors.joining;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.internal.protocol.Problem;
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.Problems;

@@ -4,7 +4,7 @@ package io.pawl.secrets.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
-import io.pawl.ports.log.LogError;
+import io.pawl.domain.fault.LogError;
 import io.pawl.secrets.client.WriteResult.Written;
 import java.util.Queue;
 import java.util.Set;

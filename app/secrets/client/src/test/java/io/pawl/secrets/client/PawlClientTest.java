@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.core.internal.protocol.tls.TestCa;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.log.LogError;
-import io.pawl.ports.peers.ClusterError;
 import io.pawl.secrets.api.Condition;
 import io.pawl.secrets.api.ValueApi;
 import io.pawl.secrets.api.error.AccessError;

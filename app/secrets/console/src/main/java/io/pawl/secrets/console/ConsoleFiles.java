@@ -8,7 +8,7 @@ import com.google.common.collect.Maps;
 import com.google.common.hash.Hashing;
 import com.google.common.io.Files;
 import com.google.common.io.Resources;
-import io.pawl.core.internal.protocol.error.RequestError;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.http.Call;
 import io.pawl.secrets.server.http.Response;

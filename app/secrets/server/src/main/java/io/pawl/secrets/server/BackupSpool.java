@@ -5,9 +5,9 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.core.internal.node.directory.DiskFaults;
 import io.pawl.core.internal.replica.StoreApplier;
+import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.log.LogError;
-import io.pawl.ports.peers.ClusterError;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.secrets.api.ClusterApi.Backup;
 import io.pawl.secrets.server.service.cluster.BackupService;

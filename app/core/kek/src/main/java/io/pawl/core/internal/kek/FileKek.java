@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.kek;
 
+import io.pawl.domain.fault.KekError;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.KeyWrap;
@@ -8,7 +9,6 @@ import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
-import io.pawl.ports.kek.KekError;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;

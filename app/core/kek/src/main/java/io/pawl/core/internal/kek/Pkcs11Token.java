@@ -3,7 +3,7 @@ package io.pawl.core.internal.kek;
 
 import com.google.common.base.Throwables;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.kek.KekError;
+import io.pawl.domain.fault.KekError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

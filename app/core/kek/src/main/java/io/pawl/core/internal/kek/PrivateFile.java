@@ -4,7 +4,7 @@ package io.pawl.core.internal.kek;
 import static java.util.Objects.requireNonNull;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.kek.KekError;
+import io.pawl.domain.fault.KekError;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

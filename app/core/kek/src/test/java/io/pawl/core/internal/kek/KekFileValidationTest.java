@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.kek.Kek;
-import io.pawl.ports.kek.KekError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.pawl.core.internal.kek.SoftToken.Protection;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
@@ -16,7 +17,6 @@ import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
-import io.pawl.ports.kek.KekError;
 import io.pawl.ports.testkit.KekContract;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

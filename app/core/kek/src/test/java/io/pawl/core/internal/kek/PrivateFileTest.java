@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.kek.KekError;
+import io.pawl.domain.fault.KekError;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.protocol;
 
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.core.internal.protocol.json.Json;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.KekError;
+import io.pawl.domain.fault.LogError;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.fault.Sentinels;
-import io.pawl.ports.kek.KekError;
-import io.pawl.ports.log.LogError;
-import io.pawl.ports.peers.ClusterError;
-import io.pawl.ports.store.StoreError;
+import io.pawl.domain.fault.StoreError;
+import io.pawl.domain.wire.Sentinels;
 import java.net.http.HttpResponse;
 
 /** An error response in the format of RFC 9457. */

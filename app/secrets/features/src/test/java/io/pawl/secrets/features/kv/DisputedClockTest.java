@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.features.kv;
 
-import static io.pawl.ports.peers.ClusterError.CLOCK_UNTRUSTED;
+import static io.pawl.domain.fault.ClusterError.CLOCK_UNTRUSTED;
 import static io.pawl.secrets.features.TestFeatures.KV;
 import static io.pawl.secrets.features.kv.ValueFixtures.path;
 import static io.pawl.secrets.server.InMemoryMember.OPERATOR;
@@ -10,8 +10,8 @@ import static io.pawl.secrets.server.ScriptedFollower.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSortedMap;
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.core.internal.replica.clock.ClockComparison;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.wire.Bytes;

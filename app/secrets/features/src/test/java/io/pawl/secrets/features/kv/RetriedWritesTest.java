@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.log.LogError;
 import io.pawl.secrets.features.kv.service.Edit;
 import io.pawl.secrets.features.kv.service.ValuePath;
 import io.pawl.secrets.features.kv.service.ValueReads;

@@ -5,10 +5,10 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.core.simulation.SimulatedNode;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.ports.log.LogError;
-import io.pawl.ports.peers.ClusterError;
 import io.pawl.secrets.server.InMemoryMember;
 import io.pawl.secrets.server.pipeline.Caller;
 import io.pawl.secrets.server.pipeline.Operation;

@@ -5,7 +5,7 @@ import static io.pawl.secrets.features.kv.ValueFixtures.path;
 
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
-import io.pawl.core.internal.protocol.error.RequestError;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.api.error.KvError;

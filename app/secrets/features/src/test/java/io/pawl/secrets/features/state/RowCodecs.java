@@ -4,7 +4,6 @@ package io.pawl.secrets.features.state;
 import static io.pawl.domain.arbitrary.KeyFixtures.key;
 import static io.pawl.secrets.features.TestFeatures.CATALOG;
 
-import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.log.AppliedEntry;
@@ -13,6 +12,7 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.RecordedSchema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.refusal.RefusalCode;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteWriter;

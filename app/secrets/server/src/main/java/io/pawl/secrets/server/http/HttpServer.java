@@ -27,7 +27,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.RejectedExecutionHandlers;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.log.LogError;
+import io.pawl.domain.fault.LogError;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.secrets.server.http.HttpConnection.Transport;
 import io.pawl.secrets.server.pipeline.Account;

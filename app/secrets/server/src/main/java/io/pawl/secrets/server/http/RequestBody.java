@@ -2,8 +2,8 @@
 package io.pawl.secrets.server.http;
 
 import io.netty.buffer.ByteBuf;
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.pipeline.MemoryBudget.Lease;
 import java.util.Arrays;

@@ -2,8 +2,8 @@
 package io.pawl.secrets.server.http;
 
 import io.pawl.core.internal.protocol.Problem;
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.secrets.server.pipeline.Caller;
 import io.pawl.secrets.server.pipeline.MemoryBudget.Lease;
 import io.pawl.secrets.server.pipeline.MountLookup;

@@ -6,8 +6,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.base.Joiner;
 import com.google.common.collect.Iterables;
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.secrets.server.pipeline.MountLookup;
 import io.pawl.secrets.server.pipeline.Operation;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.pipeline;
 
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.core.internal.replica.clock.ClockReading;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.error.AccessError;

@@ -3,17 +3,17 @@ package io.pawl.secrets.server.pipeline;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.core.internal.replica.clock.ClockReading;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
-import io.pawl.ports.log.LogError;
-import io.pawl.ports.peers.ClusterError;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.server.pipeline.OperationSpec.Trait;
 import io.pawl.secrets.server.state.restore.RestoreTable;

@@ -3,7 +3,7 @@ package io.pawl.secrets.server.pipeline;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.log.LogError;
+import io.pawl.domain.fault.LogError;
 import io.pawl.secrets.server.state.policy.Principal;
 import java.util.HashMap;
 import java.util.Map;

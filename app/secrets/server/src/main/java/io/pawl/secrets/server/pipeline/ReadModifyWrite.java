@@ -4,10 +4,10 @@ package io.pawl.secrets.server.pipeline;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
-import io.pawl.ports.log.LogError;
 import io.pawl.secrets.server.pipeline.Operation.Decided;
 import java.util.Optional;
 import java.util.Set;

@@ -4,8 +4,8 @@ package io.pawl.secrets.server.pipeline;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.secrets.server.audit.AuditMarkers;
 import io.pawl.secrets.server.audit.AuditRecord;
 import io.pawl.secrets.server.pipeline.OperationSpec.Trait;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.pipeline;
 
-import static io.pawl.core.internal.protocol.error.RequestError.NOT_PERMITTED;
+import static io.pawl.domain.fault.RequestError.NOT_PERMITTED;
 import static io.pawl.secrets.server.InMemoryMember.certificate;
 import static io.pawl.secrets.server.InMemoryMember.resultOf;
 import static io.pawl.secrets.server.InMemoryMember.token;
@@ -14,10 +14,10 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.core.internal.protocol.error.RequestError;
+import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
-import io.pawl.ports.peers.ClusterError;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.server.AccessFixtures;
 import io.pawl.secrets.server.InMemoryMember;

@@ -10,16 +10,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.log.LogError;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.server.AccessFixtures;
 import io.pawl.secrets.server.InMemoryMember;

@@ -2,6 +2,8 @@
 package io.pawl.core.internal.node.capacity;
 
 import com.google.common.primitives.Longs;
+import io.pawl.domain.fault.LogError;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.machine.Command;
@@ -13,11 +15,9 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.registry.Register;
-import io.pawl.ports.log.LogError;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.Report;
 import io.pawl.ports.peers.RowCount;
-import io.pawl.ports.store.StoreError;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

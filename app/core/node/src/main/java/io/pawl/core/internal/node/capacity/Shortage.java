@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.capacity;
 
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.machine.Priority;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.RowCount;
-import io.pawl.ports.store.StoreError;
 import java.util.Optional;
 
 /**

@@ -2,7 +2,7 @@
 package io.pawl.core.internal.node.directory;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.store.StoreError;
+import io.pawl.domain.fault.StoreError;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -2,7 +2,7 @@
 package io.pawl.core.internal.node.directory;
 
 import com.google.common.collect.ImmutableList;
-import io.pawl.ports.store.StoreError;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
 import java.util.List;
 import java.util.ServiceLoader;

@@ -2,8 +2,8 @@
 package io.pawl.core.internal.node.directory;
 
 import com.google.common.io.MoreFiles;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.peers.ClusterError;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;

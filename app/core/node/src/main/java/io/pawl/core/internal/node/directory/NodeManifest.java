@@ -6,9 +6,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.wire.Bytes;
 
 /**

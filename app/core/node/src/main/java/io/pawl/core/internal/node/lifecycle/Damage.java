@@ -2,11 +2,11 @@
 package io.pawl.core.internal.node.lifecycle;
 
 import com.google.common.collect.ImmutableSet;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.ports.log.LogError;
-import io.pawl.ports.peers.ClusterError;
-import io.pawl.ports.store.StoreError;
+import io.pawl.domain.fault.StoreError;
 
 /**
  * Recognizes the faults that are specific to this member's files. An authentic entry or row that

@@ -5,10 +5,10 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toMap;
 
 import io.pawl.core.internal.node.lifecycle.MemberIdentity.Fence;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.log.Member;
-import io.pawl.ports.peers.ClusterError;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.MemberStatus.Origin;
 import io.pawl.ports.peers.Promise;

@@ -2,11 +2,11 @@
 package io.pawl.core.internal.node.lifecycle;
 
 import io.pawl.core.internal.node.lifecycle.MemberIdentity.Fence;
+import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.ports.log.LogError;
 import io.pawl.ports.log.LogSummary;
 import io.pawl.ports.log.MemberRole;
-import io.pawl.ports.peers.ClusterError;
 import io.pawl.ports.peers.MemberStatus.Origin;
 import io.pawl.ports.peers.Promise;
 

@@ -3,7 +3,7 @@ package io.pawl.core.internal.node.repair;
 
 import com.google.common.base.Suppliers;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.store.StoreError;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
 import io.pawl.ports.support.InterceptedStore;

@@ -5,8 +5,8 @@ import static io.pawl.core.internal.node.lifecycle.Simulation.TO_COMPLETION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.ports.log.LogError;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Promise;

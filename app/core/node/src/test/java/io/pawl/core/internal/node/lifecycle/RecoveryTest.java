@@ -3,10 +3,10 @@ package io.pawl.core.internal.node.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.log.LogSummary;
-import io.pawl.ports.peers.ClusterError;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

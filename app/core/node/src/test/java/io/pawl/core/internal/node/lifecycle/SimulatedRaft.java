@@ -2,9 +2,9 @@
 package io.pawl.core.internal.node.lifecycle;
 
 import io.pawl.core.internal.node.lifecycle.SimulatedLog.Entry;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.LogPosition;
-import io.pawl.ports.log.LogError;
 import io.pawl.ports.log.Member;
 import java.math.BigInteger;
 import java.util.ArrayList;

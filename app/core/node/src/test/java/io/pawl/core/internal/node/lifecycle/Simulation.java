@@ -4,15 +4,15 @@ package io.pawl.core.internal.node.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.LogPosition;
-import io.pawl.ports.log.LogError;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Promise;
-import io.pawl.ports.store.StoreError;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.protocol.tls;
 
-import static io.pawl.core.internal.protocol.error.RequestError.CERTIFICATE_UNUSABLE;
+import static io.pawl.domain.fault.RequestError.CERTIFICATE_UNUSABLE;
 
 import com.google.common.collect.Comparators;
 import io.pawl.domain.fault.Fault;

@@ -10,7 +10,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
-import io.pawl.core.internal.protocol.error.RequestError;
+import io.pawl.domain.fault.RequestError;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -4,9 +4,9 @@ package io.pawl.core.internal.replica.clock;
 import static io.pawl.core.internal.replica.clock.ClockComparison.SMALL_DISPUTE;
 import static io.pawl.core.internal.replica.clock.ClockComparison.TOLERANCE;
 
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.log.LogError;
-import io.pawl.ports.peers.ClusterError;
+import io.pawl.domain.fault.LogError;
 import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
 import java.time.Instant;

@@ -6,16 +6,16 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableList;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
-import io.pawl.ports.log.LogError;
 import io.pawl.ports.log.LogMaintenance;
 import io.pawl.ports.log.LogMembership;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
-import io.pawl.ports.peers.ClusterError;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Peers;
 import io.pawl.ports.peers.Report;

@@ -4,10 +4,10 @@ package io.pawl.core.internal.replica.cluster;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.core.internal.replica.jobs.Proposer;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
-import io.pawl.ports.peers.ClusterError;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Report;
 import java.util.List;

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.core.internal.replica.keys.KeyLifecycle;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
@@ -14,7 +15,6 @@ import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.ports.kek.KekReplacement;
-import io.pawl.ports.peers.ClusterError;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

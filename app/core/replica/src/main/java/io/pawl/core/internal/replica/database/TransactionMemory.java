@@ -2,7 +2,7 @@
 package io.pawl.core.internal.replica.database;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.log.LogError;
+import io.pawl.domain.fault.LogError;
 import java.util.concurrent.Semaphore;
 
 /**

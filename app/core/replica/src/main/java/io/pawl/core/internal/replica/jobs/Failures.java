@@ -3,7 +3,7 @@ package io.pawl.core.internal.replica.jobs;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.store.StoreError;
+import io.pawl.domain.fault.StoreError;
 import java.util.Arrays;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;

@@ -4,6 +4,7 @@ package io.pawl.core.internal.replica.keys;
 import static com.google.common.base.Preconditions.checkState;
 
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
@@ -23,7 +24,6 @@ import io.pawl.domain.seal.Opener;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.LogCipher;
-import io.pawl.ports.log.LogError;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.pawl.core.internal.replica.keys;
 
 import io.pawl.core.internal.replica.cluster.ClusterView;
 import io.pawl.core.internal.replica.jobs.Proposer;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
@@ -14,7 +15,6 @@ import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.ports.log.Member;
-import io.pawl.ports.peers.ClusterError;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;

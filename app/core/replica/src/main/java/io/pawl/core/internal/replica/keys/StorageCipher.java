@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.machine.State;
@@ -13,7 +14,6 @@ import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.log.LogError;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 

@@ -2,6 +2,7 @@
 package io.pawl.core.internal.replica.keys;
 
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.KekError;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.key.WrappedDek;
@@ -9,7 +10,6 @@ import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.ports.kek.Kek;
-import io.pawl.ports.kek.KekError;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,6 +3,7 @@ package io.pawl.core.internal.replica.keys;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.Result;
@@ -22,7 +23,6 @@ import io.pawl.domain.writer.NodeName;
 import io.pawl.domain.writer.Registration;
 import io.pawl.domain.writer.WriterKey;
 import io.pawl.domain.writer.WriterRow;
-import io.pawl.ports.log.LogError;
 import io.pawl.ports.log.ReplicatedLog;
 import io.pawl.ports.system.Entropy;
 import java.util.Map;

@@ -3,6 +3,8 @@ package io.pawl.core.internal.replica.snapshot;
 
 import com.google.common.io.CountingInputStream;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
@@ -13,8 +15,6 @@ import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.log.LogError;
-import io.pawl.ports.store.StoreError;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.OwnerOnly;
 import io.pawl.ports.support.SectorReader;

@@ -2,6 +2,8 @@
 package io.pawl.core.internal.replica.snapshot;
 
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.KekError;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
@@ -14,8 +16,6 @@ import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
-import io.pawl.ports.kek.KekError;
-import io.pawl.ports.log.LogError;
 import io.pawl.ports.support.StreamingCipher;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,6 +2,8 @@
 package io.pawl.core.internal.replica.store;
 
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.KekError;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.machine.Catalog;
@@ -9,8 +11,6 @@ import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
-import io.pawl.ports.kek.KekError;
-import io.pawl.ports.store.StoreError;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
 import io.pawl.ports.support.ResourceStack;

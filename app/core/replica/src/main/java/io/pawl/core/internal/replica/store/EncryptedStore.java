@@ -2,11 +2,11 @@
 package io.pawl.core.internal.replica.store;
 
 import com.google.common.collect.Maps;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.store.StoreError;
 import io.pawl.ports.store.WriterRegistryStore;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@
 package io.pawl.core.internal.replica.store;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.store.StoreError;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.InterceptedStore;
 import java.time.Duration;

@@ -7,8 +7,8 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import static java.util.Objects.requireNonNull;
 
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.store.StoreError;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.io.InputStream;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.TestStates;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.log.Result;
-import io.pawl.ports.log.LogError;
-import io.pawl.ports.store.StoreError;
 import org.junit.jupiter.api.Test;
 
 final class MemberRemovalTest {

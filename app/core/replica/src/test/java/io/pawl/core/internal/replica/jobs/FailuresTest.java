@@ -4,7 +4,7 @@ package io.pawl.core.internal.replica.jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.log.LogError;
+import io.pawl.domain.fault.LogError;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;

@@ -4,8 +4,8 @@ package io.pawl.secrets.features.kv.service;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.collect.Lists;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.machine.State;
-import io.pawl.ports.log.LogError;
 import io.pawl.ports.support.AsyncSemaphore;
 import io.pawl.ports.system.Scheduler;
 import io.pawl.secrets.features.kv.service.ChangeCache.Segment;

@@ -3,7 +3,7 @@ package io.pawl.secrets.features.kv.service;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.core.internal.protocol.error.RequestError;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.kv.state.ValueChange;

@@ -3,8 +3,8 @@ package io.pawl.secrets.features.kv.service;
 
 import static com.google.common.base.Preconditions.checkState;
 
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.secrets.features.kv.state.KvMounts;
 import io.pawl.secrets.features.kv.state.ValueChange;
 import io.pawl.secrets.features.kv.state.ValueName;

@@ -6,15 +6,15 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Utf8;
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.core.internal.replica.clock.ClockReading;
 import io.pawl.core.internal.replica.keys.StorageCipher;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.log.LogError;
 import io.pawl.secrets.api.error.KvError;
 import io.pawl.secrets.features.kv.state.ValueHistory;
 import io.pawl.secrets.features.kv.state.ValueMetadata;

@@ -2,7 +2,6 @@
 package io.pawl.secrets.features.transit.state;
 
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.CoreRefusal;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.Result;
@@ -10,6 +9,7 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.ByteReader;

@@ -4,12 +4,12 @@ package io.pawl.secrets.features.state.model;
 import static io.pawl.secrets.features.TestFeatures.CATALOG;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.fault.CoreRefusal;
-import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.RecordedSchema;
 import io.pawl.domain.machine.Slice;
+import io.pawl.domain.refusal.CoreRefusal;
+import io.pawl.domain.refusal.RefusalCode;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.writer.RegistrationOutcome;
 import io.pawl.secrets.features.approle.state.AppRoleRefusal;

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Sets;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.CoreRefusal;
-import io.pawl.domain.fault.RefusalCode;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
@@ -18,6 +16,8 @@ import io.pawl.domain.machine.ExpireResults;
 import io.pawl.domain.machine.Guard;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.refusal.CoreRefusal;
+import io.pawl.domain.refusal.RefusalCode;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.row.OrderedBytes;

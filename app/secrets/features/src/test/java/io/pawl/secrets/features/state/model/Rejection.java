@@ -3,11 +3,11 @@ package io.pawl.secrets.features.state.model;
 
 import static java.util.Objects.requireNonNull;
 
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.RefusalCode;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
+import io.pawl.domain.refusal.RefusalCode;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.api.error.KvError;
 import io.pawl.secrets.api.error.LoginError;

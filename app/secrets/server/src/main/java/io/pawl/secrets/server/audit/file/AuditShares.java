@@ -3,8 +3,8 @@ package io.pawl.secrets.server.audit.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.secrets.server.pipeline.Account;
 import java.time.Duration;
 import java.util.HashMap;

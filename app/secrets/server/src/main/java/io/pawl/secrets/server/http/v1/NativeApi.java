@@ -2,8 +2,8 @@
 package io.pawl.secrets.server.http.v1;
 
 import io.pawl.core.internal.protocol.MemberApi;
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.server.http.Call;
 import io.pawl.secrets.server.http.Response;

@@ -3,9 +3,9 @@ package io.pawl.secrets.server.http.vault;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.server.http.Call;
 import io.pawl.secrets.server.http.Response;

@@ -2,9 +2,9 @@
 package io.pawl.secrets.server.http.vault;
 
 import io.pawl.core.internal.protocol.Problem;
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.api.error.GroupError;

@@ -5,13 +5,13 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.stream.Collectors.toSet;
 
-import io.pawl.core.internal.protocol.error.ShellWords;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
 import io.pawl.secrets.api.AccessApi.Kind;
 import io.pawl.secrets.api.error.AccessError;
+import io.pawl.secrets.api.error.ShellWords;
 import io.pawl.secrets.server.pipeline.Context;
 import io.pawl.secrets.server.pipeline.Operation;
 import io.pawl.secrets.server.state.mount.Mount;

@@ -4,7 +4,7 @@ package io.pawl.secrets.server.service.access;
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.pawl.core.internal.protocol.error.RequestError;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.State;
 import io.pawl.secrets.api.error.AccessError;

@@ -6,11 +6,11 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.Maps;
-import io.pawl.core.internal.protocol.error.ShellWords;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
 import io.pawl.secrets.api.error.AccessError;
+import io.pawl.secrets.api.error.ShellWords;
 import io.pawl.secrets.server.pipeline.Context;
 import io.pawl.secrets.server.pipeline.Operation;
 import io.pawl.secrets.server.service.Listings;

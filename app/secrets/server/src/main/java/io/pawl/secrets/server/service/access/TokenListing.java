@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.service.access;
 
-import io.pawl.core.internal.protocol.error.RequestError;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.row.Page;
 import io.pawl.domain.wire.Bytes;

@@ -2,8 +2,8 @@
 package io.pawl.secrets.server.service.access;
 
 import com.google.common.base.Ascii;
-import io.pawl.core.internal.protocol.error.ShellWords;
 import io.pawl.domain.machine.State;
+import io.pawl.secrets.api.error.ShellWords;
 import io.pawl.secrets.server.state.policy.PolicyName;
 import io.pawl.secrets.server.state.policy.PolicyTable;
 import io.pawl.secrets.server.state.token.Lifetime;

@@ -4,7 +4,7 @@ package io.pawl.secrets.server.service.cluster;
 import com.google.common.collect.Streams;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.core.internal.node.frontend.Initializer;
-import io.pawl.core.internal.protocol.error.RequestError;
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.NodeName;

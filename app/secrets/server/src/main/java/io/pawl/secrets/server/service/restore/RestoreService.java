@@ -7,15 +7,15 @@ import static com.google.common.math.LongMath.saturatedMultiply;
 
 import io.pawl.core.internal.replica.cluster.ClusterView;
 import io.pawl.core.internal.replica.keys.StorageCipher;
+import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.peers.ClusterError;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.RowCount;
-import io.pawl.ports.store.StoreError;
 import io.pawl.secrets.api.ClusterApi.RestoreStatus;
 import io.pawl.secrets.api.ClusterApi.RestoreStatus.Outcome;
 import io.pawl.secrets.server.pipeline.Context;

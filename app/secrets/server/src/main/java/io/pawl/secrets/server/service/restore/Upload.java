@@ -3,10 +3,12 @@ package io.pawl.secrets.server.service.restore;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.core.internal.protocol.error.RequestError;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.snapshot.BackupReader;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.RequestError;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
@@ -15,8 +17,6 @@ import io.pawl.domain.registry.EnvelopeOwner;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.peers.ClusterError;
-import io.pawl.ports.store.StoreError;
 import io.pawl.secrets.server.state.policy.PolicyTable;
 import io.pawl.secrets.server.state.restore.RestoreChange.Stage;
 import io.pawl.secrets.server.state.restore.RestoreTable;

@@ -4,7 +4,6 @@ package io.pawl.secrets.server.state.restore;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.CoreRefusal;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Refusal;
@@ -15,6 +14,7 @@ import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.registry.EnvelopeOwner;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.row.Rows;

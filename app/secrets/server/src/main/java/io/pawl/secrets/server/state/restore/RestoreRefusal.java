@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.state.restore;
 
-import static io.pawl.domain.fault.RefusalCode.code;
+import static io.pawl.domain.refusal.RefusalCode.code;
 
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.RefusalCode;
-import io.pawl.domain.fault.RefusalCode.Format;
-import io.pawl.domain.fault.RefusalCode.Layout;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.ports.peers.ClusterError;
+import io.pawl.domain.refusal.RefusalCode;
+import io.pawl.domain.refusal.RefusalCode.Format;
+import io.pawl.domain.refusal.RefusalCode.Layout;
 
 /** The refusals of a restore's commands, and of the commands that it holds back. */
 public enum RestoreRefusal implements RefusalCode {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.state.restore;
 
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.Transaction;
@@ -9,7 +10,6 @@ import io.pawl.domain.row.Table;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.peers.ClusterError;
 import io.pawl.secrets.server.state.restore.Restore.Phase;
 import java.util.List;
 import java.util.Optional;

@@ -5,9 +5,9 @@ import static io.pawl.core.internal.replica.jobs.ResultExpiry.RETENTION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
-import io.pawl.ports.log.LogError;
 import io.pawl.secrets.server.InMemoryMember;
 import io.pawl.secrets.server.ScriptedFollower;
 import io.pawl.secrets.server.http.InMemoryApi;

@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.ports.kek;
-
-import io.pawl.domain.fault.Kind;
-import io.pawl.domain.fault.Sentinel;
+package io.pawl.domain.fault;
 
 /** The errors of a key encryption key. */
 public enum KekError implements Sentinel {

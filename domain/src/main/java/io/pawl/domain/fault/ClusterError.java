@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.ports.peers;
-
-import io.pawl.domain.fault.Kind;
-import io.pawl.domain.fault.Sentinel;
+package io.pawl.domain.fault;
 
 /** The errors of a node's lifecycle and of cluster administration. */
 public enum ClusterError implements Sentinel {

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.fault;
+package io.pawl.domain.wire;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Sentinel;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.ports.log;
-
-import io.pawl.domain.fault.Kind;
-import io.pawl.domain.fault.Sentinel;
+package io.pawl.domain.fault;
 
 /** The errors of the replicated log, its snapshots and its membership. */
 public enum LogError implements Sentinel {

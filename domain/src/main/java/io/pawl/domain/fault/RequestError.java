@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.core.internal.protocol.error;
-
-import io.pawl.domain.fault.Kind;
-import io.pawl.domain.fault.Sentinel;
+package io.pawl.domain.fault;
 
 /** The errors of any request, and of the connection that carries it. */
 public enum RequestError implements Sentinel {

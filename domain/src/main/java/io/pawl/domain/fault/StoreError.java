@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.ports.store;
-
-import io.pawl.domain.fault.Kind;
-import io.pawl.domain.fault.Sentinel;
+package io.pawl.domain.fault;
 
 /** The errors of a store and its disk. */
 public enum StoreError implements Sentinel {

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.fault;
+package io.pawl.domain.refusal;
 
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.regex.Matcher.quoteReplacement;
 
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.Immutable;
+import io.pawl.domain.fault.Sentinel;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

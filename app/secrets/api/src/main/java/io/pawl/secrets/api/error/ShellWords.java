@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.core.internal.protocol.error;
+package io.pawl.secrets.api.error;
 
 /** Formats the arguments of a command that a message tells its reader to run. */
 public final class ShellWords {

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.fault;
+package io.pawl.domain.refusal;
 
-import static io.pawl.domain.fault.RefusalCode.code;
+import static io.pawl.domain.refusal.RefusalCode.code;
+
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Sentinel;
 
 /** The refusals of the writer registry, the key ring, transactions and the write limits. */
 public enum CoreRefusal implements RefusalCode {

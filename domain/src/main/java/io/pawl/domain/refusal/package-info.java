@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: Apache-2.0
+
+/**
+ * The codes with which the state machine records that it has refused a command. Start at {@link
+ * io.pawl.domain.refusal.RefusalCode}.
+ */
+@NullMarked
+package io.pawl.domain.refusal;
+
+import org.jspecify.annotations.NullMarked;
