@@ -17,9 +17,9 @@ import com.tngtech.archunit.core.domain.JavaConstructor;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
-import io.pawl.domain.machine.Transaction;
 import java.util.stream.Stream;
 
 /** How commands are dispatched and change the state. Part of {@link ArchitectureTest}. */
@@ -38,7 +38,7 @@ final class CommandRules {
               describe(
                   "it creates a transaction",
                   access ->
-                      access.getTargetOwner().isEquivalentTo(Transaction.class)
+                      access.getTargetOwner().isEquivalentTo(CommandTransaction.class)
                           && access.getName().equals(JavaConstructor.CONSTRUCTOR_NAME)));
 
   /** A query may be given a transaction as its {@link State}, and must not write to it. */
@@ -56,7 +56,8 @@ final class CommandRules {
               have(
                   describe(
                       "no instanceof check for a transaction",
-                      code -> testedTypes(code).noneMatch(equivalentTo(Transaction.class)))));
+                      code ->
+                          testedTypes(code).noneMatch(equivalentTo(CommandTransaction.class)))));
 
   /** Behavior that differs by command is an abstract method, which the compiler checks. */
   @ArchTest
@@ -86,10 +87,10 @@ final class CommandRules {
                 Stream.concat(
                     Stream.of(call.getTargetOwner()),
                     call.getTarget().getRawParameterTypes().stream()))
-        .anyMatch(equivalentTo(Transaction.class));
+        .anyMatch(equivalentTo(CommandTransaction.class));
   }
 
   private static boolean castsToTransaction(JavaClass type) {
-    return Bytecode.of(type).casts().contains(Transaction.class.getName());
+    return Bytecode.of(type).casts().contains(CommandTransaction.class.getName());
   }
 }

@@ -17,7 +17,7 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.row.Page;
+import io.pawl.domain.row.StatePage;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.features.SynchronousProviders;
@@ -221,7 +221,7 @@ final class FeatureScript extends Script {
     List<Row> backup = backUp();
     long revision = state().revision();
     for (int i = 0; i < LARGE_VALUES; i++) {
-      accept(write(put("large/" + i, Page.MAX_BYTES)));
+      accept(write(put("large/" + i, StatePage.MAX_BYTES)));
     }
 
     long id = begin();

@@ -7,10 +7,10 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Slice;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.spi.Feature;
@@ -32,7 +32,7 @@ final class GoldenApplication implements Feature {
   @Override
   public Slice slice() {
     return schema -> {
-      schema.tables(List.of(Table.index(FILLER)));
+      schema.tables(List.of(TableSpec.index(FILLER)));
       schema.command(
           Fill.OPCODE,
           in -> new Fill(in.u8("rows"), in.u16("key_bytes"), (int) in.u32("row_bytes")));
@@ -48,7 +48,7 @@ final class GoldenApplication implements Feature {
     static final int OPCODE = 0x81;
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       Bytes prefix = FILLER.concat(Bytes.wrap(new byte[keyBytes - FILLER.length() - Long.BYTES]));
       Bytes row = Bytes.wrap(new byte[rowBytes]);
       for (int i = 0; i < rows; i++) {
@@ -73,7 +73,7 @@ final class GoldenApplication implements Feature {
     private static final int WRITERS = 50_000;
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       Bytes key = new ByteWriter().bytes(Bytes.utf8("!transit-id|")).u32(version.value()).toBytes();
       ByteWriter row = new ByteWriter().bytes(tx.get(key).orElseThrow());
       IntStream.range(0, WRITERS).forEach(row::u16);

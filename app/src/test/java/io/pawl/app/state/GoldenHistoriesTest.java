@@ -16,7 +16,7 @@ import io.pawl.domain.machine.RecordedSchema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyChange;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.TestFeatures;
 import io.pawl.secrets.features.state.model.InMemorySystem;
@@ -92,7 +92,7 @@ class GoldenHistoriesTest {
     for (Slice slice : catalog.slices().implementing(Slice.class)) {
       opcodes.addAll(RecordedSchema.of(slice, catalog.slices()).opcodes());
     }
-    List<Table> tables = new ArrayList<>(catalog.slices().tables());
+    List<TableSpec> tables = new ArrayList<>(catalog.slices().tables());
     InMemorySystem system = new InMemorySystem(catalog);
     for (int i = 0; i < lines.size(); i++) {
       List<String> words = Splitter.on(' ').splitToList(lines.get(i));
@@ -118,7 +118,7 @@ class GoldenHistoriesTest {
       }
     }
     return Stream.concat(
-            opcodes.stream().map("opcode %02x"::formatted), tables.stream().map(Table::name))
+            opcodes.stream().map("opcode %02x"::formatted), tables.stream().map(TableSpec::name))
         .collect(toSet());
   }
 
@@ -129,7 +129,7 @@ class GoldenHistoriesTest {
         .toList();
   }
 
-  private static boolean hasRow(State state, Table table) {
+  private static boolean hasRow(State state, TableSpec table) {
     return !state.page(table.prefix(), table.prefix(), 1, (key, row) -> key).items().isEmpty();
   }
 

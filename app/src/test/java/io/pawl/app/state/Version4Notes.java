@@ -8,11 +8,11 @@ import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Gate;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.refusal.RefusalCode;
 import io.pawl.domain.registry.EnvelopeCounts;
 import io.pawl.domain.registry.EnvelopeOwner;
@@ -78,7 +78,7 @@ final class Version4Notes implements Slice, Gate, EnvelopeOwner {
       return SealedRows.prefixOf(table).concat(key);
     }
 
-    void store(Transaction tx) {
+    void store(CommandTransaction tx) {
       DekId storageKey = Envelope.key(envelope).orElseThrow();
       KeyTable.refusalUnlessActive(tx, storageKey).ifPresent(tx::refuse);
       Optional<Bytes> old = tx.get(storedKey());
@@ -90,7 +90,7 @@ final class Version4Notes implements Slice, Gate, EnvelopeOwner {
 
   private record Put(String table, Note note) implements Command {
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       note.store(tx);
       return table.equals(TABLE) ? tx.done() : Refusal.of(WRONG_TABLE);
     }
@@ -103,7 +103,7 @@ final class Version4Notes implements Slice, Gate, EnvelopeOwner {
 
   private record Reseal(List<Map.Entry<Bytes, Note>> byOldHeader) implements Command {
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       for (Map.Entry<Bytes, Note> change : byOldHeader) {
         if (tx.get(change.getValue().storedKey()).orElseThrow().startsWith(change.getKey())) {
           change.getValue().store(tx);
@@ -141,5 +141,5 @@ final class Version4Notes implements Slice, Gate, EnvelopeOwner {
   }
 
   @Override
-  public void envelopeRestored(Transaction tx, DekId key) {}
+  public void envelopeRestored(CommandTransaction tx, DekId key) {}
 }

@@ -5,7 +5,7 @@ package io.pawl.domain.machine;
 public final class TransactionViolations {
   private TransactionViolations() {}
 
-  static Transaction create(WriteBuffer buffer, Slices slices) {
-    return new Transaction(buffer, slices, 1, WriteBuffer::excess);
+  static CommandTransaction create(WriteBuffer buffer, Slices slices) {
+    return new CommandTransaction(buffer, slices, 1, WriteBuffer::excess);
   }
 }

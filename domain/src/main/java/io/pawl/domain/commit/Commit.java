@@ -8,8 +8,8 @@ import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Priority;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.ByteReader;
@@ -40,7 +40,7 @@ public record Commit(List<Read> reads, List<Write> writes, int applyWeight) impl
   }
 
   @Override
-  public StoredResult decide(Transaction tx) {
+  public StoredResult decide(CommandTransaction tx) {
     if (!reads.stream().allMatch(read -> read.holdsIn(tx))) {
       return Refusal.of(CoreRefusal.READS_CHANGED);
     }

@@ -4,15 +4,15 @@ package io.pawl.domain.commit;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.registry.EnvelopeOwner;
 import io.pawl.domain.registry.RegistrySlice;
-import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.StatePage;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
@@ -36,9 +36,9 @@ public final class CommitSlice implements Slice, EnvelopeOwner {
     schema.command(Reseal.OPCODE, Reseal::read);
     schema.tables(
         List.of(
-            new Table(SealedRows.PREFIX, CommitSlice::decodeRow).withSecretKeys(),
+            new TableSpec(SealedRows.PREFIX, CommitSlice::decodeRow).withSecretKeys(),
             SealedRows.COUNTS.table(),
-            Table.ofNumbers(COUNTS_BY_TABLE).holding(Table.Content.DERIVED)));
+            TableSpec.ofNumbers(COUNTS_BY_TABLE).holding(TableSpec.Content.DERIVED)));
   }
 
   /** An older cluster's log has the application's own commands, which only it could apply. */
@@ -49,7 +49,7 @@ public final class CommitSlice implements Slice, EnvelopeOwner {
 
   /** Adds up the counts in a backup by Pawl 3.0. Its rows need no change. */
   @Override
-  public void convertBackup(Transaction tx) {
+  public void convertBackup(CommandTransaction tx) {
     for (Bytes key :
         tx.all(COUNTS_BY_TABLE, (rest, row) -> COUNTS_BY_TABLE.concat(rest)).toList()) {
       DekId storageKey =
@@ -71,15 +71,15 @@ public final class CommitSlice implements Slice, EnvelopeOwner {
 
   @Override
   public Stream<Batch> outdated(State state, Predicate<DekId> isOld, long now) {
-    return Page.<BoundEnvelope>all(last -> pageAfter(last, state))
+    return StatePage.<BoundEnvelope>all(last -> pageAfter(last, state))
         .map(page -> page.stream().filter(row -> isOld.test(row.key())).toList())
         .filter(rows -> !rows.isEmpty())
         .map(Reseal::batchOf);
   }
 
-  private static Page<BoundEnvelope> pageAfter(Optional<BoundEnvelope> last, State state) {
+  private static StatePage<BoundEnvelope> pageAfter(Optional<BoundEnvelope> last, State state) {
     Bytes from = last.map(row -> Rows.successor(row.context())).orElse(SealedRows.PREFIX);
-    return state.page(SealedRows.PREFIX, from, Page.MAX_ITEMS, CommitSlice::decodeRow);
+    return state.page(SealedRows.PREFIX, from, StatePage.MAX_ITEMS, CommitSlice::decodeRow);
   }
 
   private static BoundEnvelope decodeRow(Bytes keyWithoutPrefix, Bytes row) {
@@ -93,7 +93,7 @@ public final class CommitSlice implements Slice, EnvelopeOwner {
   }
 
   @Override
-  public void envelopeRestored(Transaction tx, DekId key) {
+  public void envelopeRestored(CommandTransaction tx, DekId key) {
     SealedRows.COUNTS.add(tx, key, 1);
   }
 }

@@ -5,7 +5,7 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
-import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.registry.EnvelopeOwner;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.ByteReader;
@@ -49,7 +49,7 @@ record Reseal(List<Change> changes) implements Command {
   }
 
   @Override
-  public StoredResult decide(Transaction tx) {
+  public StoredResult decide(CommandTransaction tx) {
     for (Change change : changes) {
       if (change.old().holdsIn(tx)) {
         change.next().applyTo(tx);

@@ -4,7 +4,7 @@ package io.pawl.domain.commit;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Envelope;
@@ -48,7 +48,7 @@ public record Write(Bytes key, Optional<Bytes> envelope) {
   }
 
   /** Changes the row. Refuses the whole command if its storage key has been rotated. */
-  void applyTo(Transaction tx) {
+  void applyTo(CommandTransaction tx) {
     tx.get(key).ifPresent(old -> SealedRows.COUNTS.add(tx, storageKeyOf(old), -1));
     if (envelope.isEmpty()) {
       tx.remove(key);

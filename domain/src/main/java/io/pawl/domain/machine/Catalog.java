@@ -9,7 +9,7 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.refusal.RefusalCode;
 import io.pawl.domain.row.OrderedBytes;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
@@ -32,7 +32,7 @@ public final class Catalog {
   private final Sentinels sentinels;
   private final Map<Integer, Function<ByteReader, Command>> commands = new LinkedHashMap<>();
   private final Map<Integer, Function<ByteReader, Guard>> guards = new LinkedHashMap<>();
-  private final NavigableMap<Bytes, Table> tables = new TreeMap<>();
+  private final NavigableMap<Bytes, TableSpec> tables = new TreeMap<>();
   private final Map<Integer, RefusalCode> refusals = new TreeMap<>();
 
   /**
@@ -83,7 +83,7 @@ public final class Catalog {
     }
 
     @Override
-    public void tables(List<Table> declared) {
+    public void tables(List<TableSpec> declared) {
       declared.forEach(Catalog.this::claim);
     }
 
@@ -103,7 +103,7 @@ public final class Catalog {
         code);
   }
 
-  private void claim(Table table) {
+  private void claim(TableSpec table) {
     Bytes prefix = table.prefix();
     checkArgument(
         tables.keySet().stream().noneMatch(it -> it.startsWith(prefix) || prefix.startsWith(it)),
@@ -130,7 +130,10 @@ public final class Catalog {
 
   /** The prefixes of the tables {@linkplain Table#withSecretKeys with secret keys}. */
   public List<Bytes> tablesWithSecretKeys() {
-    return tables.values().stream().filter(Table::hasSecretKeys).map(Table::prefix).toList();
+    return tables.values().stream()
+        .filter(TableSpec::hasSecretKeys)
+        .map(TableSpec::prefix)
+        .toList();
   }
 
   /** The inverse of {@link Proposal#encode}. */

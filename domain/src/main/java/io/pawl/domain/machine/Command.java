@@ -26,7 +26,7 @@ public interface Command {
    * discards the writes of a refused command. The order of the checks selects the stored refusal,
    * so it must not change.
    */
-  StoredResult decide(Transaction tx);
+  StoredResult decide(CommandTransaction tx);
 
   /** Writes the opcode and the fields. A decoded command must yield its original bytes. */
   void writeTo(ByteWriter out);
@@ -97,7 +97,7 @@ public interface Command {
     }
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       tx.raiseClusterVersion(target);
       return tx.done();
     }
@@ -124,7 +124,7 @@ public interface Command {
     static final int OPCODE = 0x09;
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       return tx.done();
     }
 

@@ -51,7 +51,7 @@ public record ExpireResults(long refuseBefore, long removeBefore) implements Com
   }
 
   @Override
-  public StoredResult decide(Transaction tx) {
+  public StoredResult decide(CommandTransaction tx) {
     // An id with the current revision stays valid, or no further command could be proposed.
     ResultTable.refuseBefore(tx, Math.min(refuseBefore, tx.revision()));
     ResultTable.removeBefore(tx, Math.min(removeBefore, tx.revision()), BATCH_SIZE);

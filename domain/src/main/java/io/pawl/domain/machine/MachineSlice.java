@@ -3,7 +3,7 @@ package io.pawl.domain.machine;
 
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.refusal.CoreRefusal;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import java.util.List;
 
 /** The built-in slice, which is part of every state machine. */
@@ -16,15 +16,16 @@ final class MachineSlice implements Slice {
     schema.guard(Guard.None.KIND, in -> Guard.NONE);
     schema.refusals(CoreRefusal.values());
     schema.tables(
-        Table.Content.CLUSTER,
+        TableSpec.Content.CLUSTER,
         List.of(
-            new Table(State.APPLIED, (key, row) -> State.readApplied(row)),
-            Table.of(State.CLUSTER_VERSION, ClusterVersion::read),
-            Table.ofNumbers(State.REVISION),
-            Table.ofNumbers(ResultTable.REFUSED_BEFORE),
-            new Table(ResultTable.RESULTS, (key, row) -> ResultTable.decode(row, schema.slices()))
+            new TableSpec(State.APPLIED, (key, row) -> State.readApplied(row)),
+            TableSpec.of(State.CLUSTER_VERSION, ClusterVersion::read),
+            TableSpec.ofNumbers(State.REVISION),
+            TableSpec.ofNumbers(ResultTable.REFUSED_BEFORE),
+            new TableSpec(
+                    ResultTable.RESULTS, (key, row) -> ResultTable.decode(row, schema.slices()))
                 .omittedFromBackups(),
-            new Table(
+            new TableSpec(
                 ResultTable.LAST_REMOVED, (key, row) -> ResultTable.describeLastRemoved(row))));
   }
 }

@@ -46,7 +46,7 @@ final class ResultTable {
     return "last evicted result " + row.suffix(Math.min(row.length(), RESULTS.length())).toHex();
   }
 
-  static void put(Transaction tx, RequestId id, StoredResult result) {
+  static void put(CommandTransaction tx, RequestId id, StoredResult result) {
     tx.put(key(id), result.encode());
   }
 
@@ -56,14 +56,14 @@ final class ResultTable {
   }
 
   /** Raises the {@linkplain #oldestRetained oldest revision}, which never decreases. */
-  static void refuseBefore(Transaction tx, long revision) {
+  static void refuseBefore(CommandTransaction tx, long revision) {
     if (revision > tx.counter(REFUSED_BEFORE)) {
       tx.put(REFUSED_BEFORE, Rows.u64(revision));
     }
   }
 
   /** Removes up to {@code limit} results whose ids precede a revision, oldest first. */
-  static void removeBefore(Transaction tx, long revision, int limit) {
+  static void removeBefore(CommandTransaction tx, long revision, int limit) {
     List<Bytes> removed = keysBefore(tx, revision, limit);
     removed.forEach(tx::remove);
     if (!removed.isEmpty()) {

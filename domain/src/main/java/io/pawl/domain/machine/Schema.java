@@ -2,7 +2,7 @@
 package io.pawl.domain.machine;
 
 import io.pawl.domain.refusal.RefusalCode;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteReader;
 import java.util.List;
 import java.util.function.Function;
@@ -22,10 +22,10 @@ public interface Schema {
   void guard(int kind, Function<ByteReader, Guard> decoder);
 
   /** Declares tables that the slice writes. */
-  void tables(List<Table> declared);
+  void tables(List<TableSpec> declared);
 
   /** Declares tables that all hold something other than {@linkplain Table.Content#DATA data}. */
-  default void tables(Table.Content content, List<Table> declared) {
+  default void tables(TableSpec.Content content, List<TableSpec> declared) {
     tables(declared.stream().map(table -> table.holding(content)).toList());
   }
 

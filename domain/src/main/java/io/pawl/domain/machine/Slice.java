@@ -17,16 +17,16 @@ public interface Slice {
    * WriteLimits}, so it should bound its work. What a skipped run would have removed stays until a
    * later run covers it, and a run that covers the whole backlog may exceed the limits every time.
    */
-  default void cleanUp(Transaction tx, int interval) {}
+  default void cleanUp(CommandTransaction tx, int interval) {}
 
   /**
    * Converts the rows in an earlier release's backup, before any other step of a restore reads
    * them.
    */
-  default void convertBackup(Transaction tx) {}
+  default void convertBackup(CommandTransaction tx) {}
 
   /** Adapts the state of a backup to a new cluster. */
-  default void restore(Transaction tx) {}
+  default void restore(CommandTransaction tx) {}
 
   /** The lowest version of a cluster that can run this slice. A restore raises a backup to it. */
   default ClusterVersion minimumVersion() {

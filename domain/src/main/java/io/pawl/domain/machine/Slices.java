@@ -4,7 +4,7 @@ package io.pawl.domain.machine;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.refusal.RefusalCode;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.Bytes;
 import java.util.Collection;
 import java.util.List;
@@ -21,23 +21,23 @@ import java.util.stream.Stream;
 public final class Slices {
   private final List<?> all;
   private final Collection<RefusalCode> refusals;
-  private final NavigableMap<Bytes, Table> tables;
+  private final NavigableMap<Bytes, TableSpec> tables;
   private final Map<Class<?>, List<?>> byRole = new ConcurrentHashMap<>();
 
   /** Takes views of the refusals and tables, which are complete once all slices have declared. */
-  Slices(List<?> all, Collection<RefusalCode> refusals, NavigableMap<Bytes, Table> tables) {
+  Slices(List<?> all, Collection<RefusalCode> refusals, NavigableMap<Bytes, TableSpec> tables) {
     this.all = List.copyOf(all);
     this.refusals = refusals;
     this.tables = tables;
   }
 
   /** The tables of all slices, in key order. */
-  public List<Table> tables() {
+  public List<TableSpec> tables() {
     return List.copyOf(tables.values());
   }
 
   /** The table that claims a row. */
-  public Optional<Table> tableOf(Bytes key) {
+  public Optional<TableSpec> tableOf(Bytes key) {
     return Optional.ofNullable(tables.floorEntry(key))
         .map(Map.Entry::getValue)
         .filter(table -> key.startsWith(table.prefix()));

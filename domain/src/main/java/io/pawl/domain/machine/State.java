@@ -5,8 +5,8 @@ import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.row.OrderedBytes;
-import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
+import io.pawl.domain.row.StatePage;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * "!revision"         u64, the current revision
  * </pre>
  */
-public sealed class State implements OrderedBytes permits Transaction {
+public sealed class State implements OrderedBytes permits CommandTransaction {
 
   /** The smallest key. A store without this row is considered empty. */
   public static final Bytes APPLIED = Bytes.utf8("!applied");
@@ -133,13 +133,13 @@ public sealed class State implements OrderedBytes permits Transaction {
    * @param limit the maximum number of rows, at least 1
    * @param decoder receives the key without the prefix, and the row
    */
-  public <T> Page<T> page(
+  public <T> StatePage<T> page(
       Bytes prefix, Bytes from, int limit, BiFunction<Bytes, Bytes, T> decoder) {
     return page(prefix, from, limit, key -> true, decoder);
   }
 
   /** Decodes a page as if only the rows whose keys pass a filter existed. */
-  public <T> Page<T> page(
+  public <T> StatePage<T> page(
       Bytes prefix,
       Bytes from,
       int limit,
@@ -159,7 +159,7 @@ public sealed class State implements OrderedBytes permits Transaction {
             if (!filter.test(key)) {
               return true;
             }
-            if (items.size() == limit || bytes >= Page.MAX_BYTES) {
+            if (items.size() == limit || bytes >= StatePage.MAX_BYTES) {
               hasMore = true;
               return false;
             }
@@ -169,7 +169,7 @@ public sealed class State implements OrderedBytes permits Transaction {
           }
         };
     scan(from, visitor);
-    return new Page<>(visitor.items, visitor.hasMore);
+    return new StatePage<>(visitor.items, visitor.hasMore);
   }
 
   /**
@@ -180,8 +180,8 @@ public sealed class State implements OrderedBytes permits Transaction {
   public <T> Stream<T> all(Bytes prefix, BiFunction<Bytes, Bytes, T> decoder) {
     record Row(Bytes suffix, Bytes value) {}
     Function<Row, Bytes> next = row -> Rows.successor(prefix.concat(row.suffix()));
-    return Page.<Row>all(
-            last -> page(prefix, last.map(next).orElse(prefix), Page.MAX_ITEMS, Row::new))
+    return StatePage.<Row>all(
+            last -> page(prefix, last.map(next).orElse(prefix), StatePage.MAX_ITEMS, Row::new))
         .flatMap(List::stream)
         .map(row -> decoder.apply(row.suffix(), row.value()));
   }

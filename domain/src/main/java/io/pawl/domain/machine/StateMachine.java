@@ -15,7 +15,7 @@ import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
@@ -95,13 +95,14 @@ public final class StateMachine {
    *     revoked since it was taken
    * @see Slice#restore
    */
-  public void restore(Consumer<Transaction> adapt, boolean keepCredentials) {
-    long revision = state.revision() + Transaction.REVISIONS_SKIPPED_BY_RESTORE;
-    Transaction tx = new Transaction(pending, state.slices(), revision, any -> Optional.empty());
+  public void restore(Consumer<CommandTransaction> adapt, boolean keepCredentials) {
+    long revision = state.revision() + CommandTransaction.REVISIONS_SKIPPED_BY_RESTORE;
+    CommandTransaction tx =
+        new CommandTransaction(pending, state.slices(), revision, any -> Optional.empty());
     slices().forEach(slice -> slice.convertBackup(tx));
     adapt.accept(tx);
     state.slices().tables().stream()
-        .filter(table -> table.content() == Table.Content.CREDENTIALS && !keepCredentials)
+        .filter(table -> table.content() == TableSpec.Content.CREDENTIALS && !keepCredentials)
         .forEach(table -> tx.removeCommitted(table.prefix()));
     slices().forEach(slice -> slice.restore(tx));
     checkState(tx.refusal().isEmpty(), "A restore cannot be refused.");
@@ -181,7 +182,7 @@ public final class StateMachine {
 
   private static StoredResult run(
       Command command, WriteBuffer effects, Slices slices, long revision) {
-    Transaction tx = new Transaction(effects, slices, revision, WriteBuffer::excess);
+    CommandTransaction tx = new CommandTransaction(effects, slices, revision, WriteBuffer::excess);
     StoredResult result;
     try {
       StoredResult returned = command.decide(tx);
@@ -214,7 +215,8 @@ public final class StateMachine {
       // Do not store this refusal: the member re-encrypts and retries with the same request id.
       return result;
     }
-    Transaction tx = new Transaction(effects, state.slices(), revision, any -> Optional.empty());
+    CommandTransaction tx =
+        new CommandTransaction(effects, state.slices(), revision, any -> Optional.empty());
     ResultTable.put(tx, proposal.id(), decided);
     if (!effects.writes().containsKey(State.REVISION)) {
       tx.put(State.REVISION, Rows.u64(revision));
@@ -243,7 +245,8 @@ public final class StateMachine {
   private void cleanUpSlices(WriteBuffer effects, long revision) {
     for (Slice slice : slices()) {
       WriteBuffer cleanup = new WriteBuffer(effects);
-      Transaction tx = new Transaction(cleanup, state.slices(), revision, effects::excessWith);
+      CommandTransaction tx =
+          new CommandTransaction(cleanup, state.slices(), revision, effects::excessWith);
       try {
         slice.cleanUp(tx, CLEANUP_INTERVAL);
         checkState(tx.refusal().isEmpty(), "A cleanup cannot be refused.");

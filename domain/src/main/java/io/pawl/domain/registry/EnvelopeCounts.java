@@ -2,27 +2,27 @@
 package io.pawl.domain.registry;
 
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.Map;
 
 /** The table in which an {@link EnvelopeOwner} counts its envelopes by the id of their key. */
 public record EnvelopeCounts(Bytes prefix) {
-  public Table table() {
-    return new Table(
+  public TableSpec table() {
+    return new TableSpec(
             prefix, (key, row) -> Map.of(Rows.parse(key, in -> in.u32("dek_id")), Rows.number(row)))
-        .holding(Table.Content.DERIVED);
+        .holding(TableSpec.Content.DERIVED);
   }
 
   public long under(State state, DekId key) {
     return state.counter(rowKey(key));
   }
 
-  public void add(Transaction tx, DekId key, long delta) {
+  public void add(CommandTransaction tx, DekId key, long delta) {
     tx.add(rowKey(key), delta);
   }
 

@@ -3,8 +3,8 @@ package io.pawl.domain.registry;
 
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
@@ -38,7 +38,7 @@ public interface EnvelopeOwner {
   Bytes reencrypt(Bytes key, Bytes row, DekId target, Function<BoundEnvelope, Bytes> reseal);
 
   /** Counts one of its envelopes, which a restore has written to a running cluster. */
-  void envelopeRestored(Transaction tx, DekId key);
+  void envelopeRestored(CommandTransaction tx, DekId key);
 
   /** Few enough envelopes for one command. */
   interface Batch {

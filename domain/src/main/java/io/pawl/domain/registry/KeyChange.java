@@ -20,9 +20,9 @@ import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.writer.Registration;
@@ -73,7 +73,7 @@ public sealed interface KeyChange extends Command {
     }
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       Optional<KeyRing> existing = KeyTable.ring(tx);
       if (existing.isPresent()) {
         return Refusal.of(
@@ -129,7 +129,7 @@ public sealed interface KeyChange extends Command {
      *
      * @throws Fault {@code KEY_RING_FULL} if too few keys are unused
      */
-    public void activateInBackup(Transaction tx, ClusterId origin) {
+    public void activateInBackup(CommandTransaction tx, ClusterId origin) {
       List<RingKey> inherited = KeyTable.ring(tx).orElseThrow().restoredFrom(origin).keys();
       List<RingKey> keys = new ArrayList<>(inherited);
       keys.add(new RingKey(storage, Purpose.STORAGE, createdAt, tx.newRevision()));
@@ -195,7 +195,7 @@ public sealed interface KeyChange extends Command {
     }
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       DekId id = key.id();
       if (kind != Kind.ROTATE) {
         return Refusal.of(CoreRefusal.ROTATION_UNSUPPORTED, kind.subtag, id.value());
@@ -252,7 +252,7 @@ public sealed interface KeyChange extends Command {
     }
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       List<WrappedDek> wrapped = Lists.transform(keys, WrappedKey::wrapped);
       Optional<KeyRing> ring = KeyTable.ring(tx);
       if (ring.isEmpty()) {
@@ -288,7 +288,7 @@ public sealed interface KeyChange extends Command {
     static final int OPCODE = 0x15;
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       Optional<DekId> active = KeyTable.ring(tx).map(ring -> ring.active(rotation.purpose()).id());
       return active.equals(Optional.of(replacing))
           ? rotation.decide(tx)
@@ -322,7 +322,7 @@ public sealed interface KeyChange extends Command {
     }
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       KeyTable.putRotationPeriod(tx, period);
       return tx.done();
     }
@@ -344,7 +344,7 @@ public sealed interface KeyChange extends Command {
      * Idempotent. The key's writers stay in the registry, as a record of the nonces it has used.
      */
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       Optional<KeyRing> ring = KeyTable.ring(tx).filter(it -> it.find(key).isPresent());
       if (ring.isEmpty()) {
         return KeyTable.isRetired(tx, key)
@@ -374,7 +374,7 @@ public sealed interface KeyChange extends Command {
 
   /** Registers a command's writers, and refuses any under a key that the command does not add. */
   private static StoredResult register(
-      Transaction tx, List<DekId> added, List<Registration> writers) {
+      CommandTransaction tx, List<DekId> added, List<Registration> writers) {
     for (Registration writer : writers) {
       StoredResult result =
           added.contains(writer.dek())

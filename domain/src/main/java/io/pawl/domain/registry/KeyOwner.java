@@ -2,8 +2,8 @@
 package io.pawl.domain.registry;
 
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.writer.WriterKey;
 
 /** A slice with keys outside the key ring, whose nonces the writer registry protects as well. */
@@ -14,5 +14,5 @@ public interface KeyOwner {
   boolean acceptsWriters(State state, DekId id);
 
   /** Called when a writer first registers under one of its keys. */
-  void writerAdded(Transaction tx, WriterKey writer);
+  void writerAdded(CommandTransaction tx, WriterKey writer);
 }

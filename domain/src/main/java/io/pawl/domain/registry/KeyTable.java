@@ -7,11 +7,11 @@ import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
@@ -31,11 +31,11 @@ public final class KeyTable {
 
   private KeyTable() {}
 
-  static List<Table> tables() {
+  static List<TableSpec> tables() {
     return List.of(
-        new Table(KeyRingCodec.KEY, (key, row) -> KeyRingCodec.decode(row).orElseThrow()),
-        Table.ofNumbers(RETIRED),
-        Table.ofNumbers(ROTATION_PERIOD));
+        new TableSpec(KeyRingCodec.KEY, (key, row) -> KeyRingCodec.decode(row).orElseThrow()),
+        TableSpec.ofNumbers(RETIRED),
+        TableSpec.ofNumbers(ROTATION_PERIOD));
   }
 
   /** The key ring, or empty before the bootstrap. */
@@ -88,15 +88,15 @@ public final class KeyTable {
     return state.counter(ROTATION_PERIOD);
   }
 
-  static void put(Transaction tx, KeyRing ring) {
+  static void put(CommandTransaction tx, KeyRing ring) {
     tx.put(KeyRingCodec.KEY, KeyRingCodec.encode(ring));
   }
 
-  static void putRotationPeriod(Transaction tx, long millis) {
+  static void putRotationPeriod(CommandTransaction tx, long millis) {
     tx.put(ROTATION_PERIOD, Rows.u64(millis));
   }
 
-  static void markRetired(Transaction tx, DekId id) {
+  static void markRetired(CommandTransaction tx, DekId id) {
     tx.put(retiredKey(id), Rows.u64(tx.newRevision()));
   }
 

@@ -7,8 +7,8 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
@@ -29,7 +29,7 @@ public record Register(Registration registration) implements Command {
 
   /** A key with an origin is from a backup, which may lack used epochs, so it only decrypts. */
   @Override
-  public StoredResult decide(Transaction tx) {
+  public StoredResult decide(CommandTransaction tx) {
     DekId dek = registration.dek();
     Optional<KeyOwner> owner =
         tx.slices().implementing(KeyOwner.class).stream()

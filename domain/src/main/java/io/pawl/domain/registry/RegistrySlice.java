@@ -20,7 +20,7 @@ import io.pawl.domain.registry.KeyChange.Retire;
 import io.pawl.domain.registry.KeyChange.Rewrap;
 import io.pawl.domain.registry.KeyChange.Rotate;
 import io.pawl.domain.registry.KeyChange.ScheduleRotation;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteReader;
 import java.util.stream.Stream;
 
@@ -40,8 +40,8 @@ public final class RegistrySlice implements Slice {
     schema.command(
         AutoRotate.OPCODE,
         in -> new AutoRotate(RegistryCodec.readDekId(requireCurrentFormat(in)), readRotation(in)));
-    schema.tables(Table.Content.CLUSTER, KeyTable.tables());
-    schema.tables(Table.Content.CLUSTER, WriterTable.tables());
+    schema.tables(TableSpec.Content.CLUSTER, KeyTable.tables());
+    schema.tables(TableSpec.Content.CLUSTER, WriterTable.tables());
   }
 
   private static Bootstrap readBootstrapWithVersion(ByteReader in) {

@@ -2,11 +2,11 @@
 package io.pawl.domain.registry;
 
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
-import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.StatePage;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -44,12 +44,12 @@ public final class WriterTable {
 
   private WriterTable() {}
 
-  static List<Table> tables() {
+  static List<TableSpec> tables() {
     Bytes writers = StoredRowCodec.NAMESPACE;
     return List.of(
-        new Table(
+        new TableSpec(
             writers, (key, row) -> StoredRowCodec.decode(writers.concat(key), row).orElseThrow()),
-        Table.of(SUMMARIES, Summary::read));
+        TableSpec.of(SUMMARIES, Summary::read));
   }
 
   public static Optional<WriterRow> get(State state, WriterKey key) {
@@ -58,7 +58,7 @@ public final class WriterTable {
   }
 
   /** Lists the writers that have registered under a key, in slot order. */
-  public static Page<StoredRow> list(State state, DekId dek, Optional<NodeSlot> after) {
+  public static StatePage<StoredRow> list(State state, DekId dek, Optional<NodeSlot> after) {
     Bytes prefix = StoredRowCodec.dekPrefix(dek);
     Bytes from =
         after
@@ -67,7 +67,7 @@ public final class WriterTable {
     return state.page(
         prefix,
         from,
-        Page.MAX_ITEMS,
+        StatePage.MAX_ITEMS,
         (slot, row) -> StoredRowCodec.decode(prefix.concat(slot), row).orElseThrow());
   }
 
@@ -75,7 +75,7 @@ public final class WriterTable {
     return state.get(summaryKey(dek), Summary::read).orElse(new Summary(0, 0));
   }
 
-  static void put(Transaction tx, WriterKey key, WriterRow row) {
+  static void put(CommandTransaction tx, WriterKey key, WriterRow row) {
     Summary before = summary(tx, key.dek());
     long writers = before.writers() + (get(tx, key).isPresent() ? 0 : 1);
     int highestEpoch = Math.max(before.highestEpoch(), row.lastEpoch().value());
@@ -84,7 +84,7 @@ public final class WriterTable {
   }
 
   /** Removes the writers of a deleted key. {@code slots} must list every one of them. */
-  public static void remove(Transaction tx, DekId dek, List<NodeSlot> slots) {
+  public static void remove(CommandTransaction tx, DekId dek, List<NodeSlot> slots) {
     slots.forEach(slot -> tx.remove(StoredRowCodec.encodeKey(new WriterKey(dek, slot))));
     tx.remove(summaryKey(dek));
   }

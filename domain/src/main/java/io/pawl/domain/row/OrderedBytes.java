@@ -27,7 +27,7 @@ public interface OrderedBytes {
    * Visits the rows in order, until the visitor returns false. The first key is {@code from} or, if
    * that does not exist, the next higher one. The scan reads a consistent snapshot and does not see
    * later commits. Above a store's encryption, a scan that does not start at the empty key may read
-   * different {@link Table}s from different snapshots.
+   * different {@link TableSpec}s from different snapshots.
    */
   void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor);
 

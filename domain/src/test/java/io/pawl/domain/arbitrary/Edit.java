@@ -4,18 +4,18 @@ package io.pawl.domain.arbitrary;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.function.Consumer;
 
 /** A command that gives a test a transaction. It cannot be replicated. */
-public record Edit(ClusterVersion since, Consumer<Transaction> changes) implements Command {
-  public Edit(Consumer<Transaction> changes) {
+public record Edit(ClusterVersion since, Consumer<CommandTransaction> changes) implements Command {
+  public Edit(Consumer<CommandTransaction> changes) {
     this(ClusterVersion.INITIAL, changes);
   }
 
   @Override
-  public StoredResult decide(Transaction tx) {
+  public StoredResult decide(CommandTransaction tx) {
     changes.accept(tx);
     return tx.done();
   }

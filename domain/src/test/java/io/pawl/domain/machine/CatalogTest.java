@@ -15,7 +15,7 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.refusal.RefusalCode;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
@@ -42,7 +42,7 @@ class CatalogTest {
     static final int OPCODE = 0x80;
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       tx.add(TOTAL, amount);
       return tx.counter(TOTAL) > 100 ? Refusal.of(TOO_HIGH, tx.counter(TOTAL)) : tx.done();
     }
@@ -57,7 +57,7 @@ class CatalogTest {
     @Override
     public void declare(Schema schema) {
       schema.command(opcode, in -> new Add(in.u8("amount")));
-      schema.tables(List.of(Table.ofNumbers(prefix)));
+      schema.tables(List.of(TableSpec.ofNumbers(prefix)));
       schema.refusals(refusal);
     }
   }
@@ -124,9 +124,9 @@ class CatalogTest {
 
   @Test
   void a_row_belongs_to_the_table_with_its_prefix() {
-    assertThat(catalog.slices().tableOf(Bytes.utf8("!total|a")).map(Table::name))
+    assertThat(catalog.slices().tableOf(Bytes.utf8("!total|a")).map(TableSpec::name))
         .contains("!total");
-    assertThat(catalog.slices().tableOf(Bytes.utf8("!result|a")).map(Table::name))
+    assertThat(catalog.slices().tableOf(Bytes.utf8("!result|a")).map(TableSpec::name))
         .contains("!result");
     assertThat(catalog.slices().tableOf(Bytes.utf8("!tota"))).isEmpty();
     assertThat(catalog.slices().tableOf(Bytes.EMPTY)).isEmpty();
@@ -154,7 +154,8 @@ class CatalogTest {
         new EmptySlice() {
           @Override
           public void declare(Schema schema) {
-            schema.tables(List.of(Table.index(secret).withSecretKeys(), Table.index(TOTAL)));
+            schema.tables(
+                List.of(TableSpec.index(secret).withSecretKeys(), TableSpec.index(TOTAL)));
           }
         };
 

@@ -70,7 +70,7 @@ class ExpireResultsProperties {
   void the_results_from_before_a_restore_are_due_at_once() {
     write(249);
     assertThat(next(0)).isEmpty();
-    machine.skipTo(Transaction.REVISIONS_SKIPPED_BY_RESTORE);
+    machine.skipTo(CommandTransaction.REVISIONS_SKIPPED_BY_RESTORE);
 
     apply(proposal(next(0).orElseThrow())).orThrow();
 

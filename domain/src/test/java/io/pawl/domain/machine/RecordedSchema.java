@@ -2,7 +2,7 @@
 package io.pawl.domain.machine;
 
 import io.pawl.domain.refusal.RefusalCode;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.function.Function;
 
 /** What one slice of a catalog declares. */
 public record RecordedSchema(
-    Slices slices, List<Integer> opcodes, List<Table> tables, List<RefusalCode> refusals)
+    Slices slices, List<Integer> opcodes, List<TableSpec> tables, List<RefusalCode> refusals)
     implements Schema {
   public static RecordedSchema of(Slice slice, Slices all) {
     RecordedSchema schema =
@@ -28,7 +28,7 @@ public record RecordedSchema(
   public void guard(int kind, Function<ByteReader, Guard> decoder) {}
 
   @Override
-  public void tables(List<Table> declared) {
+  public void tables(List<TableSpec> declared) {
     tables.addAll(declared);
   }
 

@@ -171,7 +171,7 @@ class StateMachineTest {
         InMemoryMachine.withRegistry(
             new EmptySlice() {
               @Override
-              public void cleanUp(Transaction tx, int interval) {
+              public void cleanUp(CommandTransaction tx, int interval) {
                 cleanups.add(tx.newRevision());
               }
             });
@@ -189,7 +189,7 @@ class StateMachineTest {
         InMemoryMachine.withRegistry(
             new EmptySlice() {
               @Override
-              public void restore(Transaction tx) {
+              public void restore(CommandTransaction tx) {
                 tx.remove(credential);
               }
             });

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Lists;
 import io.pawl.domain.arbitrary.Edit;
 import io.pawl.domain.arbitrary.InMemoryMachine;
-import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
+import io.pawl.domain.row.StatePage;
 import io.pawl.domain.wire.Bytes;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +23,7 @@ import net.jqwik.api.constraints.Size;
 import net.jqwik.api.constraints.StringLength;
 import org.junit.jupiter.api.Test;
 
-/** The queries of a {@link State} and the writes of a {@link Transaction}. */
+/** The queries of a {@link State} and the writes of a {@link CommandTransaction}. */
 class StateTest {
   private static final Bytes TABLE = Bytes.utf8("m|");
   private static final Bytes BEFORE = Bytes.utf8("l");
@@ -36,7 +36,7 @@ class StateTest {
     State state = withRows(names, Bytes.EMPTY).view();
     List<String> sorted = names.stream().sorted().toList();
 
-    Stream<List<String>> pages = Page.all(after -> page(state, after, limit));
+    Stream<List<String>> pages = StatePage.all(after -> page(state, after, limit));
 
     assertThat(pages.limit(names.size() + 1L)).isEqualTo(Lists.partition(sorted, limit));
     assertThat(page(state, Optional.empty(), limit).next(name -> name))
@@ -46,7 +46,7 @@ class StateTest {
   @Property
   void a_stream_has_each_row_of_a_table_once_and_in_order(
       @ForAll @Size(max = 8) Set<@AlphaChars @StringLength(max = 2) String> names) {
-    State state = withRows(names, Bytes.wrap(new byte[Page.MAX_BYTES / 2])).view();
+    State state = withRows(names, Bytes.wrap(new byte[StatePage.MAX_BYTES / 2])).view();
 
     assertThat(state.names(TABLE).limit(names.size() + 1L))
         .isEqualTo(names.stream().sorted().toList());
@@ -54,10 +54,11 @@ class StateTest {
 
   @Test
   void a_page_ends_with_the_row_that_fills_it() {
-    Bytes half = Bytes.wrap(new byte[Page.MAX_BYTES / 2 - keyOf("a").length()]);
+    Bytes half = Bytes.wrap(new byte[StatePage.MAX_BYTES / 2 - keyOf("a").length()]);
     State state = withRows(Set.of("a", "b", "c"), half).view();
 
-    assertThat(page(state, Optional.empty(), 10)).isEqualTo(new Page<>(List.of("a", "b"), true));
+    assertThat(page(state, Optional.empty(), 10))
+        .isEqualTo(new StatePage<>(List.of("a", "b"), true));
   }
 
   @Test
@@ -65,7 +66,7 @@ class StateTest {
     State state = withRows(Set.of("a", "b", "c"), Bytes.EMPTY).view();
 
     assertThat(state.page(TABLE, TABLE, 1, keyOf("b")::equals, (key, row) -> Rows.string(key)))
-        .isEqualTo(new Page<>(List.of("b"), false));
+        .isEqualTo(new StatePage<>(List.of("b"), false));
   }
 
   @Test
@@ -116,7 +117,7 @@ class StateTest {
     return machine;
   }
 
-  private static Page<String> page(State state, Optional<String> after, int limit) {
+  private static StatePage<String> page(State state, Optional<String> after, int limit) {
     Bytes from = after.map(name -> Rows.successor(keyOf(name))).orElse(TABLE);
     return state.page(TABLE, from, limit, (key, row) -> Rows.string(key));
   }

@@ -161,13 +161,13 @@ class WriteLimitsTest {
     assertThat(entry.pendingWrites()).doesNotContainKey(bytes(MAX_KEY_BYTES + 1));
   }
 
-  private static Slice cleaning(Consumer<Transaction> cleanup) {
+  private static Slice cleaning(Consumer<CommandTransaction> cleanup) {
     return new Slice() {
       @Override
       public void declare(Schema schema) {}
 
       @Override
-      public void cleanUp(Transaction tx, int interval) {
+      public void cleanUp(CommandTransaction tx, int interval) {
         cleanup.accept(tx);
       }
     };
@@ -183,7 +183,7 @@ class WriteLimitsTest {
     return new Proposal(new RequestId(0, 0, number), new Edit(writeMebibytes(number, mebibytes)));
   }
 
-  private static Consumer<Transaction> writeMebibytes(int table, int count) {
+  private static Consumer<CommandTransaction> writeMebibytes(int table, int count) {
     return tx -> {
       for (int n = 0; n < count; n++) {
         tx.put(keyOf(table, n), ROW);

@@ -14,9 +14,9 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.log.Result.Refused;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.EmptySlice;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.registry.KeyChange.Retire;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
@@ -57,7 +57,7 @@ class OtherSlicesTest {
     }
 
     @Override
-    public void writerAdded(Transaction tx, WriterKey writer) {
+    public void writerAdded(CommandTransaction tx, WriterKey writer) {
       writers.add(writer.slot());
     }
 
@@ -83,7 +83,7 @@ class OtherSlicesTest {
     }
 
     @Override
-    public void envelopeRestored(Transaction tx, DekId key) {}
+    public void envelopeRestored(CommandTransaction tx, DekId key) {}
   }
 
   @BeforeEach

@@ -11,9 +11,9 @@ import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -79,7 +79,7 @@ final class ProposalBatcherTest {
     Command large =
         new Command() {
           @Override
-          public StoredResult decide(Transaction tx) {
+          public StoredResult decide(CommandTransaction tx) {
             return tx.done();
           }
 
@@ -168,7 +168,7 @@ final class ProposalBatcherTest {
   /** Decodes as a no-op. */
   private record Weighted(Priority priority, int applyWeight) implements Command {
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       return tx.done();
     }
 

@@ -7,7 +7,7 @@ import com.google.common.collect.Lists;
 import io.pawl.app.harness.TestNode;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.row.Page;
+import io.pawl.domain.row.StatePage;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.secrets.api.KeyApi;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("faults")
 final class PaginationTest {
-  private static final int PRINCIPALS = Page.MAX_ITEMS + 50;
+  private static final int PRINCIPALS = StatePage.MAX_ITEMS + 50;
   private static final String POLICY = Rule.of("secret/data/shared/*", Capability.READ).toString();
 
   @Test

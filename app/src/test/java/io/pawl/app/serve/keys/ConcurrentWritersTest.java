@@ -12,7 +12,7 @@ import io.pawl.core.internal.kek.KekSource;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.Page;
+import io.pawl.domain.row.StatePage;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.secrets.client.PawlClient;
@@ -69,7 +69,7 @@ final class ConcurrentWritersTest {
     List<Envelope> envelopes = new ArrayList<>();
     try (WriterRegistryStore store = node.openStore(id)) {
       State tables = Features.CATALOG.state(store);
-      Page<ValueTable.Listed> values =
+      StatePage<ValueTable.Listed> values =
           ValueTable.listAll(tables, Optional.empty(), Integer.MAX_VALUE);
       assertThat(values.hasMore()).isFalse();
       for (ValueTable.Listed value : values.items()) {

@@ -5,9 +5,9 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.secrets.api.Api;
 import io.pawl.secrets.server.http.Response;
@@ -23,7 +23,7 @@ public final class NextFeature implements Feature, Slice {
 
   private record Next() implements Command {
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       Rules.changed(tx);
       return tx.done();
     }

@@ -15,8 +15,8 @@ import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.wire.ByteWriter;
@@ -246,7 +246,7 @@ public abstract class ReplicatedLogContract {
     Command undecodable =
         new Command() {
           @Override
-          public StoredResult decide(Transaction tx) {
+          public StoredResult decide(CommandTransaction tx) {
             return tx.done();
           }
 

@@ -18,7 +18,7 @@ import io.pawl.domain.registry.EnvelopeOwner;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.registry.Register;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.MacEnvelope;
 import io.pawl.domain.wire.Bytes;
@@ -142,7 +142,7 @@ final class Invariants {
     }
   }
 
-  private static void checkDecodes(Table table, Bytes key, Bytes row) {
+  private static void checkDecodes(TableSpec table, Bytes key, Bytes row) {
     try {
       var unused = table.decoder().apply(key.suffix(table.prefix().length()), row);
     } catch (RuntimeException e) {

@@ -5,12 +5,12 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.registry.KeyTable;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -40,12 +40,12 @@ public final class NotesSlice implements Slice, Mountable {
     static final int OPCODE = 0xf0;
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       return KeyTable.refusalUnlessActive(tx, Envelope.key(envelope).orElseThrow())
           .orElseGet(() -> store(tx));
     }
 
-    private StoredResult store(Transaction tx) {
+    private StoredResult store(CommandTransaction tx) {
       Bytes version = VERSIONS.concat(Bytes.utf8(name));
       tx.put(keyOf(name), envelope);
       tx.add(version, 1);
@@ -63,7 +63,7 @@ public final class NotesSlice implements Slice, Mountable {
     static final int OPCODE = 0xf1;
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       if (tx.get(keyOf(name)).isPresent()) {
         tx.remove(keyOf(name));
       }
@@ -89,7 +89,7 @@ public final class NotesSlice implements Slice, Mountable {
   public void declare(Schema schema) {
     schema.command(Put.OPCODE, in -> new Put(in.string("name"), in.blob("envelope")));
     schema.command(Purge.OPCODE, in -> new Purge(in.string("name")));
-    schema.tables(List.of(Table.index(ENVELOPES), Table.ofNumbers(VERSIONS)));
+    schema.tables(List.of(TableSpec.index(ENVELOPES), TableSpec.ofNumbers(VERSIONS)));
   }
 
   @Override

@@ -2,8 +2,8 @@
 package io.pawl.secrets.features.kv.state;
 
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.secrets.server.state.mount.MountChange;
 import io.pawl.secrets.server.state.token.TokenChange;
 
@@ -12,11 +12,11 @@ public final class CommandViolations {
   private CommandViolations() {}
 
   static void castsState(State state, Command command) {
-    var unused = command.decide((Transaction) state);
+    var unused = command.decide((CommandTransaction) state);
   }
 
   static boolean testsState(State state) {
-    return state instanceof Transaction;
+    return state instanceof CommandTransaction;
   }
 
   static boolean dispatchesCommands(Command command) {

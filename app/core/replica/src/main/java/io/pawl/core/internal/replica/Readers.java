@@ -6,8 +6,8 @@ import com.google.common.collect.RangeSet;
 import com.google.common.collect.TreeRangeSet;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.row.OrderedBytes;
-import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
+import io.pawl.domain.row.StatePage;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 import java.util.Set;
@@ -101,7 +101,7 @@ public final class Readers {
     public Chunk scan(Bytes from, Bytes to, int limit) {
       return read(
           () -> {
-            ChunkBuilder builder = new ChunkBuilder(Math.min(limit, Page.MAX_ITEMS));
+            ChunkBuilder builder = new ChunkBuilder(Math.min(limit, StatePage.MAX_ITEMS));
             rows.scanRange(from, to, builder::add);
             Bytes end = builder.hasRoom() ? to : Rows.successor(builder.rows.lastKey());
             keysRead.add(Range.closedOpen(from, end));
@@ -151,7 +151,7 @@ public final class Readers {
     }
 
     boolean hasRoom() {
-      return rows.size() < limit && bytes < Page.MAX_BYTES;
+      return rows.size() < limit && bytes < StatePage.MAX_BYTES;
     }
   }
 }

@@ -21,7 +21,7 @@ import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.row.OrderedBytes;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.store.WriterRegistryStore;
@@ -195,7 +195,8 @@ public final class StoreApplier implements Applier {
   public void writeBackup(Path file, long freeBytes) {
     BiPredicate<Bytes, Bytes> filter = Restorer.of(stored)::belongsInBackup;
     BiPredicate<Bytes, Bytes> isIncluded =
-        filter.and((key, row) -> catalog.slices().tableOf(key).map(Table::isBackedUp).orElse(true));
+        filter.and(
+            (key, row) -> catalog.slices().tableOf(key).map(TableSpec::isBackedUp).orElse(true));
     OrderedBytes filtered =
         new ConsistentView() {
           @Override

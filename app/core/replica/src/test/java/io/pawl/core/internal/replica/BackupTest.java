@@ -23,7 +23,7 @@ import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.KeyTable;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.Keystore;
@@ -63,8 +63,8 @@ final class BackupTest {
   private static final class Tables implements Slice, Restorer {
     @Override
     public void declare(Schema schema) {
-      schema.tables(List.of(Table.index(DATA), Table.index(STAGED)));
-      schema.tables(Table.Content.CREDENTIALS, List.of(Table.index(CREDENTIAL)));
+      schema.tables(List.of(TableSpec.index(DATA), TableSpec.index(STAGED)));
+      schema.tables(TableSpec.Content.CREDENTIALS, List.of(TableSpec.index(CREDENTIAL)));
     }
 
     @Override

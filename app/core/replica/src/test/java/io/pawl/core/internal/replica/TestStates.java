@@ -17,7 +17,7 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.row.OrderedBytes;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
@@ -91,8 +91,12 @@ public final class TestStates {
 
   /** A catalog in which the tables with these prefixes have secret keys. */
   public static Catalog catalogHiding(Set<String> prefixes) {
-    List<Table> tables =
-        prefixes.stream().map(Bytes::utf8).map(Table::index).map(Table::withSecretKeys).toList();
+    List<TableSpec> tables =
+        prefixes.stream()
+            .map(Bytes::utf8)
+            .map(TableSpec::index)
+            .map(TableSpec::withSecretKeys)
+            .toList();
     return new Catalog(List.of(schema -> schema.tables(tables)));
   }
 

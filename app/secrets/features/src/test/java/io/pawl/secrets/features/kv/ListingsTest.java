@@ -7,7 +7,7 @@ import static io.pawl.secrets.features.kv.ValueFixtures.prefix;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.domain.row.Page;
+import io.pawl.domain.row.StatePage;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.kv.service.Edit;
 import io.pawl.secrets.features.kv.service.ValueReads;
@@ -46,7 +46,7 @@ final class ListingsTest {
     Optional<String> after = Optional.of("");
     while (after.isPresent()) {
       ValueReads.Listing page = follower.succeed(reads.list(prefix("dir/"), "", after.get(), 1000));
-      assertThat(page.entries().size() * ValueName.MAX_LENGTH).isLessThan(Page.MAX_BYTES);
+      assertThat(page.entries().size() * ValueName.MAX_LENGTH).isLessThan(StatePage.MAX_BYTES);
       page.entries().forEach(entry -> listed.add(entry.name().value()));
       after = page.next();
     }

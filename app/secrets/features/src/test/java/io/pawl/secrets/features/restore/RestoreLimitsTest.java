@@ -9,13 +9,13 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.registry.WriterTable;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.Incarnation;
@@ -45,7 +45,7 @@ final class RestoreLimitsTest {
     @Override
     public Slice slice() {
       return schema -> {
-        schema.tables(List.of(Table.index(TABLE)));
+        schema.tables(List.of(TableSpec.index(TABLE)));
         schema.command(PutLongKey.OPCODE, in -> new PutLongKey());
         schema.command(AddWriters.OPCODE, in -> new AddWriters(new DekId(in.u32("key"))));
       };
@@ -59,7 +59,7 @@ final class RestoreLimitsTest {
     static final int OPCODE = 0x80;
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       tx.put(TABLE.concat(Bytes.wrap(new byte[WriteLimits.MAX_KEY_BYTES])), Bytes.EMPTY);
       return tx.done();
     }
@@ -75,7 +75,7 @@ final class RestoreLimitsTest {
     static final int COUNT = 1000;
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       for (int node = 1; node <= COUNT; node++) {
         Registration writer =
             new Registration(

@@ -14,7 +14,7 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.KeyTable;
-import io.pawl.domain.row.Page;
+import io.pawl.domain.row.StatePage;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.ports.peers.RowCount;
@@ -247,12 +247,12 @@ final class RestoreRulesTest {
   @Test
   void clearing_continues_where_its_previous_step_ended() {
     Bytes backup = InMemoryRestore.backUp(api);
-    String page = "x".repeat(Page.MAX_BYTES);
+    String page = "x".repeat(StatePage.MAX_BYTES);
     IntStream.range(0, 20).forEach(i -> operator.send("PUT", "values/" + i, page).expect(204));
 
     InMemoryRestore.run(api, backup, /* keepTokens= */ false);
 
-    assertThat(InMemoryRestore.backUp(api).length()).isLessThan(Page.MAX_BYTES);
+    assertThat(InMemoryRestore.backUp(api).length()).isLessThan(StatePage.MAX_BYTES);
   }
 
   @Test

@@ -14,7 +14,7 @@ import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.refusal.RefusalCode;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.StoredRow;
@@ -49,7 +49,7 @@ public final class RowCodecs {
 
   /** Decodes {@code row} as if it were stored under {@code key}, and encodes the result. */
   public static Bytes reencode(Bytes key, Bytes row) {
-    Table table = CATALOG.slices().tableOf(key).orElseThrow();
+    TableSpec table = CATALOG.slices().tableOf(key).orElseThrow();
     Object decoded = table.decode(key, row);
     ByteWriter out = new ByteWriter();
     return switch (table.name()) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.state;
 
-import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 
@@ -17,8 +17,8 @@ public interface Merge {
    * Removes a live row, unless a kept mount needs it. The rows come from a scan, so this must not
    * change one that the scan has yet to reach.
    */
-  void clear(Transaction tx, Bytes key, Bytes row, List<Long> keptMounts);
+  void clear(CommandTransaction tx, Bytes key, Bytes row, List<Long> keptMounts);
 
   /** Adds a row of the backup, once every live row has been cleared or kept. */
-  void load(Transaction tx, Bytes key, Bytes row);
+  void load(CommandTransaction tx, Bytes key, Bytes row);
 }

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.state;
 
-import io.pawl.domain.machine.Transaction;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 
@@ -20,7 +19,7 @@ public interface Restorable {
    * Adds a surviving or restored row to the slice's {@linkplain Table.Content#DERIVED derived}
    * counters. Tables are cleared in key order, so a counter must sort before a row that survives.
    */
-  default void countRestored(Transaction tx, Bytes key, Bytes row) {}
+  default void countRestored(CommandTransaction tx, Bytes key, Bytes row) {}
 
   /** Takes over some tables from the methods above, from cluster version 4. */
   default Optional<Merge> merge() {
@@ -28,5 +27,5 @@ public interface Restorable {
   }
 
   /** Called once every row has been replaced, just before the cluster serves again. */
-  default void finishRestore(Transaction tx) {}
+  default void finishRestore(CommandTransaction tx) {}
 }

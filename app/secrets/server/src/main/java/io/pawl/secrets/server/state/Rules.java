@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.state;
 
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class Rules {
   }
 
   /** Makes the requests in flight check the rules that they rely on before they take effect. */
-  public static void changed(Transaction tx) {
+  public static void changed(CommandTransaction tx) {
     tx.put(VERSION, Rows.u64(tx.newRevision()));
   }
 }

@@ -13,6 +13,7 @@ import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Guard;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Proposal;
@@ -20,9 +21,8 @@ import io.pawl.domain.machine.Restorer;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.registry.Register;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.peers.DiskSpace;
@@ -223,7 +223,7 @@ final class CapacityCheckTest {
   /** Removes the only row, at any priority. */
   private record Removal(Priority priority) implements Command {
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       if (revokesSomethingIn(tx)) {
         tx.remove(ROW);
       }
@@ -263,7 +263,7 @@ final class CapacityCheckTest {
 
     @Override
     public void declare(Schema schema) {
-      schema.tables(List.of(Table.index(ROW)));
+      schema.tables(List.of(TableSpec.index(ROW)));
     }
 
     @Override

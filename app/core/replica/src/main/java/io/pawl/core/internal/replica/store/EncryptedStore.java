@@ -5,7 +5,7 @@ import com.google.common.collect.Maps;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ public final class EncryptedStore implements WriterRegistryStore {
   static final Bytes LAYOUT = Bytes.utf8("!!layout");
 
   /** Stands in for the table of a row that the catalog does not claim. */
-  private static final Table UNDECLARED = Table.index(Bytes.EMPTY);
+  private static final TableSpec UNDECLARED = TableSpec.index(Bytes.EMPTY);
 
   private final WriterRegistryStore store;
   private final RowCipher cipher;
@@ -154,7 +154,7 @@ public final class EncryptedStore implements WriterRegistryStore {
   }
 
   private void updateIndex(Bytes key, long keyHash, long fingerprint) {
-    Table table = cipher.tableOf(key).orElse(UNDECLARED);
+    TableSpec table = cipher.tableOf(key).orElse(UNDECLARED);
     index.put(keyHash, fingerprint, table.weightOf(key), isOverhead(table.content()));
     if (table.hasSecretKeys()) {
       secretKeys.update(key, /* exists= */ fingerprint != RowIndex.ABSENT);
@@ -288,8 +288,8 @@ public final class EncryptedStore implements WriterRegistryStore {
     return storedRow.isPresent() ? cipher.fingerprint(storedKey, storedRow.get()) : RowIndex.ABSENT;
   }
 
-  private static boolean isOverhead(Table.Content content) {
-    return content != Table.Content.DATA && content != Table.Content.CREDENTIALS;
+  private static boolean isOverhead(TableSpec.Content content) {
+    return content != TableSpec.Content.DATA && content != TableSpec.Content.CREDENTIALS;
   }
 
   /** The number of rows of data and credentials, by {@linkplain Table#weightOf weight}. */

@@ -13,7 +13,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Slices;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.ByteWriter;
@@ -144,7 +144,7 @@ final class RowCipher {
         .asLong();
   }
 
-  Optional<Table> tableOf(Bytes key) {
+  Optional<TableSpec> tableOf(Bytes key) {
     return slices.tableOf(key);
   }
 

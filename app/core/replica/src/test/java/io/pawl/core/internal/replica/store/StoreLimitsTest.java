@@ -20,7 +20,7 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.RegistrySlice;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.InterceptedStore;
@@ -139,7 +139,9 @@ final class StoreLimitsTest {
         new Catalog(
             List.of(
                 new RegistrySlice(),
-                schema -> schema.tables(Table.Content.CREDENTIALS, List.of(Table.index(prefix)))));
+                schema ->
+                    schema.tables(
+                        TableSpec.Content.CREDENTIALS, List.of(TableSpec.index(prefix)))));
     InMemoryStore source = new InMemoryStore();
     StoreApplier original = TestStates.bootstrap(catalog, source, KEK);
     int credentials = 5000;
@@ -162,7 +164,7 @@ final class StoreLimitsTest {
   void an_offline_restore_keeps_a_longer_key_from_before_cluster_version_4(
       @TempDir Path directory) {
     Catalog catalog =
-        TestStates.CATALOG.with(schema -> schema.tables(List.of(Table.index(Bytes.utf8("p")))));
+        TestStates.CATALOG.with(schema -> schema.tables(List.of(TableSpec.index(Bytes.utf8("p")))));
     InMemoryStore source = new InMemoryStore();
     StoreApplier original = TestStates.bootstrap(catalog, source, KEK);
     source.commit(Map.of(OVERLONG, Optional.of(OVERLONG)));

@@ -2,10 +2,10 @@
 package io.pawl.secrets.features.approle.state;
 
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.secrets.features.login.state.LoginConfig;
 import io.pawl.secrets.features.login.state.LoginMethod;
@@ -33,12 +33,12 @@ public final class AppRoleSlice extends LoginMethod implements Sweepable, Creden
   @Override
   public void declare(Schema schema) {
     schema.command(SecretIdChange.OPCODE, SecretIdChange::read);
-    schema.tables(Table.Content.CREDENTIALS, SecretIdTable.tables());
+    schema.tables(TableSpec.Content.CREDENTIALS, SecretIdTable.tables());
     schema.refusals(AppRoleRefusal.values());
   }
 
   @Override
-  public void roleRemoved(Transaction tx, long mountId, RoleName role) {
+  public void roleRemoved(CommandTransaction tx, long mountId, RoleName role) {
     SecretIdTable.drop(tx, mountId, role);
   }
 

@@ -8,9 +8,9 @@ import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -44,7 +44,7 @@ public sealed interface SecretIdChange extends Command {
   record Create(long mountId, RoleName role, SecretId secretId) implements SecretIdChange {
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       if (LoginTable.role(tx, mountId, role).isEmpty()) {
         return Refusal.of(AppRoleRefusal.ROLE_UNKNOWN);
       }
@@ -84,7 +84,7 @@ public sealed interface SecretIdChange extends Command {
 
     /** If the token is refused, the state machine discards the use as well. */
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       TokenSpec.Login login = token.spec().login().orElseThrow();
       Optional<StorageKey> key =
           RoleName.tryParse(login.role())
@@ -125,7 +125,7 @@ public sealed interface SecretIdChange extends Command {
     }
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       SecretIdTable.group(tx, mountId, role)
           .ifPresent(group -> SecretIdTable.remove(tx, new StorageKey(group, digest)));
       return tx.done();
@@ -163,7 +163,7 @@ public sealed interface SecretIdChange extends Command {
     }
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       for (StorageKey key : keys) {
         if (SecretIdTable.isDropped(tx, key.group())
             || SecretIdTable.stored(tx, key).filter(it -> !it.isValidAt(at)).isPresent()) {

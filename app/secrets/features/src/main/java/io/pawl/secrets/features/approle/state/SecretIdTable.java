@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.features.approle.state;
 
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
-import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.StatePage;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.approle.state.SecretId.StorageKey;
@@ -39,16 +39,16 @@ public final class SecretIdTable {
 
   private SecretIdTable() {}
 
-  static List<Table> tables() {
+  static List<TableSpec> tables() {
     return List.of(
-        new Table(
+        new TableSpec(
             SECRET_IDS,
             (key, row) ->
                 Rows.parse(row, in -> SecretIdCodec.readSecretId(key.suffix(Long.BYTES), in))),
-        Table.ofNumbers(SIZES),
-        Table.ofNumbers(GROUPS).withSecretKeys(),
-        Table.index(DROPPED),
-        Table.index(EXPIRIES));
+        TableSpec.ofNumbers(SIZES),
+        TableSpec.ofNumbers(GROUPS).withSecretKeys(),
+        TableSpec.index(DROPPED),
+        TableSpec.index(EXPIRIES));
   }
 
   /** A role's secret ID with this digest, unless it has expired. */
@@ -90,7 +90,7 @@ public final class SecretIdTable {
         .flatMap(id -> state.all(key(SECRET_IDS, id), (digest, row) -> new StorageKey(id, digest)));
   }
 
-  private static Page<StorageKey> keysFrom(State state, long group, Bytes from, int limit) {
+  private static StatePage<StorageKey> keysFrom(State state, long group, Bytes from, int limit) {
     Bytes prefix = key(SECRET_IDS, group);
     return state.page(
         prefix, prefix.concat(from), limit, (digest, row) -> new StorageKey(group, digest));
@@ -119,12 +119,12 @@ public final class SecretIdTable {
     return state.get(groupKey(mountId, role)).map(Rows::number);
   }
 
-  static void putGroup(Transaction tx, long mountId, RoleName role, long group) {
+  static void putGroup(CommandTransaction tx, long mountId, RoleName role, long group) {
     tx.put(groupKey(mountId, role), Rows.u64(group));
   }
 
   /** Invalidates all of a role's secret IDs. */
-  static void drop(Transaction tx, long mountId, RoleName role) {
+  static void drop(CommandTransaction tx, long mountId, RoleName role) {
     Optional<Long> group = group(tx, mountId, role);
     if (group.isPresent()) {
       tx.remove(groupKey(mountId, role));
@@ -146,7 +146,7 @@ public final class SecretIdTable {
     return state.get(rowKey(key), in -> SecretIdCodec.readSecretId(key.digest(), in));
   }
 
-  static void put(Transaction tx, long group, SecretId secretId) {
+  static void put(CommandTransaction tx, long group, SecretId secretId) {
     StorageKey key = new StorageKey(group, secretId.digest());
     Bytes row = SecretIdCodec.write(new ByteWriter(), secretId).toBytes();
     tx.putCounted(rowKey(key), row, key(SIZES, group));
@@ -154,7 +154,7 @@ public final class SecretIdTable {
   }
 
   /** Removes a secret ID, if it exists. */
-  static void remove(Transaction tx, StorageKey key) {
+  static void remove(CommandTransaction tx, StorageKey key) {
     stored(tx, key).flatMap(SecretId::expiry).ifPresent(at -> tx.remove(expiryKey(at, key)));
     tx.removeCounted(rowKey(key), key(SIZES, key.group()));
     if (bytesOf(tx, key.group()) == 0) {

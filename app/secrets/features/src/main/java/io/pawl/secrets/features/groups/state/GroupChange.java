@@ -7,8 +7,8 @@ import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.secrets.server.state.Rules;
@@ -40,7 +40,7 @@ public sealed interface GroupChange extends Command {
     }
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       for (Group group : groups) {
         GroupTable.remove(tx, group.id());
         if (GroupTable.collides(tx, group)) {
@@ -65,7 +65,7 @@ public sealed interface GroupChange extends Command {
   /** Removes a group with its alias, if it exists. */
   record Delete(String id) implements GroupChange, Revocation {
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       GroupTable.remove(tx, id);
       Rules.changed(tx);
       return tx.done();
@@ -85,7 +85,7 @@ public sealed interface GroupChange extends Command {
   /** Removes an alias from its group, if it exists. */
   record DeleteAlias(String aliasId) implements GroupChange, Revocation {
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       ownerIn(tx).ifPresent(group -> GroupTable.removeAlias(tx, group));
       Rules.changed(tx);
       return tx.done();

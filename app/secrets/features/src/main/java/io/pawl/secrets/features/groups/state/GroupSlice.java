@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.features.groups.state;
 
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.Rules;
 import io.pawl.secrets.server.state.mount.MountData;
@@ -54,6 +54,6 @@ public final class GroupSlice
     // one.
     return List.of(
         new MountData(GroupTable.CLAIMS, GroupTable::purgeAlias),
-        new MountData(GroupTable.OPERATORS, Transaction::remove));
+        new MountData(GroupTable.OPERATORS, CommandTransaction::remove));
   }
 }

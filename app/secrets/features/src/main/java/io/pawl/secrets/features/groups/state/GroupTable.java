@@ -2,10 +2,10 @@
 package io.pawl.secrets.features.groups.state;
 
 import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.Rules;
@@ -63,15 +63,15 @@ public final class GroupTable {
 
   private GroupTable() {}
 
-  static List<Table> tables() {
+  static List<TableSpec> tables() {
     return List.of(
-        Table.of(Selector.ID.of(""), Group::read),
-        Table.index(Selector.NAME.of("")).withSecretKeys(),
-        Table.index(Selector.ALIAS_ID.of("")),
-        Table.index(CLAIMS).withSecretKeys(),
-        Table.index(ROOTS),
-        Table.ofNumbers(OPERATORS),
-        Table.ofNumbers(SIZE));
+        TableSpec.of(Selector.ID.of(""), Group::read),
+        TableSpec.index(Selector.NAME.of("")).withSecretKeys(),
+        TableSpec.index(Selector.ALIAS_ID.of("")),
+        TableSpec.index(CLAIMS).withSecretKeys(),
+        TableSpec.index(ROOTS),
+        TableSpec.ofNumbers(OPERATORS),
+        TableSpec.ofNumbers(SIZE));
   }
 
   public static Optional<Group> get(State state, Selector selector, String value) {
@@ -97,7 +97,7 @@ public final class GroupTable {
    * Reserves the login method of a group of operators. From cluster version 4, it stays reserved
    * until it is disabled. Before that, the row counts the aliases of such groups.
    */
-  private static void reserveMethod(Transaction tx, Group group, int aliasDelta) {
+  private static void reserveMethod(CommandTransaction tx, Group group, int aliasDelta) {
     if (group.grantsRoot() && group.alias().isPresent()) {
       Bytes key = OPERATORS.concat(Rows.u64(group.alias().get().mountId()));
       if (ClusterVersion.V4.isAfter(tx.clusterVersion())) {
@@ -135,13 +135,13 @@ public final class GroupTable {
     return indexKeys(group).stream().anyMatch(key -> state.get(key).isPresent());
   }
 
-  static void add(Transaction tx, Group group) {
+  static void add(CommandTransaction tx, Group group) {
     tx.putCounted(Selector.ID.of(group.id()), group.writeTo(new ByteWriter()).toBytes(), SIZE);
     indexKeys(group).forEach(key -> tx.putCounted(key, Bytes.utf8(group.id()), SIZE));
     reserveMethod(tx, group, 1);
   }
 
-  static void remove(Transaction tx, String id) {
+  static void remove(CommandTransaction tx, String id) {
     Optional<Group> group = get(tx, Selector.ID, id);
     if (group.isPresent()) {
       indexKeys(group.get()).forEach(key -> tx.removeCounted(key, SIZE));
@@ -151,7 +151,7 @@ public final class GroupTable {
   }
 
   /** Removes an alias whose login method has been disabled. The group stays. */
-  static void purgeAlias(Transaction tx, Bytes claimKey) {
+  static void purgeAlias(CommandTransaction tx, Bytes claimKey) {
     Optional<Group> group = indexedAt(tx, claimKey);
     if (group.isPresent()) {
       removeAlias(tx, group.get());
@@ -159,7 +159,7 @@ public final class GroupTable {
     }
   }
 
-  static void removeAlias(Transaction tx, Group group) {
+  static void removeAlias(CommandTransaction tx, Group group) {
     remove(tx, group.id());
     add(tx, group.withoutAlias());
   }

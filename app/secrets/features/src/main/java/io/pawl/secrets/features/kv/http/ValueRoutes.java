@@ -8,7 +8,7 @@ import static java.util.stream.Collectors.joining;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Longs;
 import io.pawl.core.internal.protocol.json.Json;
-import io.pawl.domain.row.Page;
+import io.pawl.domain.row.StatePage;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.AccessApi;
 import io.pawl.secrets.api.ValueApi;
@@ -132,7 +132,7 @@ public record ValueRoutes(ValueReads reads, ValueWrites writes, AccessService ac
 
   private Operation<Response> list(Call call, Scope scope) {
     long limit =
-        Longs.constrainToRange(call.number("limit").orElse(Long.MAX_VALUE), 1, Page.MAX_ITEMS);
+        Longs.constrainToRange(call.number("limit").orElse(Long.MAX_VALUE), 1, StatePage.MAX_ITEMS);
     return reads
         .list(
             scope.prefix(prefix(call)),

@@ -4,7 +4,7 @@ package io.pawl.secrets.features.kv.service;
 import static java.util.Objects.requireNonNull;
 
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.Page;
+import io.pawl.domain.row.StatePage;
 import io.pawl.secrets.api.error.KvError;
 import io.pawl.secrets.features.kv.state.ChangeTable;
 import io.pawl.secrets.features.kv.state.ChangeTable.ChangeSet;
@@ -74,7 +74,7 @@ final class ChangeCache {
   }
 
   private Segment scan(long after, long limit) {
-    Page<ChangeSet> page = ChangeTable.after(state, after);
+    StatePage<ChangeSet> page = ChangeTable.after(state, after);
     // Checked after the scan, because a cleanup may commit just before it.
     requireRetained(state, after);
     long through = Math.min(limit, page.next(ChangeSet::revision).orElse(limit));

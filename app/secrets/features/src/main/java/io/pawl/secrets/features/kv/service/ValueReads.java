@@ -13,7 +13,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.Page;
+import io.pawl.domain.row.StatePage;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.error.KvError;
 import io.pawl.secrets.features.kv.state.ValueHistory;
@@ -49,7 +49,7 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
    * The total length of the names that a search may skip. Further mismatches count toward the
    * page's limit, so a page of a search costs at most two pages of a listing of long names.
    */
-  private static final int MAX_SKIPPED_CHARS = Page.MAX_BYTES;
+  private static final int MAX_SKIPPED_CHARS = StatePage.MAX_BYTES;
 
   /**
    * A version of a value.
@@ -209,7 +209,7 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
     long mount = prefix.mount().id();
     // Keep hidden names from affecting the scan's duration, which could confirm a guessed name.
     String cursor = prefix.coarsen(after, context);
-    Page<ValueTable.Listed> scanned =
+    StatePage<ValueTable.Listed> scanned =
         prefix.mayBeCompleted(context)
             ? ValueTable.list(context.state(), mount, prefix.text(), cursor, limit, takesSlot)
             : ValueTable.listTree(context.state(), mount, prefix.text(), cursor, limit, takesSlot);

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.features.kv.state;
 
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
-import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.StatePage;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -49,10 +49,10 @@ public final class ChangeTable {
 
   private ChangeTable() {}
 
-  static List<Table> tables() {
+  static List<TableSpec> tables() {
     return List.of(
-        new Table(CHANGES, ChangeTable::decode).omittedFromBackups(),
-        Table.of(LARGE_CHANGES, LargeChanges::read));
+        new TableSpec(CHANGES, ChangeTable::decode).omittedFromBackups(),
+        TableSpec.of(LARGE_CHANGES, LargeChanges::read));
   }
 
   /** Whether every change after a revision is still retained. */
@@ -61,11 +61,11 @@ public final class ChangeTable {
   }
 
   /** The {@linkplain #retains retained} changes after a revision, in order. */
-  public static Page<ChangeSet> after(State state, long revision) {
-    return state.page(CHANGES, key(revision + 1), Page.MAX_ITEMS, ChangeTable::decode);
+  public static StatePage<ChangeSet> after(State state, long revision) {
+    return state.page(CHANGES, key(revision + 1), StatePage.MAX_ITEMS, ChangeTable::decode);
   }
 
-  static void put(Transaction tx, List<ChangedValue> values) {
+  static void put(CommandTransaction tx, List<ChangedValue> values) {
     Bytes row = ValueCodec.encode(values);
     tx.put(key(tx.newRevision()), row);
     if (row.length() > MAX_SMALL_ROW_BYTES) {
@@ -73,7 +73,7 @@ public final class ChangeTable {
     }
   }
 
-  private static LargeChanges count(Transaction tx, long revision, int bytes) {
+  private static LargeChanges count(CommandTransaction tx, long revision, int bytes) {
     LargeChanges before = largeChanges(tx);
     if (before.bytes() + bytes < MAX_COUNTED_BYTES) {
       return new LargeChanges(before.removedUpTo(), before.countedAfter(), before.bytes() + bytes);
@@ -88,7 +88,7 @@ public final class ChangeTable {
   }
 
   /** Removes a range of revisions, including both ends. */
-  static void remove(Transaction tx, long first, long last) {
+  static void remove(CommandTransaction tx, long first, long last) {
     for (long revision = Math.max(0, first); revision <= last; revision++) {
       tx.remove(key(revision));
     }

@@ -2,14 +2,14 @@
 package io.pawl.secrets.features.kv.state;
 
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.registry.EnvelopeOwner;
-import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.StatePage;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.mount.Mount;
@@ -40,18 +40,18 @@ public final class KvSlice implements Slice, Mountable, MountData.Owner, Envelop
   public void declare(Schema schema) {
     schema.command(Write.OPCODE, Write::read);
     schema.tables(ValueTable.tables());
-    schema.tables(Table.Content.DERIVED, ChangeTable.tables());
+    schema.tables(TableSpec.Content.DERIVED, ChangeTable.tables());
     schema.refusals(KvRefusal.values());
   }
 
   @Override
-  public void cleanUp(Transaction tx, int interval) {
+  public void cleanUp(CommandTransaction tx, int interval) {
     long expired = tx.newRevision() - ChangeTable.RETENTION;
     ChangeTable.remove(tx, expired - interval, expired);
   }
 
   @Override
-  public void restore(Transaction tx) {
+  public void restore(CommandTransaction tx) {
     ChangeTable.remove(tx, tx.revision() - 2 * ChangeTable.RETENTION, tx.revision());
   }
 
@@ -91,13 +91,13 @@ public final class KvSlice implements Slice, Mountable, MountData.Owner, Envelop
   }
 
   @Override
-  public void envelopeRestored(Transaction tx, DekId key) {
+  public void envelopeRestored(CommandTransaction tx, DekId key) {
     ValueTable.COUNTS.add(tx, key, 1);
   }
 
   @Override
   public Stream<Batch> outdated(State state, Predicate<DekId> isOld, long now) {
-    return Page.<ValueTable.Listed>all(
+    return StatePage.<ValueTable.Listed>all(
             last -> ValueTable.listAll(state, last.map(ValueTable.Listed::name), NAMES_PER_PAGE))
         .flatMap(page -> batches(page, isOld).stream())
         .map(batch -> reencryption(batch, state, now));

@@ -5,7 +5,7 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.log.StoredResult;
-import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
@@ -24,12 +24,12 @@ import java.util.Optional;
 
 /** Applies changes to values. Envelopes are stored and copied, but never decrypted. */
 public final class ValueRules {
-  private final Transaction tx;
+  private final CommandTransaction tx;
   private final long at;
   private final ValueSettings defaults;
   private final List<ChangedValue> changed = new ArrayList<>();
 
-  ValueRules(Transaction tx, long at, ValueSettings defaults) {
+  ValueRules(CommandTransaction tx, long at, ValueSettings defaults) {
     this.tx = tx;
     this.at = at;
     this.defaults = defaults;

@@ -2,12 +2,12 @@
 package io.pawl.secrets.features.kv.state;
 
 import com.google.common.collect.Comparators;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.registry.EnvelopeCounts;
-import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.StatePage;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -39,10 +39,10 @@ public final class ValueTable {
 
   private ValueTable() {}
 
-  static List<Table> tables() {
+  static List<TableSpec> tables() {
     return List.of(
-        new Table(HISTORIES, ValueTable::decodeHistory),
-        new Table(ENVELOPES, ValueTable::decodeEnvelope),
+        new TableSpec(HISTORIES, ValueTable::decodeHistory),
+        new TableSpec(ENVELOPES, ValueTable::decodeEnvelope),
         COUNTS.table());
   }
 
@@ -50,12 +50,12 @@ public final class ValueTable {
     return state.get(HISTORIES.concat(name.toBytes()), ValueCodec::readHistory);
   }
 
-  static void putHistory(Transaction tx, ValueName name, ValueHistory history) {
+  static void putHistory(CommandTransaction tx, ValueName name, ValueHistory history) {
     tx.put(HISTORIES.concat(name.toBytes()), ValueCodec.encode(history));
   }
 
   /** Removes a value with all its versions, if it exists. */
-  public static void purge(Transaction tx, ValueName name) {
+  public static void purge(CommandTransaction tx, ValueName name) {
     history(tx, name).ifPresent(history -> removeEnvelopes(tx, name, history.versions()));
     tx.remove(HISTORIES.concat(name.toBytes()));
   }
@@ -71,7 +71,7 @@ public final class ValueTable {
    * @param after an exclusive lower bound for the names
    * @param isVisible the other values have no effect on the page, not even on where it ends
    */
-  public static Page<Listed> list(
+  public static StatePage<Listed> list(
       State state,
       long mount,
       String prefix,
@@ -85,7 +85,7 @@ public final class ValueTable {
    * Like {@link #list}, but covers only the value and the directory with this name. It does not
    * scan the other names that start with it, so they do not affect how long it takes.
    */
-  public static Page<Listed> listTree(
+  public static StatePage<Listed> listTree(
       State state,
       long mount,
       String name,
@@ -101,18 +101,18 @@ public final class ValueTable {
             .filter(value -> isVisible.test(value.name()))
             .stream()
             .toList();
-    Page<Listed> below = list(state, mount, name + "/", after, limit - root.size(), isVisible);
-    return new Page<>(
+    StatePage<Listed> below = list(state, mount, name + "/", after, limit - root.size(), isVisible);
+    return new StatePage<>(
         Stream.concat(root.stream(), below.items().stream()).toList(), below.hasMore());
   }
 
   /** Lists the values of all mounts, by mount and then by name. */
-  public static Page<Listed> listAll(State state, Optional<ValueName> after, int limit) {
+  public static StatePage<Listed> listAll(State state, Optional<ValueName> after, int limit) {
     return list(
         state, Bytes.EMPTY, after.map(ValueName::toBytes).orElse(Bytes.EMPTY), limit, name -> true);
   }
 
-  private static Page<Listed> list(
+  private static StatePage<Listed> list(
       State state, Bytes prefix, Bytes after, int limit, Predicate<ValueName> isVisible) {
     Bytes first = HISTORIES.concat(prefix);
     return state.page(
@@ -162,12 +162,13 @@ public final class ValueTable {
     return state.get(envelopeKey(name, version));
   }
 
-  static void putEnvelope(Transaction tx, ValueName name, ValueVersion version, Bytes envelope) {
+  static void putEnvelope(
+      CommandTransaction tx, ValueName name, ValueVersion version, Bytes envelope) {
     tx.put(envelopeKey(name, version), envelope);
     COUNTS.add(tx, version.key(), 1);
   }
 
-  static void removeEnvelopes(Transaction tx, ValueName name, List<ValueVersion> versions) {
+  static void removeEnvelopes(CommandTransaction tx, ValueName name, List<ValueVersion> versions) {
     for (ValueVersion version : versions) {
       if (!version.destroyed()) {
         tx.remove(envelopeKey(name, version));

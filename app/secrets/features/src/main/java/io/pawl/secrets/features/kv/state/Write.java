@@ -6,8 +6,8 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Priority;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
@@ -61,7 +61,7 @@ public record Write(long at, ValueSettings defaults, List<ValueChange> changes) 
   }
 
   @Override
-  public StoredResult decide(Transaction tx) {
+  public StoredResult decide(CommandTransaction tx) {
     return new ValueRules(tx, at, defaults).applyAll(changes);
   }
 

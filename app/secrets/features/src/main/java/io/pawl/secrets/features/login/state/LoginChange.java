@@ -9,9 +9,9 @@ import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
@@ -48,7 +48,7 @@ public sealed interface LoginChange extends Command {
     }
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       Optional<Role> owner =
           role.binding().alias().flatMap(alias -> LoginTable.roleWithAlias(tx, mountId, alias));
       if (owner.isPresent() && !owner.get().name().equals(role.name())) {
@@ -79,7 +79,7 @@ public sealed interface LoginChange extends Command {
   record DeleteRole(long mountId, RoleName name) implements LoginChange, Revocation {
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       LoginTable.remove(tx, mountId, name);
       return finish(tx);
     }
@@ -116,7 +116,7 @@ public sealed interface LoginChange extends Command {
     }
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       LoginTable.config(tx, mountId)
           .flatMap(old -> old.secretName(mountId))
           .ifPresent(name -> ValueTable.purge(tx, name));
@@ -178,7 +178,7 @@ public sealed interface LoginChange extends Command {
     };
   }
 
-  private static StoredResult finish(Transaction tx) {
+  private static StoredResult finish(CommandTransaction tx) {
     if (LoginTable.bytes(tx) > LoginTable.MAX_BYTES) {
       return Refusal.of(LoginRefusal.ROLES_FULL, LoginTable.MAX_BYTES);
     }

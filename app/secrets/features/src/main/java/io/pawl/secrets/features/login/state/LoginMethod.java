@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.features.login.state;
 
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.secrets.server.state.mount.MountType;
 import io.pawl.secrets.server.state.mount.Mountable;
@@ -29,7 +29,7 @@ public class LoginMethod implements Slice, Mountable {
   }
 
   /** Called for each role that is removed, whatever its method. */
-  public void roleRemoved(Transaction tx, long mountId, RoleName role) {}
+  public void roleRemoved(CommandTransaction tx, long mountId, RoleName role) {}
 
   @Override
   public List<MountType> mountTypes() {

@@ -2,10 +2,10 @@
 package io.pawl.secrets.features.login.state;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.Rules;
 import io.pawl.secrets.server.state.mount.Mount;
@@ -82,6 +82,6 @@ public final class LoginSlice implements Slice, Rules.Owner, RoleOwner, MountDat
     return List.of(
         new MountData(LoginTable.ROLES, LoginTable::purgeRole),
         new MountData(LoginTable.CONFIGS, LoginTable::purgeConfig),
-        new MountData(LoginTable.DELEGATED, Transaction::remove));
+        new MountData(LoginTable.DELEGATED, CommandTransaction::remove));
   }
 }

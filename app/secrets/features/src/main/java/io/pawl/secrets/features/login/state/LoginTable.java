@@ -2,11 +2,11 @@
 package io.pawl.secrets.features.login.state;
 
 import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.mount.MountType;
@@ -39,14 +39,14 @@ public final class LoginTable {
 
   private LoginTable() {}
 
-  static List<Table> tables(Slices slices) {
+  static List<TableSpec> tables(Slices slices) {
     return List.of(
-        Table.of(ROLES, in -> LoginCodec.readRole(in, slices)).withSecretKeys(),
-        Table.of(CONFIGS, in -> LoginCodec.readConfig(in, slices)),
-        Table.index(ALIASES).withSecretKeys(),
-        Table.index(DELEGATED),
-        Table.ofNumbers(WRITTEN),
-        Table.ofNumbers(SIZE));
+        TableSpec.of(ROLES, in -> LoginCodec.readRole(in, slices)).withSecretKeys(),
+        TableSpec.of(CONFIGS, in -> LoginCodec.readConfig(in, slices)),
+        TableSpec.index(ALIASES).withSecretKeys(),
+        TableSpec.index(DELEGATED),
+        TableSpec.ofNumbers(WRITTEN),
+        TableSpec.ofNumbers(SIZE));
   }
 
   public static Optional<Role> role(State state, long mountId, RoleName name) {
@@ -80,7 +80,7 @@ public final class LoginTable {
     return recordsWrites(state) && state.get(key(DELEGATED, mountId, "")).isPresent();
   }
 
-  static void markDelegated(Transaction tx, long mountId) {
+  static void markDelegated(CommandTransaction tx, long mountId) {
     tx.put(key(DELEGATED, mountId, ""), Bytes.EMPTY);
   }
 
@@ -94,7 +94,7 @@ public final class LoginTable {
     }
   }
 
-  private static void markWritten(Transaction tx, MountType type) {
+  private static void markWritten(CommandTransaction tx, MountType type) {
     if (recordsWrites(tx)) {
       tx.put(writtenKey(type), Rows.u64(tx.newRevision()));
     }
@@ -108,7 +108,7 @@ public final class LoginTable {
     return state.counter(SIZE);
   }
 
-  static void put(Transaction tx, long mountId, Role role) {
+  static void put(CommandTransaction tx, long mountId, Role role) {
     String name = role.name().value();
     unindex(tx, mountId, role.name());
     tx.putCounted(
@@ -117,7 +117,7 @@ public final class LoginTable {
     markWritten(tx, role.binding().method());
   }
 
-  static void remove(Transaction tx, long mountId, RoleName name) {
+  static void remove(CommandTransaction tx, long mountId, RoleName name) {
     unindex(tx, mountId, name);
     tx.removeCounted(key(ROLES, mountId, name.value()), SIZE);
     for (LoginMethod method : tx.slices().implementing(LoginMethod.class)) {
@@ -125,25 +125,25 @@ public final class LoginTable {
     }
   }
 
-  private static void unindex(Transaction tx, long mountId, RoleName name) {
+  private static void unindex(CommandTransaction tx, long mountId, RoleName name) {
     role(tx, mountId, name)
         .flatMap(role -> aliasKey(mountId, role))
         .ifPresent(key -> tx.removeCounted(key, SIZE));
   }
 
-  static void put(Transaction tx, long mountId, LoginConfig config) {
+  static void put(CommandTransaction tx, long mountId, LoginConfig config) {
     tx.putCounted(
         key(CONFIGS, mountId, ""), LoginCodec.write(new ByteWriter(), config).toBytes(), SIZE);
     markWritten(tx, config.method());
   }
 
-  static void purgeRole(Transaction tx, Bytes rowKey) {
+  static void purgeRole(CommandTransaction tx, Bytes rowKey) {
     long mountId = Rows.number(rowKey.suffix(ROLES.length()).prefix(Long.BYTES));
     tx.get(rowKey, in -> LoginCodec.readRole(in, tx.slices()))
         .ifPresent(role -> remove(tx, mountId, role.name()));
   }
 
-  static void purgeConfig(Transaction tx, Bytes rowKey) {
+  static void purgeConfig(CommandTransaction tx, Bytes rowKey) {
     tx.removeCounted(rowKey, SIZE);
   }
 

@@ -9,9 +9,9 @@ import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.secrets.server.state.token.Token;
@@ -41,7 +41,7 @@ public sealed interface FlowChange extends Command {
   /** Records a flow and adds its token, or does neither. */
   record Complete(FlowId flow, Token token) implements FlowChange {
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       if (FlowTable.contains(tx, flow)) {
         return Refusal.of(OidcRefusal.FLOW_COMPLETED);
       }
@@ -94,7 +94,7 @@ public sealed interface FlowChange extends Command {
     }
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       flows.forEach(flow -> FlowTable.remove(tx, flow));
       return tx.done();
     }

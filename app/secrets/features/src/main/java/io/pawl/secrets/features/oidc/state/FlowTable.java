@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.features.oidc.state;
 
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
@@ -26,8 +26,8 @@ public final class FlowTable {
 
   private FlowTable() {}
 
-  static List<Table> tables() {
-    return List.of(new Table(FLOWS, FlowTable::decode), Table.ofNumbers(SIZE));
+  static List<TableSpec> tables() {
+    return List.of(new TableSpec(FLOWS, FlowTable::decode), TableSpec.ofNumbers(SIZE));
   }
 
   public static boolean contains(State state, FlowId flow) {
@@ -43,11 +43,11 @@ public final class FlowTable {
     return state.counter(SIZE);
   }
 
-  static void add(Transaction tx, FlowId flow) {
+  static void add(CommandTransaction tx, FlowId flow) {
     tx.putCounted(key(flow), Bytes.EMPTY, SIZE);
   }
 
-  static void remove(Transaction tx, FlowId flow) {
+  static void remove(CommandTransaction tx, FlowId flow) {
     tx.removeCounted(key(flow), SIZE);
   }
 

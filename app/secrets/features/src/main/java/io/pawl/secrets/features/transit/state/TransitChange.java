@@ -8,7 +8,7 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
-import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.BoundEnvelope;
@@ -38,7 +38,7 @@ public sealed interface TransitChange extends Command {
     }
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       return TransitTable.key(tx, name).isPresent()
           ? tx.done()
           : addVersion(tx, TransitKey.empty(name, autoRotatePeriod), material);
@@ -65,11 +65,11 @@ public sealed interface TransitChange extends Command {
       implements TransitChange {
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       return ifExists(tx, name, key -> rotate(tx, key));
     }
 
-    private StoredResult rotate(Transaction tx, TransitKey key) {
+    private StoredResult rotate(CommandTransaction tx, TransitKey key) {
       Optional<DekId> latest =
           TransitTable.version(tx, key.name(), key.latestVersion()).map(TransitVersion::id);
       return replacing.isEmpty() || replacing.equals(latest)
@@ -93,11 +93,11 @@ public sealed interface TransitChange extends Command {
   record Configure(TransitName name, TransitKey.Update update) implements TransitChange {
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       return ifExists(tx, name, key -> configure(tx, key));
     }
 
-    private StoredResult configure(Transaction tx, TransitKey before) {
+    private StoredResult configure(CommandTransaction tx, TransitKey before) {
       TransitKey after = before.with(update);
       if (after.minAvailableVersion() < before.minAvailableVersion()) {
         return Refusal.of(TransitRefusal.TRANSIT_VERSIONS_TRIMMED, before.minAvailableVersion());
@@ -130,11 +130,11 @@ public sealed interface TransitChange extends Command {
   record Delete(TransitName name) implements TransitChange {
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       return ifExists(tx, name, key -> delete(tx, key));
     }
 
-    private static StoredResult delete(Transaction tx, TransitKey key) {
+    private static StoredResult delete(CommandTransaction tx, TransitKey key) {
       if (!key.deletionAllowed()) {
         return Refusal.of(TransitRefusal.TRANSIT_DELETION_FORBIDDEN);
       }
@@ -157,7 +157,7 @@ public sealed interface TransitChange extends Command {
   record Reencrypt(TransitName name, long number, KeyMaterial material) implements TransitChange {
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       Optional<StoredResult> inactive = KeyTable.refusalUnlessActive(tx, material.storageKey());
       if (inactive.isPresent()) {
         return inactive.get();
@@ -205,13 +205,14 @@ public sealed interface TransitChange extends Command {
   }
 
   private static StoredResult ifExists(
-      Transaction tx, TransitName name, Function<TransitKey, StoredResult> change) {
+      CommandTransaction tx, TransitName name, Function<TransitKey, StoredResult> change) {
     return TransitTable.key(tx, name)
         .map(change)
         .orElseGet(() -> Refusal.of(TransitRefusal.TRANSIT_KEY_UNKNOWN));
   }
 
-  private static StoredResult addVersion(Transaction tx, TransitKey before, KeyMaterial material) {
+  private static StoredResult addVersion(
+      CommandTransaction tx, TransitKey before, KeyMaterial material) {
     Optional<StoredResult> inactive = KeyTable.refusalUnlessActive(tx, material.storageKey());
     if (inactive.isPresent()) {
       return inactive.get();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.features.transit.state;
 
-import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.Merge;
@@ -19,7 +19,7 @@ final class TransitMerge implements Merge {
   }
 
   @Override
-  public void clear(Transaction tx, Bytes key, Bytes row, List<Long> keptMounts) {
+  public void clear(CommandTransaction tx, Bytes key, Bytes row, List<Long> keptMounts) {
     if (key.startsWith(TransitTable.KEYS)) {
       TransitName name = Rows.parse(row, TransitCodec::readKey).name();
       if (!keptMounts.contains(name.mount())) {
@@ -32,7 +32,7 @@ final class TransitMerge implements Merge {
   }
 
   @Override
-  public void load(Transaction tx, Bytes key, Bytes row) {
+  public void load(CommandTransaction tx, Bytes key, Bytes row) {
     if (key.startsWith(TransitTable.KEYS)) {
       TransitKey restored = Rows.parse(row, TransitCodec::readKey);
       Optional<TransitKey> live = TransitTable.key(tx, restored.name());

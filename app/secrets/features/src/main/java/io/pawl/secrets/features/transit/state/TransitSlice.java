@@ -3,10 +3,10 @@ package io.pawl.secrets.features.transit.state;
 
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.registry.EnvelopeOwner;
 import io.pawl.domain.registry.KeyOwner;
 import io.pawl.domain.row.Rows;
@@ -38,12 +38,12 @@ public final class TransitSlice
   }
 
   @Override
-  public void restore(Transaction tx) {
+  public void restore(CommandTransaction tx) {
     TransitTable.markRestored(tx);
   }
 
   @Override
-  public void finishRestore(Transaction tx) {
+  public void finishRestore(CommandTransaction tx) {
     if (!RestoreTable.isMerging(tx)) {
       TransitTable.markRestored(tx);
     }
@@ -87,7 +87,7 @@ public final class TransitSlice
   }
 
   @Override
-  public void writerAdded(Transaction tx, WriterKey writer) {
+  public void writerAdded(CommandTransaction tx, WriterKey writer) {
     TransitTable.addWriter(tx, writer);
   }
 
@@ -117,7 +117,7 @@ public final class TransitSlice
   }
 
   @Override
-  public void envelopeRestored(Transaction tx, DekId key) {
+  public void envelopeRestored(CommandTransaction tx, DekId key) {
     TransitTable.COUNTS.add(tx, key, 1);
   }
 

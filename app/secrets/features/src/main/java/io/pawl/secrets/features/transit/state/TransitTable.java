@@ -2,13 +2,13 @@
 package io.pawl.secrets.features.transit.state;
 
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.registry.EnvelopeCounts;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.registry.WriterTable;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.NodeSlot;
@@ -45,14 +45,14 @@ public final class TransitTable {
 
   private TransitTable() {}
 
-  static List<Table> tables() {
+  static List<TableSpec> tables() {
     return List.of(
-        Table.of(KEYS, TransitCodec::readKey),
-        Table.of(VERSIONS, TransitCodec::readVersion),
-        Table.index(IDS),
-        Table.ofNumbers(SIZES),
+        TableSpec.of(KEYS, TransitCodec::readKey),
+        TableSpec.of(VERSIONS, TransitCodec::readVersion),
+        TableSpec.index(IDS),
+        TableSpec.ofNumbers(SIZES),
         COUNTS.table(),
-        Table.ofNumbers(RESTORED));
+        TableSpec.ofNumbers(RESTORED));
   }
 
   public static Optional<TransitKey> key(State state, TransitName name) {
@@ -116,12 +116,12 @@ public final class TransitTable {
         .map(TransitVersion::id);
   }
 
-  static void markRestored(Transaction tx) {
+  static void markRestored(CommandTransaction tx) {
     tx.put(RESTORED, Rows.u64(tx.newRevision()));
   }
 
   /** Indexes a version's new writer, so that its row can be removed without a scan. */
-  static void addWriter(Transaction tx, WriterKey writer) {
+  static void addWriter(CommandTransaction tx, WriterKey writer) {
     Bytes key = withId(IDS, writer.dek());
     tx.get(key)
         .ifPresent(
@@ -132,24 +132,24 @@ public final class TransitTable {
     return state.counter(sizeKey(mount));
   }
 
-  static void put(Transaction tx, TransitKey key) {
+  static void put(CommandTransaction tx, TransitKey key) {
     TransitName name = key.name();
     tx.putCounted(KEYS.concat(name.toBytes()), TransitCodec.encode(key), sizeKey(name.mount()));
   }
 
-  static void add(Transaction tx, TransitVersion version) {
+  static void add(CommandTransaction tx, TransitVersion version) {
     if (!hasId(tx, version.id())) {
       tx.put(withId(IDS, version.id()), Rows.u64(version.revision()));
     }
     write(tx, version);
   }
 
-  static void replace(Transaction tx, TransitVersion before, TransitVersion after) {
+  static void replace(CommandTransaction tx, TransitVersion before, TransitVersion after) {
     COUNTS.add(tx, before.material().storageKey(), -1);
     write(tx, after);
   }
 
-  private static void write(Transaction tx, TransitVersion version) {
+  private static void write(CommandTransaction tx, TransitVersion version) {
     TransitName name = version.name();
     tx.putCounted(
         versionKey(name, version.number()), TransitCodec.encode(version), sizeKey(name.mount()));
@@ -157,29 +157,29 @@ public final class TransitTable {
   }
 
   /** Removes a key with all its versions. */
-  static void remove(Transaction tx, TransitKey key) {
+  static void remove(CommandTransaction tx, TransitKey key) {
     removeVersionsBelow(tx, key, key.latestVersion() + 1);
     removeWithoutVersions(tx, key.name());
   }
 
-  static void removeWithoutVersions(Transaction tx, TransitName name) {
+  static void removeWithoutVersions(CommandTransaction tx, TransitName name) {
     tx.removeCounted(KEYS.concat(name.toBytes()), sizeKey(name.mount()));
   }
 
-  static void removeVersionsBelow(Transaction tx, TransitKey key, long end) {
+  static void removeVersionsBelow(CommandTransaction tx, TransitKey key, long end) {
     for (long number = key.oldestVersion(); number < end; number++) {
       version(tx, key.name(), number).ifPresent(it -> remove(tx, it));
     }
   }
 
   /** Removes a version and its writers: no nonce can repeat under a key that no longer exists. */
-  private static void remove(Transaction tx, TransitVersion version) {
+  private static void remove(CommandTransaction tx, TransitVersion version) {
     idRowOf(tx, version).ifPresent(row -> removeId(tx, version.id(), row.suffix(Long.BYTES)));
     tx.removeCounted(versionKey(version.name(), version.number()), sizeKey(version.name().mount()));
     COUNTS.add(tx, version.material().storageKey(), -1);
   }
 
-  private static void removeId(Transaction tx, DekId id, Bytes slots) {
+  private static void removeId(CommandTransaction tx, DekId id, Bytes slots) {
     // Only a restored version can have the id of a key in the ring, whose writers must stay.
     if (acceptsWriters(tx, id) || KeyTable.get(tx, id).isEmpty()) {
       WriterTable.remove(
@@ -188,11 +188,11 @@ public final class TransitTable {
     tx.remove(withId(IDS, id));
   }
 
-  static void purgeVersion(Transaction tx, Bytes rowKey) {
+  static void purgeVersion(CommandTransaction tx, Bytes rowKey) {
     tx.get(rowKey, TransitCodec::readVersion).ifPresent(version -> remove(tx, version));
   }
 
-  static void purgeKey(Transaction tx, Bytes rowKey) {
+  static void purgeKey(CommandTransaction tx, Bytes rowKey) {
     tx.get(rowKey, TransitCodec::readKey).ifPresent(key -> remove(tx, key));
   }
 

@@ -10,7 +10,7 @@ import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.error.KvError;
@@ -163,7 +163,7 @@ class ValueTableTest {
   /** Much faster than changing that many values. */
   private record RecordChanges(List<ChangedValue> values) implements Command {
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       ChangeTable.put(tx, values);
       return tx.done();
     }

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.Page;
+import io.pawl.domain.row.StatePage;
 import io.pawl.secrets.features.approle.state.SecretIdChange;
 import io.pawl.secrets.features.approle.state.SecretIdTable;
 import io.pawl.secrets.server.Server;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 /** What the model does not reach: several pages of secret IDs, and the removal of their mount. */
 class LoginTableTest {
   private static final Catalog CATALOG = Server.catalogOf(List.of(KV, LOGIN, APPROLE, JWT));
-  private static final int SECRET_IDS = Page.MAX_ITEMS + 1;
+  private static final int SECRET_IDS = StatePage.MAX_ITEMS + 1;
 
   private final TestState state = new TestState(CATALOG);
 

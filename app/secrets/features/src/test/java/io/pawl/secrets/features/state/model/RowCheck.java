@@ -13,7 +13,7 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.EnvelopeOwner;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.row.OrderedBytes;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
 import java.util.HashMap;
@@ -56,7 +56,7 @@ public final class RowCheck {
   }
 
   private CheckedRow decode(Bytes key, Bytes row) {
-    Table table =
+    TableSpec table =
         catalog
             .slices()
             .tableOf(key)

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Longs;
 import io.pawl.domain.row.OrderedBytes;
-import io.pawl.domain.row.Page;
+import io.pawl.domain.row.StatePage;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.state.model.Coverage.Scenario;
 import io.pawl.secrets.server.state.AccessRefusal;
@@ -197,7 +197,7 @@ final class TokensModel {
 
   void verify(OrderedBytes rows) {
     List<Token> expected = tokens.values().stream().map(Entry::asStored).toList();
-    assertThat(TokenTable.list(CATALOG.state(rows), Bytes.EMPTY, Page.MAX_ITEMS).items())
+    assertThat(TokenTable.list(CATALOG.state(rows), Bytes.EMPTY, StatePage.MAX_ITEMS).items())
         .as("tokens")
         .isEqualTo(expected);
 

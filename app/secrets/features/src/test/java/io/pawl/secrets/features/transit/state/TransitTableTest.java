@@ -26,7 +26,7 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.Register;
-import io.pawl.domain.row.Page;
+import io.pawl.domain.row.StatePage;
 import io.pawl.secrets.api.error.TransitError;
 import io.pawl.secrets.server.Server;
 import io.pawl.secrets.server.state.TestState;
@@ -42,7 +42,7 @@ class TransitTableTest {
   private static final Catalog CATALOG = Server.catalogOf(List.of(TRANSIT));
   private static final Mount MOUNT =
       new Mount("transit/", MOUNT_ID, TransitSlice.TYPE, Mount.Settings.UNSET);
-  private static final int MANY_KEYS = Page.MAX_ITEMS + 1;
+  private static final int MANY_KEYS = StatePage.MAX_ITEMS + 1;
 
   /** The size of a version of a key with a one-letter name. */
   private static final long VERSION_BYTES = 152;

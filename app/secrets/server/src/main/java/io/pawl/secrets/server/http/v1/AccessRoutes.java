@@ -6,7 +6,7 @@ import static java.util.stream.Collectors.toSet;
 
 import com.google.common.collect.Lists;
 import io.pawl.core.internal.protocol.json.Json;
-import io.pawl.domain.row.Page;
+import io.pawl.domain.row.StatePage;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.AccessApi;
 import io.pawl.secrets.api.error.AccessError;
@@ -142,7 +142,7 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
         entry.expiry().map(Instant::ofEpochMilli));
   }
 
-  private static Response principalList(Page<PrincipalListing.Entry> page) {
+  private static Response principalList(StatePage<PrincipalListing.Entry> page) {
     return Response.json(
         new AccessApi.PrincipalList(
             Lists.transform(page.items(), AccessRoutes::info),

@@ -14,7 +14,7 @@ import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.log.Result.Done;
-import io.pawl.domain.row.Page;
+import io.pawl.domain.row.StatePage;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeName;
@@ -81,7 +81,7 @@ public record KeyRoutes(KeyService keys, WriterService writers) {
     return writers.list(keyId(call), slot).map(KeyRoutes::writerList);
   }
 
-  private static Response writerList(Page<StoredRow> page) {
+  private static Response writerList(StatePage<StoredRow> page) {
     return Response.json(
         new KeyApi.WriterList(
             Lists.transform(page.items(), KeyRoutes::writer),

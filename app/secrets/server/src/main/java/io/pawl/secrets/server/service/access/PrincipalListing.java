@@ -3,7 +3,7 @@ package io.pawl.secrets.server.service.access;
 
 import com.google.common.collect.Sets;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.Page;
+import io.pawl.domain.row.StatePage;
 import io.pawl.secrets.api.AccessApi.Kind;
 import io.pawl.secrets.server.pipeline.Operation;
 import io.pawl.secrets.server.state.policy.Identity;
@@ -53,7 +53,7 @@ public final class PrincipalListing {
   private PrincipalListing() {}
 
   /** Lists the principals that follow {@code after}, in the order of their names. */
-  public static Operation<Page<Entry>> page(String after) {
+  public static Operation<StatePage<Entry>> page(String after) {
     return listing((principals, now) -> page(after, principals, now));
   }
 
@@ -79,7 +79,7 @@ public final class PrincipalListing {
         .evenIfAuditFails();
   }
 
-  private static Page<Entry> page(String after, Principals principals, long now) {
+  private static StatePage<Entry> page(String after, Principals principals, long now) {
     NavigableSet<NamedPrincipal> first = new TreeSet<>(Comparator.comparing(NamedPrincipal::name));
     principals
         .all()
@@ -88,20 +88,20 @@ public final class PrincipalListing {
         .forEach(
             principal -> {
               first.add(principal);
-              if (first.size() > Page.MAX_ITEMS + 1) {
+              if (first.size() > StatePage.MAX_ITEMS + 1) {
                 first.pollLast();
               }
             });
     List<NamedPrincipal> page = new ArrayList<>();
     int bytes = 0;
     for (NamedPrincipal principal : first) {
-      if (page.size() == Page.MAX_ITEMS || bytes >= MAX_POLICY_BYTES) {
+      if (page.size() == StatePage.MAX_ITEMS || bytes >= MAX_POLICY_BYTES) {
         break;
       }
       page.add(principal);
       bytes += principals.ownPolicy(principal).map(policy -> policy.source().length()).orElse(0);
     }
-    return new Page<>(describe(page, principals, now), page.size() < first.size());
+    return new StatePage<>(describe(page, principals, now), page.size() < first.size());
   }
 
   /** Scans the tokens once for all of them. */

@@ -3,7 +3,7 @@ package io.pawl.secrets.server.service.access;
 
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.Page;
+import io.pawl.domain.row.StatePage;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.pipeline.Context;
 import io.pawl.secrets.server.pipeline.Operation;
@@ -66,7 +66,7 @@ public record TokenListing(List<Entry> tokens, Optional<Bytes> next) {
   }
 
   private static TokenListing page(Bytes after, long now, Context context) {
-    Page<Token> page = TokenTable.list(context.state(), after, Page.MAX_ITEMS);
+    StatePage<Token> page = TokenTable.list(context.state(), after, StatePage.MAX_ITEMS);
     return new TokenListing(
         page.items().stream()
             .filter(token -> TokenTable.isUsable(context.state(), token, now))

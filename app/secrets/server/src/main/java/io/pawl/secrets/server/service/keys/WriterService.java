@@ -6,7 +6,7 @@ import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.registry.WriterTable;
-import io.pawl.domain.row.Page;
+import io.pawl.domain.row.StatePage;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
@@ -21,7 +21,7 @@ import java.util.Optional;
 /** Lets operators list the writer registry, and register an epoch by hand. */
 public final class WriterService {
 
-  public Operation<Page<StoredRow>> list(DekId key, Optional<NodeSlot> after) {
+  public Operation<StatePage<StoredRow>> list(DekId key, Optional<NodeSlot> after) {
     return Operation.read(
         "writer.list",
         Permission.OPERATOR,

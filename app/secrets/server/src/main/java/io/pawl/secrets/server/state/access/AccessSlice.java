@@ -5,13 +5,13 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static io.pawl.domain.machine.CommandHeader.requireCurrentFormat;
 
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.AccessRefusal;
 import io.pawl.secrets.server.state.Merge;
@@ -64,11 +64,11 @@ public final class AccessSlice implements Slice, Rules.Owner, Sweepable, Restora
     schema.command(
         MountChange.Sweep.OPCODE, in -> MountChange.Sweep.read(requireCurrentFormat(in), all));
     AccessGuard.declare(schema);
-    schema.tables(Table.Content.CREDENTIALS, TokenTable.tables());
+    schema.tables(TableSpec.Content.CREDENTIALS, TokenTable.tables());
     schema.tables(PersonTable.tables());
     schema.tables(PolicyTable.tables());
     schema.tables(MountTable.tables(all));
-    schema.tables(Table.Content.CLUSTER, List.of(Table.ofNumbers(Rules.VERSION)));
+    schema.tables(TableSpec.Content.CLUSTER, List.of(TableSpec.ofNumbers(Rules.VERSION)));
     schema.refusals(AccessRefusal.values());
     checkMountTypes(all);
   }
@@ -100,7 +100,7 @@ public final class AccessSlice implements Slice, Rules.Owner, Sweepable, Restora
   }
 
   @Override
-  public void countRestored(Transaction tx, Bytes key, Bytes row) {
+  public void countRestored(CommandTransaction tx, Bytes key, Bytes row) {
     PersonTable.count(tx, key, row);
     PolicyTable.count(tx, key, row);
   }
@@ -111,7 +111,7 @@ public final class AccessSlice implements Slice, Rules.Owner, Sweepable, Restora
   }
 
   @Override
-  public void finishRestore(Transaction tx) {
+  public void finishRestore(CommandTransaction tx) {
     Rules.changed(tx);
   }
 

@@ -8,10 +8,10 @@ import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -38,7 +38,7 @@ public sealed interface MountChange extends Command {
     public static final int OPCODE = 0x0c;
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       if (MountTable.covering(tx, mount.path()).isPresent()
           || MountTable.countBelow(tx, mount.path()) > 0) {
         return Refusal.named(AccessRefusal.MOUNT_PATH_IN_USE, mount.path());
@@ -67,7 +67,7 @@ public sealed interface MountChange extends Command {
     public static final int OPCODE = 0x0d;
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       Optional<Mount> current =
           mount.type().equals(MountType.TOKEN)
               ? Optional.of(TokenMount.get(tx))
@@ -100,7 +100,7 @@ public sealed interface MountChange extends Command {
     public static final int OPCODE = 0x0e;
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       MountTable.get(tx, path).ifPresent(mount -> MountTable.remove(tx, mount));
       Rules.changed(tx);
       return tx.done();
@@ -140,7 +140,7 @@ public sealed interface MountChange extends Command {
     }
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       if (MountTable.awaitsSweep(tx, mount)) {
         for (Bytes key : keys) {
           MountData.of(tx.slices(), mount, key).orElseThrow().purge().accept(tx, key);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.state.mount;
 
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Slices;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param prefix in each key, the mount's id follows it
  * @param purge removes the row with a key, and whatever depends on it
  */
-public record MountData(Bytes prefix, BiConsumer<Transaction, Bytes> purge) {
+public record MountData(Bytes prefix, BiConsumer<CommandTransaction, Bytes> purge) {
   /** A slice that stores data for mounts. */
   public interface Owner {
     /** In the order in which they are swept. */

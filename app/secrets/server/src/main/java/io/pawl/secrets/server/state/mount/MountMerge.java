@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.state.mount;
 
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.Merge;
@@ -48,7 +48,7 @@ public final class MountMerge implements Merge {
 
   /** The counters sort first, so they have been removed by the time that a mount is counted. */
   @Override
-  public void clear(Transaction tx, Bytes key, Bytes row, List<Long> keptMounts) {
+  public void clear(CommandTransaction tx, Bytes key, Bytes row, List<Long> keptMounts) {
     tx.remove(key);
     if (key.startsWith(MountTable.MOUNTS)) {
       MountTable.decode(row, tx.slices())
@@ -58,7 +58,7 @@ public final class MountMerge implements Merge {
   }
 
   @Override
-  public void load(Transaction tx, Bytes key, Bytes row) {
+  public void load(CommandTransaction tx, Bytes key, Bytes row) {
     if (key.startsWith(MountTable.COUNTS)) {
       return;
     }

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.state.mount;
 
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
-import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.StatePage;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
@@ -33,11 +33,11 @@ public final class MountTable {
 
   private MountTable() {}
 
-  public static List<Table> tables(Slices slices) {
+  public static List<TableSpec> tables(Slices slices) {
     return List.of(
-        new Table(MOUNTS, (key, row) -> decode(row, slices)).withSecretKeys(),
-        Table.ofNumbers(COUNTS).withSecretKeys(),
-        Table.index(REMOVED));
+        new TableSpec(MOUNTS, (key, row) -> decode(row, slices)).withSecretKeys(),
+        TableSpec.ofNumbers(COUNTS).withSecretKeys(),
+        TableSpec.index(REMOVED));
   }
 
   /** The mount with exactly this path, which ends with a slash. */
@@ -104,7 +104,7 @@ public final class MountTable {
     return MountData.all(state.slices())
         .map(table -> table.prefixOf(mount))
         .map(prefix -> state.page(prefix, prefix, limit, (rest, row) -> prefix.concat(rest)))
-        .map(Page::items)
+        .map(StatePage::items)
         .filter(keys -> !keys.isEmpty())
         .findFirst()
         .orElse(List.of());
@@ -115,16 +115,16 @@ public final class MountTable {
     return state.counter(COUNTS.concat(Bytes.utf8(directory)));
   }
 
-  static void add(Transaction tx, Mount mount) {
+  static void add(CommandTransaction tx, Mount mount) {
     replace(tx, mount);
     count(tx, mount, 1);
   }
 
-  static void replace(Transaction tx, Mount mount) {
+  static void replace(CommandTransaction tx, Mount mount) {
     tx.put(key(mount.path()), MountCodec.write(new ByteWriter(), mount).toBytes());
   }
 
-  static void remove(Transaction tx, Mount mount) {
+  static void remove(CommandTransaction tx, Mount mount) {
     if (initial(tx).filter(it -> it.path().equals(mount.path())).isPresent()) {
       tx.put(key(mount.path()), Bytes.EMPTY);
     } else {
@@ -140,11 +140,11 @@ public final class MountTable {
     return state.get(REMOVED.concat(Rows.u64(mount))).isPresent();
   }
 
-  static void markSwept(Transaction tx, long mount) {
+  static void markSwept(CommandTransaction tx, long mount) {
     tx.remove(REMOVED.concat(Rows.u64(mount)));
   }
 
-  private static void count(Transaction tx, Mount mount, int delta) {
+  private static void count(CommandTransaction tx, Mount mount, int delta) {
     String path = mount.path();
     for (int end = 0; end < path.length(); end = path.indexOf('/', end) + 1) {
       tx.add(COUNTS.concat(Bytes.utf8(path.substring(0, end))), delta);

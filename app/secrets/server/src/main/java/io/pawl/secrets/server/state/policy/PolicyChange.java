@@ -7,9 +7,9 @@ import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.secrets.server.state.AccessRefusal;
 import io.pawl.secrets.server.state.Rules;
@@ -30,7 +30,7 @@ public sealed interface PolicyChange extends Command {
     public static final int OPCODE = 0x0a;
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       long before = PolicyTable.bytes(tx);
       PolicyTable.put(tx, policy);
       // A suspension is exempt from the limit: it must always work, and only operators can do it.
@@ -70,7 +70,7 @@ public sealed interface PolicyChange extends Command {
     }
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       PolicyTable.remove(tx, name);
       Rules.changed(tx);
       return tx.done();

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.state.policy;
 
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
@@ -28,10 +28,10 @@ public final class PolicyTable {
 
   private PolicyTable() {}
 
-  public static List<Table> tables() {
+  public static List<TableSpec> tables() {
     return List.of(
-        Table.of(POLICIES, PolicyCodec::read).withSecretKeys(),
-        Table.ofNumbers(SIZE).holding(Table.Content.DERIVED));
+        TableSpec.of(POLICIES, PolicyCodec::read).withSecretKeys(),
+        TableSpec.ofNumbers(SIZE).holding(TableSpec.Content.DERIVED));
   }
 
   public static Optional<Policy> get(State state, PolicyName name) {
@@ -71,18 +71,18 @@ public final class PolicyTable {
   }
 
   /** Adds a row to the size of all policies, if it is one. */
-  public static void count(Transaction tx, Bytes key, Bytes row) {
+  public static void count(CommandTransaction tx, Bytes key, Bytes row) {
     if (key.startsWith(POLICIES)) {
       tx.add(SIZE, key.length() + row.length());
     }
   }
 
-  static void put(Transaction tx, Policy policy) {
+  static void put(CommandTransaction tx, Policy policy) {
     tx.putCounted(
         key(policy.name().value()), PolicyCodec.write(new ByteWriter(), policy).toBytes(), SIZE);
   }
 
-  static void remove(Transaction tx, PolicyName name) {
+  static void remove(CommandTransaction tx, PolicyName name) {
     tx.removeCounted(key(name.value()), SIZE);
   }
 

@@ -3,11 +3,11 @@ package io.pawl.secrets.server.state.restore;
 
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
-import io.pawl.domain.machine.Transaction;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.registry.EnvelopeOwner;
-import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.StatePage;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.Merge;
 import io.pawl.secrets.server.state.Restorable;
@@ -26,7 +26,7 @@ final class Replacement {
 
   private Replacement() {}
 
-  static void advance(Transaction tx, Restore restore) {
+  static void advance(CommandTransaction tx, Restore restore) {
     if (restore.phase() == Phase.CLEARING) {
       clear(tx, restore);
     } else if (restore.phase() == Phase.LOADING) {
@@ -40,9 +40,9 @@ final class Replacement {
    * Unlike other decisions, this one may depend on a scan. The leader proposes it only after it has
    * applied the commit, and since then nothing writes to these tables beyond the cursor.
    */
-  private static void clear(Transaction tx, Restore restore) {
+  private static void clear(CommandTransaction tx, Restore restore) {
     Optional<Bytes> cursor = Optional.of(tx.get(RestoreTable.CURSOR).orElse(Bytes.EMPTY));
-    for (int pages = 0; pages < BYTES_PER_STEP / Page.MAX_BYTES && !isFull(tx); pages++) {
+    for (int pages = 0; pages < BYTES_PER_STEP / StatePage.MAX_BYTES && !isFull(tx); pages++) {
       cursor = cursor.flatMap(from -> clearPage(tx, from));
     }
     if (cursor.isPresent()) {
@@ -56,14 +56,18 @@ final class Replacement {
    * Clears tables up to the end of the first full page or of the step, and returns where to
    * continue, if at all.
    */
-  private static Optional<Bytes> clearPage(Transaction tx, Bytes cursor) {
+  private static Optional<Bytes> clearPage(CommandTransaction tx, Bytes cursor) {
     List<Long> keptMounts = RestoreTable.keptMounts(tx);
-    for (Table table : tx.slices().tables()) {
+    for (TableSpec table : tx.slices().tables()) {
       Bytes prefix = table.prefix();
       Bytes from = Comparators.max(prefix, cursor);
-      if (table.content() != Table.Content.CLUSTER && from.startsWith(prefix)) {
-        Page<Row> page =
-            tx.page(prefix, from, Page.MAX_ITEMS, (rest, row) -> new Row(prefix.concat(rest), row));
+      if (table.content() != TableSpec.Content.CLUSTER && from.startsWith(prefix)) {
+        StatePage<Row> page =
+            tx.page(
+                prefix,
+                from,
+                StatePage.MAX_ITEMS,
+                (rest, row) -> new Row(prefix.concat(rest), row));
         for (Row row : page.items()) {
           if (isFull(tx)) {
             return Optional.of(row.key());
@@ -78,7 +82,8 @@ final class Replacement {
     return Optional.empty();
   }
 
-  private static void removeUnlessItSurvives(Transaction tx, Row row, List<Long> keptMounts) {
+  private static void removeUnlessItSurvives(
+      CommandTransaction tx, Row row, List<Long> keptMounts) {
     Optional<Merge> merge = mergeOf(tx, row);
     if (merge.isPresent()) {
       merge.get().clear(tx, row.key(), row.value(), keptMounts);
@@ -90,7 +95,7 @@ final class Replacement {
     }
   }
 
-  private static void load(Transaction tx) {
+  private static void load(CommandTransaction tx) {
     Optional<List<Row>> batch = RestoreTable.takeBatch(tx);
     if (batch.isEmpty()) {
       slices(tx).forEach(slice -> slice.finishRestore(tx));
@@ -118,18 +123,18 @@ final class Replacement {
    * Whether the step must end to stay within the write limits. Only a merge, which needs cluster
    * version 4, can change many rows for each one that it clears or loads.
    */
-  private static boolean isFull(Transaction tx) {
+  private static boolean isFull(CommandTransaction tx) {
     return tx.changedRows() >= CHANGES_PER_STEP && RestoreTable.isMerging(tx);
   }
 
-  private static Optional<Merge> mergeOf(Transaction tx, Row row) {
+  private static Optional<Merge> mergeOf(CommandTransaction tx, Row row) {
     return slices(tx).stream()
         .flatMap(slice -> slice.merge().stream())
         .filter(merge -> merge.covers(row.key()) && RestoreTable.isMerging(tx))
         .findFirst();
   }
 
-  private static void count(Transaction tx, Row row) {
+  private static void count(CommandTransaction tx, Row row) {
     slices(tx).forEach(slice -> slice.countRestored(tx, row.key(), row.value()));
     for (EnvelopeOwner owner : tx.slices().implementing(EnvelopeOwner.class)) {
       owner
@@ -138,7 +143,7 @@ final class Replacement {
     }
   }
 
-  private static List<Restorable> slices(Transaction tx) {
+  private static List<Restorable> slices(CommandTransaction tx) {
     return tx.slices().implementing(Restorable.class);
   }
 }

@@ -10,15 +10,15 @@ import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.registry.EnvelopeOwner;
 import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
@@ -62,7 +62,7 @@ public sealed interface RestoreChange extends Command {
   /** Begins a restore, whose id is the revision of this command. */
   record Begin() implements RestoreChange {
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       Optional<DekId> key = KeyTable.activeStorageKey(tx);
       if (key.isEmpty()) {
         return Refusal.of(CoreRefusal.NOT_BOOTSTRAPPED);
@@ -101,7 +101,7 @@ public sealed interface RestoreChange extends Command {
       checkArgument(backupRevision.orElse(0L) <= MAX_REVISION, "The revision is too high.");
       List<BoundEnvelope> envelopes = new ArrayList<>();
       for (Row row : rows) {
-        Optional<Table> table =
+        Optional<TableSpec> table =
             slices.tableOf(row.key()).filter(it -> isRestored(it, /* keepCredentials= */ true));
         checkArgument(table.isPresent(), "A restore must only write data and credentials.");
         var unused = table.get().decode(row.key(), row.value());
@@ -113,17 +113,17 @@ public sealed interface RestoreChange extends Command {
     }
 
     /** Whether the backup's rows of a table are staged. */
-    public static boolean isRestored(Table table, boolean keepCredentials) {
-      return table.content() == Table.Content.DATA
-          || (table.content() == Table.Content.CREDENTIALS && keepCredentials);
+    public static boolean isRestored(TableSpec table, boolean keepCredentials) {
+      return table.content() == TableSpec.Content.DATA
+          || (table.content() == TableSpec.Content.CREDENTIALS && keepCredentials);
     }
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       return ifUndecided(tx, id, restore -> stage(tx, restore));
     }
 
-    private StoredResult stage(Transaction tx, Restore restore) {
+    private StoredResult stage(CommandTransaction tx, Restore restore) {
       if (number < RestoreTable.batchesStaged(tx)) {
         return tx.done();
       }
@@ -174,7 +174,7 @@ public sealed interface RestoreChange extends Command {
   /** Moves a restore toward its end. */
   record Step(long id, Action action) implements RestoreChange {
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       return switch (action) {
         case FREEZE -> ifUndecided(tx, id, restore -> freeze(tx, restore));
         case COMMIT -> ifUndecided(tx, id, restore -> commit(tx, restore));
@@ -188,13 +188,13 @@ public sealed interface RestoreChange extends Command {
       };
     }
 
-    private StoredResult freeze(Transaction tx, Restore restore) {
+    private StoredResult freeze(CommandTransaction tx, Restore restore) {
       return restore.phase() == Phase.STAGING
           ? Refusal.of(RestoreRefusal.RESTORE_STEP_UNEXPECTED, id)
           : enter(tx, restore, Phase.FROZEN);
     }
 
-    private StoredResult commit(Transaction tx, Restore restore) {
+    private StoredResult commit(CommandTransaction tx, Restore restore) {
       if (restore.phase() != Phase.FROZEN) {
         return Refusal.of(RestoreRefusal.RESTORE_STEP_UNEXPECTED, id);
       }
@@ -203,7 +203,7 @@ public sealed interface RestoreChange extends Command {
       return enter(tx, restore, Phase.CLEARING);
     }
 
-    private static StoredResult enter(Transaction tx, Restore restore, Phase phase) {
+    private static StoredResult enter(CommandTransaction tx, Restore restore, Phase phase) {
       RestoreTable.enter(tx, restore, phase);
       return tx.done();
     }
@@ -239,7 +239,7 @@ public sealed interface RestoreChange extends Command {
     }
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       RestoreTable.keepMounts(tx, keptMounts);
       return new Step(id, Action.COMMIT).decide(tx);
     }
@@ -253,7 +253,7 @@ public sealed interface RestoreChange extends Command {
 
   /** Takes a step unless the restore has been committed or abandoned. */
   private static StoredResult ifUndecided(
-      Transaction tx, long id, Function<Restore, StoredResult> step) {
+      CommandTransaction tx, long id, Function<Restore, StoredResult> step) {
     if (id <= RestoreTable.lastCommitted(tx)) {
       return Refusal.of(RestoreRefusal.RESTORE_STEP_UNEXPECTED, id);
     }

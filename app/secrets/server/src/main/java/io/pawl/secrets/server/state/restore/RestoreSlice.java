@@ -6,14 +6,14 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Gate;
 import io.pawl.domain.machine.Restorer;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.registry.EnvelopeOwner;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.Rules;
@@ -29,7 +29,7 @@ public final class RestoreSlice implements Slice, Gate, Restorer, EnvelopeOwner 
   @Override
   public void declare(Schema schema) {
     schema.command(RestoreChange.OPCODE, in -> RestoreChange.read(in, schema.slices()));
-    schema.tables(Table.Content.CLUSTER, RestoreTable.tables());
+    schema.tables(TableSpec.Content.CLUSTER, RestoreTable.tables());
     schema.refusals(RestoreRefusal.values());
   }
 
@@ -72,7 +72,7 @@ public final class RestoreSlice implements Slice, Gate, Restorer, EnvelopeOwner 
   }
 
   @Override
-  public void envelopeRestored(Transaction tx, DekId key) {}
+  public void envelopeRestored(CommandTransaction tx, DekId key) {}
 
   @Override
   public boolean isUnderWay(State state) {

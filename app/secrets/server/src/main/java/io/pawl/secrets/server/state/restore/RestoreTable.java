@@ -3,10 +3,10 @@ package io.pawl.secrets.server.state.restore;
 
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -47,16 +47,16 @@ public final class RestoreTable {
   private RestoreTable() {}
 
   /** Tools print only the sizes of batches and of the cursor, which may hold secret keys. */
-  static List<Table> tables() {
+  static List<TableSpec> tables() {
     return List.of(
-        Table.of(STATE, Restore::read),
-        Table.of(BATCHES, in -> Row.readAll(in).size() + " staged rows"),
-        new Table(CURSOR, (key, row) -> row.length() + " bytes"),
-        Table.of(KEPT, RestoreTable::readMounts),
-        Table.ofNumbers(STAGED),
-        Table.ofNumbers(ENVELOPES),
-        Table.ofNumbers(TAKEN),
-        Table.ofNumbers(LAST_COMMITTED));
+        TableSpec.of(STATE, Restore::read),
+        TableSpec.of(BATCHES, in -> Row.readAll(in).size() + " staged rows"),
+        new TableSpec(CURSOR, (key, row) -> row.length() + " bytes"),
+        TableSpec.of(KEPT, RestoreTable::readMounts),
+        TableSpec.ofNumbers(STAGED),
+        TableSpec.ofNumbers(ENVELOPES),
+        TableSpec.ofNumbers(TAKEN),
+        TableSpec.ofNumbers(LAST_COMMITTED));
   }
 
   public static Optional<Restore> current(State state) {
@@ -90,7 +90,7 @@ public final class RestoreTable {
     return state.get(KEPT, RestoreTable::readMounts).orElse(List.of());
   }
 
-  static void keepMounts(Transaction tx, List<Long> mounts) {
+  static void keepMounts(CommandTransaction tx, List<Long> mounts) {
     ByteWriter out = new ByteWriter();
     mounts.forEach(out::u64);
     tx.put(KEPT, out.toBytes());
@@ -123,25 +123,25 @@ public final class RestoreTable {
     return !key.startsWith(BATCHES) && !PROGRESS.contains(key);
   }
 
-  static void put(Transaction tx, Restore restore) {
+  static void put(CommandTransaction tx, Restore restore) {
     tx.put(STATE, restore.encode());
   }
 
   /** Records a step, which may leave the restore in its phase. */
-  static void enter(Transaction tx, Restore restore, Phase phase) {
+  static void enter(CommandTransaction tx, Restore restore, Phase phase) {
     put(
         tx,
         new Restore(
             restore.id(), restore.key(), phase, tx.newRevision(), restore.backupRevision()));
   }
 
-  static void addBatch(Transaction tx, List<Row> rows) {
+  static void addBatch(CommandTransaction tx, List<Row> rows) {
     tx.put(batchKey(batchesStaged(tx)), Row.writeAll(new ByteWriter(), rows).toBytes());
     tx.add(STAGED, 1);
   }
 
   /** Removes and returns the oldest batch, if any is left. */
-  static Optional<List<Row>> takeBatch(Transaction tx) {
+  static Optional<List<Row>> takeBatch(CommandTransaction tx) {
     if (batchesTaken(tx) == batchesStaged(tx)) {
       return Optional.empty();
     }
@@ -153,13 +153,13 @@ public final class RestoreTable {
   }
 
   /** Makes the remaining rows of the batch that was just taken the oldest batch. */
-  static void putBack(Transaction tx, List<Row> rows) {
+  static void putBack(CommandTransaction tx, List<Row> rows) {
     tx.add(TAKEN, -1);
     tx.put(batchKey(batchesTaken(tx)), Row.writeAll(new ByteWriter(), rows).toBytes());
   }
 
   /** Removes what is left of a restore whose batches have all been taken. */
-  static void end(Transaction tx) {
+  static void end(CommandTransaction tx) {
     PROGRESS.forEach(tx::remove);
     // Even removing an absent row changes the digest, which must match that of cluster version 3.
     if (isMerging(tx)) {

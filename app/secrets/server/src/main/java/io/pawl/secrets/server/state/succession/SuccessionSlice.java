@@ -7,12 +7,12 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -49,7 +49,7 @@ public final class SuccessionSlice implements Slice, Rules.Owner {
   /** A command, with the row that it stores. */
   private record Succession(int kind, Bytes row) implements Command {
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       switch (kind) {
         case HAND_OVER -> tx.put(SUCCESSOR, row);
         case TAKE_OVER -> tx.put(PREDECESSORS, row);
@@ -116,15 +116,15 @@ public final class SuccessionSlice implements Slice, Rules.Owner {
   public void declare(Schema schema) {
     schema.command(OPCODE, Succession::read);
     schema.tables(
-        Table.Content.CLUSTER,
+        TableSpec.Content.CLUSTER,
         List.of(
-            Table.ofNumbers(FENCE),
-            Table.of(PREDECESSORS, SuccessionSlice::readPredecessors),
-            Table.of(SUCCESSOR, SuccessionSlice::readSuccessor)));
+            TableSpec.ofNumbers(FENCE),
+            TableSpec.of(PREDECESSORS, SuccessionSlice::readPredecessors),
+            TableSpec.of(SUCCESSOR, SuccessionSlice::readSuccessor)));
   }
 
   @Override
-  public void restore(Transaction tx) {
+  public void restore(CommandTransaction tx) {
     tx.removeCommitted(PREDECESSORS);
     tx.removeCommitted(SUCCESSOR);
   }

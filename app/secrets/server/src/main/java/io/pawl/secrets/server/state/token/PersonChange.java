@@ -8,9 +8,9 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -70,7 +70,7 @@ public sealed interface PersonChange extends Command {
     }
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       for (PersonRecord person : people) {
         if (PersonTable.isNewerThanStored(tx, person)) {
           PersonTable.put(tx, person);
@@ -106,7 +106,7 @@ public sealed interface PersonChange extends Command {
     }
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       for (String principal : principals) {
         if (PersonTable.get(tx, principal)
             .filter(person -> PersonTable.isEvictable(tx, person))

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.state.token;
 
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.mount.MountTable;
 import io.pawl.secrets.server.state.policy.PolicyName;
@@ -41,12 +41,12 @@ public final class PersonTable {
 
   private PersonTable() {}
 
-  public static List<Table> tables() {
+  public static List<TableSpec> tables() {
     return List.of(
-        new Table(PEOPLE, (principal, row) -> PersonRecord.decode(Rows.string(principal), row))
+        new TableSpec(PEOPLE, (principal, row) -> PersonRecord.decode(Rows.string(principal), row))
             .withSecretKeys(),
-        Table.ofNumbers(SIZES).withSecretKeys().holding(Table.Content.DERIVED),
-        Table.index(ADOPTED));
+        TableSpec.ofNumbers(SIZES).withSecretKeys().holding(TableSpec.Content.DERIVED),
+        TableSpec.index(ADOPTED));
   }
 
   public static Optional<PersonRecord> get(State state, String principal) {
@@ -83,7 +83,7 @@ public final class PersonTable {
   }
 
   /** Records a person's login, and returns whether there is room. An operator always has room. */
-  static boolean recordLogin(Transaction tx, PersonRecord person) {
+  static boolean recordLogin(CommandTransaction tx, PersonRecord person) {
     Bytes size = sizeKey(person.principal());
     long before = tx.counter(size);
     put(tx, person);
@@ -130,17 +130,17 @@ public final class PersonTable {
   }
 
   /** Adds a row to the size of its login method, if it is a record. */
-  public static void count(Transaction tx, Bytes key, Bytes row) {
+  public static void count(CommandTransaction tx, Bytes key, Bytes row) {
     if (key.startsWith(PEOPLE)) {
       tx.add(sizeKey(Rows.string(key.suffix(PEOPLE.length()))), key.length() + row.length());
     }
   }
 
-  static void put(Transaction tx, PersonRecord person) {
+  static void put(CommandTransaction tx, PersonRecord person) {
     tx.putCounted(key(person.principal()), person.encode(), sizeKey(person.principal()));
   }
 
-  static void remove(Transaction tx, String principal) {
+  static void remove(CommandTransaction tx, String principal) {
     tx.removeCounted(key(principal), sizeKey(principal));
   }
 

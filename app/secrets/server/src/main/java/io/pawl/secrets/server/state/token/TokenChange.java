@@ -9,9 +9,9 @@ import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -37,7 +37,7 @@ public sealed interface TokenChange extends Command {
   record Create(Token token) implements TokenChange {
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       if (TokenTable.stored(tx, token.digest()).isPresent()) {
         return Refusal.of(AccessRefusal.TOKEN_EXISTS);
       }
@@ -92,7 +92,7 @@ public sealed interface TokenChange extends Command {
     }
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       Optional<Token> token = TokenTable.valid(tx, digest, at);
       if (token.isEmpty()) {
         return Refusal.of(AccessRefusal.TOKEN_INVALID);
@@ -123,7 +123,7 @@ public sealed interface TokenChange extends Command {
     }
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       Optional<Token> token = TokenTable.valid(tx, digest, at).filter(it -> !it.isUsedUp());
       if (token.isEmpty()) {
         return Refusal.of(AccessRefusal.TOKEN_INVALID);
@@ -151,7 +151,7 @@ public sealed interface TokenChange extends Command {
 
     /** Takes constant time. Descendants are invalid from now on, and sweeps remove them later. */
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       Optional<Token> stored = TokenTable.stored(tx, digest);
       if (TokenTable.hasChildren(tx, digest)) {
         stored.ifPresent(token -> TokenTable.replace(tx, token, token.revoked()));
@@ -198,7 +198,7 @@ public sealed interface TokenChange extends Command {
     }
 
     @Override
-    public StoredResult decide(Transaction tx) {
+    public StoredResult decide(CommandTransaction tx) {
       for (Bytes digest : digests) {
         TokenTable.stored(tx, digest)
             .filter(

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.state.token;
 
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Transaction;
-import io.pawl.domain.row.Page;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.Table;
+import io.pawl.domain.row.StatePage;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.mount.MountTable;
@@ -45,13 +45,13 @@ public final class TokenTable {
 
   private TokenTable() {}
 
-  public static List<Table> tables() {
+  public static List<TableSpec> tables() {
     return List.of(
-        new Table(TOKENS, TokenTable::decode),
-        Table.ofNumbers(SIZES).withSecretKeys(),
-        Table.ofNumbers(CHILD_COUNTS),
-        Table.index(CHILDREN),
-        Table.index(EXPIRIES));
+        new TableSpec(TOKENS, TokenTable::decode),
+        TableSpec.ofNumbers(SIZES).withSecretKeys(),
+        TableSpec.ofNumbers(CHILD_COUNTS),
+        TableSpec.index(CHILDREN),
+        TableSpec.index(EXPIRIES));
   }
 
   /** The token with this digest, unless it or an ancestor has expired or been revoked. */
@@ -93,7 +93,7 @@ public final class TokenTable {
    *
    * @param after an exclusive lower bound for the digests, of any length
    */
-  public static Page<Token> list(State state, Bytes after, int limit) {
+  public static StatePage<Token> list(State state, Bytes after, int limit) {
     return state.page(TOKENS, Rows.successor(TOKENS.concat(after)), limit, TokenTable::decode);
   }
 
@@ -168,7 +168,7 @@ public final class TokenTable {
     return Math.max(0, MAX_BYTES_PER_PRINCIPAL - ofRole);
   }
 
-  static void add(Transaction tx, Token token) {
+  static void add(CommandTransaction tx, Token token) {
     write(tx, token);
     countInRole(tx, token, 1);
     if (token.parent().isPresent()) {
@@ -178,12 +178,12 @@ public final class TokenTable {
     }
   }
 
-  static void replace(Transaction tx, Token before, Token after) {
+  static void replace(CommandTransaction tx, Token before, Token after) {
     expiryKey(before).ifPresent(tx::remove);
     write(tx, after);
   }
 
-  static void remove(Transaction tx, Token token) {
+  static void remove(CommandTransaction tx, Token token) {
     countInRole(tx, token, -1);
     tx.removeCounted(TOKENS.concat(token.digest()), sizeKey(token.identity().name()));
     expiryKey(token).ifPresent(tx::remove);
@@ -194,7 +194,7 @@ public final class TokenTable {
     }
   }
 
-  private static void countInRole(Transaction tx, Token token, long sign) {
+  private static void countInRole(CommandTransaction tx, Token token, long sign) {
     Optional<Person> person = token.identity().person();
     if (person.isPresent()) {
       Bytes key = TOKENS.concat(token.digest());
@@ -203,7 +203,7 @@ public final class TokenTable {
     }
   }
 
-  private static void write(Transaction tx, Token token) {
+  private static void write(CommandTransaction tx, Token token) {
     Bytes row = TokenCodec.write(new ByteWriter(), token).toBytes();
     tx.putCounted(TOKENS.concat(token.digest()), row, sizeKey(token.identity().name()));
     expiryKey(token).ifPresent(key -> tx.put(key, Bytes.EMPTY));

@@ -4,7 +4,7 @@ package io.pawl.secrets.server.http.vault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.Page;
+import io.pawl.domain.row.StatePage;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.AccessFixtures;
 import io.pawl.secrets.server.http.InMemoryApi;
@@ -372,7 +372,7 @@ final class TokenApiTest {
     api.runJobs();
 
     for (State state : api.states()) {
-      assertThat(TokenTable.list(state, Bytes.EMPTY, Page.MAX_ITEMS).items())
+      assertThat(TokenTable.list(state, Bytes.EMPTY, StatePage.MAX_ITEMS).items())
           .map(Token::accessor)
           .containsExactly(live.text("auth.accessor"));
     }

@@ -10,7 +10,7 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
-import io.pawl.domain.row.Page;
+import io.pawl.domain.row.StatePage;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.Server;
 import io.pawl.secrets.server.state.TestState;
@@ -121,7 +121,7 @@ class TokenTableTest {
   @Test
   void a_restore_drops_more_than_a_page_of_tokens() {
     TestState state = TestState.bootstrapped(Server.catalogOf(List.of()));
-    for (int i = 0; i <= Page.MAX_ITEMS; i++) {
+    for (int i = 0; i <= StatePage.MAX_ITEMS; i++) {
       state.execute(TestState.create(TestState.token(i, 10, Optional.empty())));
     }
 

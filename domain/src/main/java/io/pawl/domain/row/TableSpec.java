@@ -14,7 +14,7 @@ import java.util.function.Function;
  * @param hasSecretKeys see {@link #withSecretKeys}
  * @param isBackedUp see {@link #omittedFromBackups}
  */
-public record Table(
+public record TableSpec(
     Bytes prefix,
     BiFunction<Bytes, Bytes, ?> decoder,
     boolean hasSecretKeys,
@@ -39,22 +39,22 @@ public record Table(
   }
 
   /** A table whose keys may be stored unencrypted. */
-  public Table(Bytes prefix, BiFunction<Bytes, Bytes, ?> decoder) {
+  public TableSpec(Bytes prefix, BiFunction<Bytes, Bytes, ?> decoder) {
     this(prefix, decoder, false, Content.DATA, true);
   }
 
   /** A table whose rows can be decoded without their keys. */
-  public static Table of(Bytes prefix, Function<ByteReader, ?> parser) {
-    return new Table(prefix, (key, row) -> Rows.parse(row, parser));
+  public static TableSpec of(Bytes prefix, Function<ByteReader, ?> parser) {
+    return new TableSpec(prefix, (key, row) -> Rows.parse(row, parser));
   }
 
-  public static Table ofNumbers(Bytes prefix) {
-    return new Table(prefix, (key, row) -> Rows.number(row));
+  public static TableSpec ofNumbers(Bytes prefix) {
+    return new TableSpec(prefix, (key, row) -> Rows.number(row));
   }
 
   /** A table whose rows are empty, or mean nothing on their own. */
-  public static Table index(Bytes prefix) {
-    return new Table(prefix, (key, row) -> row);
+  public static TableSpec index(Bytes prefix) {
+    return new TableSpec(prefix, (key, row) -> row);
   }
 
   /**
@@ -62,8 +62,8 @@ public record Table(
    * memory, and a scan looks up each row. This is no part of the replicated state, so it can change
    * in any release: a store that was written with other secret tables is rewritten when it opens.
    */
-  public Table withSecretKeys() {
-    return new Table(prefix, decoder, true, content, isBackedUp);
+  public TableSpec withSecretKeys() {
+    return new TableSpec(prefix, decoder, true, content, isBackedUp);
   }
 
   /** How many times a row counts toward the row limit, which protects a member's heap. */
@@ -71,13 +71,13 @@ public record Table(
     return hasSecretKeys ? 1 + (SECRET_KEY_HEAP_BYTES + key.length()) / ROW_HEAP_BYTES : 1;
   }
 
-  public Table holding(Content other) {
-    return new Table(prefix, decoder, hasSecretKeys, other, isBackedUp);
+  public TableSpec holding(Content other) {
+    return new TableSpec(prefix, decoder, hasSecretKeys, other, isBackedUp);
   }
 
   /** Returns this table as one whose rows every restore discards, even into a new cluster. */
-  public Table omittedFromBackups() {
-    return new Table(prefix, decoder, hasSecretKeys, content, false);
+  public TableSpec omittedFromBackups() {
+    return new TableSpec(prefix, decoder, hasSecretKeys, content, false);
   }
 
   /** The prefix up to its first separator, such as {@code !result}. */

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param hasMore whether rows follow the last item. Only this marks the end of a listing: a page
  *     can be short because its rows are large
  */
-public record Page<T>(List<T> items, boolean hasMore) {
+public record StatePage<T>(List<T> items, boolean hasMore) {
   public static final int MAX_ITEMS = 1000;
 
   /** A page ends with the row that brings its keys and rows to this size. */
@@ -26,7 +26,7 @@ public record Page<T>(List<T> items, boolean hasMore) {
   }
 
   /** Reads a table lazily, given a function that returns the page after an item. */
-  public static <T> Stream<List<T>> all(Function<Optional<T>, Page<T>> after) {
+  public static <T> Stream<List<T>> all(Function<Optional<T>, StatePage<T>> after) {
     return Stream.iterate(
         after.apply(Optional.empty()).items(),
         items -> !items.isEmpty(),

@@ -24,7 +24,7 @@ import java.util.function.Function;
  * <p>From cluster version 4, a write beyond the {@link WriteLimits} refuses the command. It also
  * throws, so that the command ends before it can exhaust the heap.
  */
-public final class Transaction extends State {
+public final class CommandTransaction extends State {
   /** Far more than a cluster is likely to commit between a backup and its restore. */
   static final long REVISIONS_SKIPPED_BY_RESTORE = 1L << 32;
 
@@ -34,7 +34,7 @@ public final class Transaction extends State {
   private Optional<StoredResult> refusal = Optional.empty();
 
   /** Creates a transaction whose buffer may grow until {@code checkTotal} refuses it. */
-  Transaction(
+  CommandTransaction(
       WriteBuffer buffer,
       Slices slices,
       long newRevision,
