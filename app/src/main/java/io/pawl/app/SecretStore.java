@@ -3,7 +3,7 @@ package io.pawl.app;
 
 import static java.util.Objects.requireNonNull;
 
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.node.Node;
 import io.pawl.core.internal.node.NodeBuilder;
 import io.pawl.core.internal.node.frontend.Frontend;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param auditLog null to disable auditing
  */
-public record SecretStore(KekSource kek, Security security, @Nullable AuditDestination auditLog) {
+public record SecretStore(KekLocation kek, Security security, @Nullable AuditDestination auditLog) {
   /** Completes a builder from {@link Release#node}, and starts the node. */
   public Node start(NodeBuilder node) {
     PrometheusMetrics metrics = new PrometheusMetrics();
@@ -57,7 +57,7 @@ public record SecretStore(KekSource kek, Security security, @Nullable AuditDesti
   }
 
   private Kek openKek() {
-    if (kek instanceof KekSource.Unconfigured) {
+    if (kek instanceof KekLocation.Unconfigured) {
       throw KekError.KEK_REQUIRED.fault(
           "No KEK is configured. For a new cluster, generate one with `pawl kek generate FILE`.");
     }

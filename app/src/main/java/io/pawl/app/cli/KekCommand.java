@@ -5,7 +5,7 @@ import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.replica.keys.KeyGenerator;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.support.SystemEntropy;
@@ -49,7 +49,7 @@ final class KekCommand extends PawlCommand {
 
     @Override
     protected Stream<Generated> run(Console console) {
-      new KekSource.InFile(file).generate();
+      new KekLocation.InFile(file).generate();
       return Stream.of(new Generated("file", file.toString()));
     }
   }
@@ -70,7 +70,7 @@ final class KekCommand extends PawlCommand {
 
     @Override
     protected Stream<Checked> run(Console console) {
-      KekSource source = parseArgument(options::source);
+      KekLocation source = parseArgument(options::source);
       try (Kek kek = source.open()) {
         kek.all().forEach(each -> KeyGenerator.check(each, new SystemEntropy()));
         return Stream.of(new Checked(kek.kind(), source.toString(), kek.id()));

@@ -9,7 +9,7 @@ import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import io.pawl.app.demo.Line.Tone;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
@@ -122,7 +122,7 @@ record ClusterTour(
       member = victim.cluster().status();
     }
     cluster.stop("n1");
-    try (Kek kek = new KekSource.InFile(cluster.kek()).open()) {
+    try (Kek kek = new KekLocation.InFile(cluster.kek()).open()) {
       StoreTampering store =
           StoreTampering.of(cluster.home().resolve("n1").resolve(member.id()), member);
       store.deleteValue(NAME);
@@ -163,7 +163,7 @@ record ClusterTour(
   /** Equal states yield different ciphertexts, so this decrypts the backup and hashes its rows. */
   private HashCode hashRows(Path backup) {
     Hasher hasher = Hashing.sha256().newHasher();
-    try (Kek kek = new KekSource.InFile(cluster.kek()).open()) {
+    try (Kek kek = new KekLocation.InFile(cluster.kek()).open()) {
       SnapshotFile.verify(backup, kek::unwrap)
           .forEachRow(
               (key, row) ->

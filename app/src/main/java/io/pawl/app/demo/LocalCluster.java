@@ -12,7 +12,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.Release;
 import io.pawl.app.SecretStore;
 import io.pawl.app.Security;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.node.Node;
 import io.pawl.core.internal.node.NodeBuilder;
 import io.pawl.core.internal.node.directory.Engines;
@@ -70,7 +70,7 @@ public final class LocalCluster implements AutoCloseable {
     this.home = Files.createTempDirectory("pawl-");
     this.halt = halt;
     this.engines = new HashMap<>(engines);
-    new KekSource.InFile(kek()).generate();
+    new KekLocation.InFile(kek()).generate();
     Iterator<HostAndPort> free = freeAddresses(2 * engines.size()).iterator();
     this.first = port == 0 ? free.next() : HostAndPort.fromParts(HOST, port);
     for (String name : engines.keySet()) {
@@ -149,7 +149,7 @@ public final class LocalCluster implements AutoCloseable {
             .peers(first.toString())
             .onHalt(halt);
     SecretStore secrets =
-        new SecretStore(new KekSource.InFile(kek()), Security.LOCAL, /* auditLog= */ null);
+        new SecretStore(new KekLocation.InFile(kek()), Security.LOCAL, /* auditLog= */ null);
     running.put(name, secrets.start(node));
   }
 

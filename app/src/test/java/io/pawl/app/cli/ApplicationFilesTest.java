@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.adapters.ratis.RatisEngine;
 import io.pawl.app.harness.TestNode;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.node.Node;
 import io.pawl.core.internal.node.directory.Engines;
 import io.pawl.core.internal.replica.Ledger;
@@ -37,7 +37,7 @@ final class ApplicationFilesTest {
         Node.builder()
             .name("n1")
             .data(data)
-            .kek(new KekSource.InFile(kek)::open)
+            .kek(new KekLocation.InFile(kek)::open)
             .store(Engines.named("mvstore"))
             .log(new RatisEngine())
             .listen("127.0.0.1:" + PortRange.OF_THIS_JVM.next(), http)

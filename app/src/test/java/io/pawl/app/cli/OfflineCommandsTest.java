@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ObjectArrays;
 import io.pawl.app.Features;
 import io.pawl.app.harness.TestNode;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.core.internal.replica.TestStates;
@@ -120,7 +120,7 @@ final class OfflineCommandsTest {
     String id = "0123456789abcdef".repeat(3);
     InMemoryStore store = new InMemoryStore();
     Path snapshot = directory.resolve("snapshot");
-    try (Kek opened = new KekSource.InFile(kek).open()) {
+    try (Kek opened = new KekLocation.InFile(kek).open()) {
       StoreApplier applier = TestStates.bootstrap(Features.CATALOG, store, opened);
       store.commit(
           Map.of(

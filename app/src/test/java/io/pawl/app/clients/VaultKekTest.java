@@ -9,7 +9,7 @@ import io.pawl.app.cli.Shell;
 import io.pawl.app.harness.PawlKeyService;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.WrappedDek;
@@ -52,18 +52,18 @@ final class VaultKekTest implements KekContract {
 
   @Override
   public Kek open() {
-    return KekSource.parse(locator).open();
+    return KekLocation.parse(locator).open();
   }
 
   @Override
   public Kek openAnother() {
-    return KekSource.parse(vault.locator("another", "root")).open();
+    return KekLocation.parse(vault.locator("another", "root")).open();
   }
 
   @Test
   void a_rotation_in_vault_keeps_the_id_and_a_disabled_version_is_not_a_mismatch() {
     vault.shell().run("vault write -f transit/keys/rotated");
-    KekSource source = KekSource.parse(vault.locator("rotated", "root"));
+    KekLocation source = KekLocation.parse(vault.locator("rotated", "root"));
     try (Kek before = source.open()) {
       WrappedDek wrapped = wrap(before);
       vault.shell().run("vault write -f transit/keys/rotated/rotate");
@@ -81,7 +81,7 @@ final class VaultKekTest implements KekContract {
   @Test
   void a_short_lived_token_is_renewed_and_a_revoked_one_can_be_replaced() throws IOException {
     vault.issueToken("short", "-policy=pawl-kek -period=1h");
-    try (Kek kek = KekSource.parse(vault.locator("pawl", "short")).open()) {
+    try (Kek kek = KekLocation.parse(vault.locator("pawl", "short")).open()) {
       WrappedDek wrapped = wrap(kek);
       String token = vault.issueToken("short", "-policy=pawl-kek -period=6s");
       String witness = vault.issueToken("witness", "-policy=pawl-kek -ttl=13s");
@@ -161,10 +161,10 @@ final class VaultKekTest implements KekContract {
                 directory, TestCluster.Kind.IN_PROCESS, "rocksdb", "mvstore", "mvstore")) {
       pawl.admit("all");
       assertServes(cluster.node(0).http(), "first");
-      KekSource file = new KekSource.InFile(cluster.node(0).kek);
-      KekSource inVault = KekSource.parse(locator);
-      KekSource old = file;
-      for (KekSource next : List.of(inVault, pawl.key("pawl", "all"), inVault, file)) {
+      KekLocation file = new KekLocation.InFile(cluster.node(0).kek);
+      KekLocation inVault = KekLocation.parse(locator);
+      KekLocation old = file;
+      for (KekLocation next : List.of(inVault, pawl.key("pawl", "all"), inVault, file)) {
         cluster.replaceKek(old, member -> next);
         assertThat(cluster.node(2).http().get("/v1/values/first").body()).isEqualTo("first");
         old = next;

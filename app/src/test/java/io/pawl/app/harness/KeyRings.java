@@ -2,7 +2,7 @@
 package io.pawl.app.harness;
 
 import io.pawl.app.Features;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
@@ -34,7 +34,7 @@ public final class KeyRings {
     node.awaitSettled();
     node.stop();
     try (WriterRegistryStore store = node.openStore(cluster);
-        Kek kek = new KekSource.InFile(node.kek).open()) {
+        Kek kek = new KekLocation.InFile(node.kek).open()) {
       KeyRing ring = KeyTable.ring(Features.CATALOG.state(store)).orElseThrow();
       List<RingKey> keys = new ArrayList<>(ring.keys());
       for (long id = 1; keys.size() < size; id++) {

@@ -3,7 +3,7 @@ package io.pawl.app.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -37,13 +37,13 @@ public final class PawlKeyService implements TestKeyService {
 
   /** Returns a key for a client with a token file of its own, which {@link #admit} writes. */
   @Override
-  public KekSource key(String name, String client) {
+  public KekLocation key(String name, String client) {
     return keyAt(node.http().url(), name, client);
   }
 
   /** Like {@link #key}, for a client that connects through a proxy. */
-  public KekSource keyAt(String url, String name, String client) {
-    return KekSource.parse(
+  public KekLocation keyAt(String url, String name, String client) {
+    return KekLocation.parse(
         "%s/v1/transit/keys/%s?token-file=%s".formatted(url, name, directory.resolve(client)));
   }
 

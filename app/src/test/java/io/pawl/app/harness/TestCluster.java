@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.Security;
 import io.pawl.app.cli.Output;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.core.internal.protocol.tls.TestCa;
@@ -213,14 +213,14 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /** Moves the cluster from one KEK to another, as docs/how-to/kek.md describes. */
-  public void replaceKek(KekSource old, IntFunction<KekSource> next) {
-    restartWith(i -> new KekSource.Replacing(next.apply(i), old));
+  public void replaceKek(KekLocation old, IntFunction<KekLocation> next) {
+    restartWith(i -> new KekLocation.Replacing(next.apply(i), old));
     Output replaced = Output.of("kek", "replace", "--addr", member(0).url(), Output.UNTIL_DEADLINE);
     assertThat(replaced.out()).as(replaced.err()).startsWith("rewrapped: ");
     restartWith(next);
   }
 
-  private void restartWith(IntFunction<KekSource> kek) {
+  private void restartWith(IntFunction<KekLocation> kek) {
     stopAll();
     for (int i = 0; i < size(); i++) {
       node(i).kekSource = kek.apply(i);

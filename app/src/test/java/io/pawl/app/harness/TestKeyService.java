@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.harness;
 
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import java.io.IOException;
 
 /**
@@ -9,7 +9,7 @@ import java.io.IOException;
  */
 public interface TestKeyService extends AutoCloseable {
   /** Returns a key that the client can use while it is admitted. */
-  KekSource key(String name, String client);
+  KekLocation key(String name, String client);
 
   void admit(String client) throws IOException;
 

@@ -9,7 +9,7 @@ import com.google.common.net.HostAndPort;
 import io.pawl.app.Features;
 import io.pawl.app.SecretStore;
 import io.pawl.app.Security;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.node.Node;
 import io.pawl.core.internal.node.NodeBuilder;
 import io.pawl.core.internal.node.backup.BackupSchedule;
@@ -56,7 +56,7 @@ public final class TestNode implements AutoCloseable {
   public @Nullable Path oldKek;
 
   /** Takes the place of {@link #kek} and {@link #oldKek}. Supported only in this JVM. */
-  public @Nullable KekSource kekSource;
+  public @Nullable KekLocation kekSource;
 
   public String engine = "rocksdb";
   public Security security = Security.LOCAL;
@@ -131,7 +131,7 @@ public final class TestNode implements AutoCloseable {
   }
 
   public static Path newKek(Path file) {
-    new KekSource.InFile(file).generate();
+    new KekLocation.InFile(file).generate();
     return file;
   }
 
@@ -245,11 +245,11 @@ public final class TestNode implements AutoCloseable {
     return bindHost == null ? advertised : HostAndPort.fromParts(bindHost, advertised.getPort());
   }
 
-  private KekSource kekFiles() {
-    KekSource current = new KekSource.InFile(kek);
+  private KekLocation kekFiles() {
+    KekLocation current = new KekLocation.InFile(kek);
     return oldKek == null
         ? current
-        : new KekSource.Replacing(current, new KekSource.InFile(oldKek));
+        : new KekLocation.Replacing(current, new KekLocation.InFile(oldKek));
   }
 
   /**

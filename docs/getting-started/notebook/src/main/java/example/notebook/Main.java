@@ -4,7 +4,7 @@ package example.notebook;
 import io.pawl.adapters.mvstore.MvEngine;
 import io.pawl.adapters.ratis.RatisEngine;
 import io.pawl.adapters.rocksdb.RocksEngine;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.node.Node;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.Purpose;
@@ -29,7 +29,7 @@ public final class Main {
 
   public static void main(String[] args) {
     Path directory = Path.of(args[0]);
-    new KekSource.InFile(directory.resolve("kek")).generate();
+    new KekLocation.InFile(directory.resolve("kek")).generate();
     try (Node n1 = start(1, new RocksEngine(), directory);
         Node n2 = start(2, new MvEngine(), directory);
         Node n3 = start(3, new RocksEngine(), directory)) {
@@ -58,7 +58,7 @@ public final class Main {
         Node.builder()
             .name("n" + number)
             .data(directory.resolve("n" + number))
-            .kek(new KekSource.InFile(directory.resolve("kek"))::open)
+            .kek(new KekLocation.InFile(directory.resolve("kek"))::open)
             .store(engine)
             .log(new RatisEngine())
             .listen("127.0.0.1:720" + number, "127.0.0.1:721" + number)

@@ -2,7 +2,7 @@
 package example.notebook;
 
 import io.pawl.adapters.ratis.RatisEngine;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.node.Node;
 import io.pawl.core.internal.node.directory.Engines;
 import io.pawl.core.internal.replica.database.Keys;
@@ -24,7 +24,7 @@ public final class Shell {
         Node.builder()
             .name(args[0])
             .data(Path.of(args[0]))
-            .kek(KekSource.parse("kek")::open)
+            .kek(KekLocation.parse("kek")::open)
             .store(Engines.named(args[1]))
             .log(new RatisEngine())
             .listen(args[2], args[3])

@@ -3,7 +3,7 @@ package io.pawl.app.cli.command;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -18,24 +18,24 @@ public final class KekOptions {
         "https://HOST/v1/MOUNT/keys/NAME?token-file=FILE&ca-file=FILE",
         "pkcs11:slot-id=N;object=LABEL?module-path=FILE&pin-source=FILE"
       })
-  private @Nullable KekSource current;
+  private @Nullable KekLocation current;
 
   @Option(
       names = "--old-kek",
       paramLabel = "KEK",
       description = "Previous KEK, needed until `pawl kek replace` has run.")
-  private @Nullable KekSource old;
+  private @Nullable KekLocation old;
 
   /**
    * Returns the configured KEK source, without opening it.
    *
    * @throws IllegalArgumentException if the options are incomplete
    */
-  public KekSource source() {
+  public KekLocation source() {
     if (current == null) {
       checkArgument(old == null, "An old KEK was given without a new one. Add --kek.");
-      return new KekSource.Unconfigured();
+      return new KekLocation.Unconfigured();
     }
-    return old == null ? current : new KekSource.Replacing(current, old);
+    return old == null ? current : new KekLocation.Replacing(current, old);
   }
 }

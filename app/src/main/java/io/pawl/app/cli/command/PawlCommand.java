@@ -6,7 +6,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.base.CharMatcher;
 import com.google.common.net.HostAndPort;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -155,7 +155,7 @@ public abstract class PawlCommand {
   public static CommandLine withConverters(CommandLine parser) {
     return parser
         .registerConverter(HostAndPort.class, converter(PawlCommand::address))
-        .registerConverter(KekSource.class, converter(KekSource::parse))
+        .registerConverter(KekLocation.class, converter(KekLocation::parse))
         .setCaseInsensitiveEnumValuesAllowed(true)
         // By default, the content of FILE replaces an argument @FILE, even after "--".
         .setExpandAtFiles(false);

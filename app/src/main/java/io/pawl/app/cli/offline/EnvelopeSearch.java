@@ -2,7 +2,7 @@
 package io.pawl.app.cli.offline;
 
 import io.pawl.adapters.ratis.disk.StoredLog;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.RequestError;
@@ -46,7 +46,7 @@ record EnvelopeSearch(
 
   /** Searches the paths recursively and returns the problems encountered. */
   static List<Problem> in(
-      List<Path> paths, KekSource kek, BiConsumer<Envelope, String> onEnvelope) {
+      List<Path> paths, KekLocation kek, BiConsumer<Envelope, String> onEnvelope) {
     try (OfflineKeys keys = new OfflineKeys(kek)) {
       EnvelopeSearch search =
           new EnvelopeSearch(paths, keys, onEnvelope, new HashSet<>(), new ArrayList<>());

@@ -5,7 +5,7 @@ import com.google.common.base.CharMatcher;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import java.io.IOException;
@@ -44,7 +44,7 @@ public final class InspectCommand extends PawlCommand {
 
   @Override
   protected Stream<Inspected> run(Console console) {
-    KekSource kek = parseArgument(options::source);
+    KekLocation kek = parseArgument(options::source);
     try (OfflineKeys keys = new OfflineKeys(kek)) {
       // Print each part at once, because a snapshot may not fit in memory.
       if (!StoredFile.read(file, keys, part -> print(console, Inspected.of(part)))) {

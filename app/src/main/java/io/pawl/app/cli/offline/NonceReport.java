@@ -12,7 +12,7 @@ import com.google.common.hash.Hashing;
 import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.ExitCode;
 import io.pawl.app.cli.command.TextTable;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.Envelope;
@@ -129,7 +129,7 @@ public record NonceReport(
   }
 
   /** Scans files and directories. Uses about 200 bytes of memory per envelope. */
-  public static NonceReport of(List<Path> paths, KekSource kek) {
+  public static NonceReport of(List<Path> paths, KekLocation kek) {
     Tally tally = new Tally();
     List<Problem> problems =
         EnvelopeSearch.in(paths, kek, (envelope, location) -> tally.add(envelope));
@@ -181,7 +181,7 @@ public record NonceReport(
    * Locates the reused nonces in a second pass, because recording every location during the first
    * would take much more memory.
    */
-  private static List<Repetition> locate(List<Use> reused, List<Path> paths, KekSource kek) {
+  private static List<Repetition> locate(List<Use> reused, List<Path> paths, KekLocation kek) {
     Map<Use, Map<Message, String>> locations = Maps.toMap(reused, use -> new LinkedHashMap<>());
     EnvelopeSearch.in(
         paths,

@@ -7,7 +7,7 @@ import io.pawl.adapters.ratis.disk.LogVisitor;
 import io.pawl.adapters.ratis.disk.StoredEntry;
 import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.app.Features;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.replica.keys.RaftCipher;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
@@ -42,18 +42,18 @@ final class OfflineKeys implements AutoCloseable {
   private static final String SEGMENT_PATH =
       ".*/\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}/current/[^/]+";
 
-  private final KekSource source;
+  private final KekLocation source;
   private final ResourceStack closeables = new ResourceStack();
   private final Map<Path, Log> logs = new HashMap<>();
   private final Supplier<Kek> kek;
 
-  OfflineKeys(KekSource source) {
+  OfflineKeys(KekLocation source) {
     this.source = source;
     this.kek = Suppliers.memoize(() -> closeables.add(source.open()));
   }
 
   Kek kekFor(Path file) {
-    if (source instanceof KekSource.Unconfigured) {
+    if (source instanceof KekLocation.Unconfigured) {
       throw KekError.KEK_REQUIRED.fault("%s is encrypted.", file);
     }
     return kek.get();

@@ -9,7 +9,7 @@ import io.pawl.app.campaign.cluster.Machine;
 import io.pawl.app.cli.command.ExitCode;
 import io.pawl.app.harness.TestNode;
 import io.pawl.app.logging.ServerLog;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.node.Node;
 import io.pawl.core.internal.node.NodeBuilder;
 import io.pawl.core.internal.node.backup.BackupSchedule;
@@ -69,11 +69,11 @@ public final class BankProcess {
           HostAndPort.fromParts("127.0.0.1", port), HostAndPort.fromParts(name, port));
     }
 
-    KekSource kekSource() {
-      KekSource current = KekSource.parse(kek);
+    KekLocation kekSource() {
+      KekLocation current = KekLocation.parse(kek);
       return oldKek.isEmpty()
           ? current
-          : new KekSource.Replacing(current, KekSource.parse(oldKek.get()));
+          : new KekLocation.Replacing(current, KekLocation.parse(oldKek.get()));
     }
   }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Streams;
 import io.pawl.app.cli.offline.NonceReport;
 import io.pawl.app.harness.TestCluster;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.ports.testkit.Deadline;
 import java.io.File;
@@ -63,7 +63,7 @@ public final class DataFiles {
    * a nonce.
    */
   public static void assertUniqueNonces(List<Path> paths, Path kek) {
-    NonceReport report = NonceReport.of(paths, new KekSource.InFile(kek));
+    NonceReport report = NonceReport.of(paths, new KekLocation.InFile(kek));
     assertThat(report.problems()).as("%s", report).isEmpty();
   }
 

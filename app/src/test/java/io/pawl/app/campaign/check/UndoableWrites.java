@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Sets;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.ports.kek.Kek;
 import io.pawl.secrets.features.kv.state.KvSlice;
@@ -38,7 +38,7 @@ public final class UndoableWrites implements Workload {
   /** Reads the names in an undo file, unless the restore has failed before writing it. */
   public void addUndoFile(Path file) {
     if (Files.exists(file)) {
-      try (Kek opened = new KekSource.InFile(kek).open()) {
+      try (Kek opened = new KekLocation.InFile(kek).open()) {
         SnapshotFile.verify(file, opened::unwrap)
             .forEachRow(
                 (key, row) ->

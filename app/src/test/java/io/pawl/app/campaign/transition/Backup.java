@@ -8,7 +8,7 @@ import io.pawl.app.campaign.cluster.Machine;
 import io.pawl.app.campaign.cluster.Operator;
 import io.pawl.app.campaign.cluster.Testbed;
 import io.pawl.app.cli.offline.BackupCheck;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.testkit.Deadline;
@@ -70,7 +70,7 @@ public record Backup(Testbed cluster, Machine source) implements Transition {
   }
 
   private void verify(Path file) {
-    try (Kek kek = new KekSource.InFile(cluster.kek()).open()) {
+    try (Kek kek = new KekLocation.InFile(cluster.kek()).open()) {
       assertThat(BackupCheck.of(file, kek, (step, bytes) -> {}).keys()).isPositive();
     }
   }

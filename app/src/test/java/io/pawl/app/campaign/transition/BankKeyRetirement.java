@@ -9,7 +9,7 @@ import io.pawl.app.campaign.check.DataFiles;
 import io.pawl.app.campaign.cluster.Machine;
 import io.pawl.app.campaign.cluster.Operator;
 import io.pawl.app.campaign.cluster.Testbed;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.KeyRing;
@@ -71,7 +71,7 @@ public final class BankKeyRetirement implements Transition {
   /** Returns false for a snapshot that has just been replaced, or that awaits its repair. */
   private boolean checkIfReadable(Path snapshot) {
     Map<Bytes, Bytes> rows = new HashMap<>();
-    try (Kek kek = new KekSource.InFile(cluster.kek()).open()) {
+    try (Kek kek = new KekLocation.InFile(cluster.kek()).open()) {
       SnapshotFile.verify(snapshot, kek::unwrap).forEachRow(rows::put);
     } catch (Fault unreadable) {
       return false;

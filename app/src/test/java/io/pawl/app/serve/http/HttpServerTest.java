@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.domain.fault.ClusterError;
@@ -296,7 +296,7 @@ final class HttpServerTest {
           assertThat(refusal.sentinel()).isEqualTo(ClusterError.BACKUP_UNKNOWN);
           continue;
         }
-        try (Kek kek = new KekSource.InFile(node.kek).open()) {
+        try (Kek kek = new KekLocation.InFile(node.kek).open()) {
           SnapshotFile.verify(file, kek::unwrap);
         }
         complete++;

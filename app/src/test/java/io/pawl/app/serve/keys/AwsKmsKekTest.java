@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.Shell;
 import io.pawl.app.harness.TestCluster;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.ports.testkit.KekContract;
@@ -41,9 +41,9 @@ final class AwsKmsKekTest extends KekOutageScenarios<MotoKeyService> implements 
       throws IOException {
     try (TestCluster single = new TestCluster(directory, TestCluster.Kind.IN_PROCESS, "mvstore")) {
       assertThat(single.member(0).put("a", "content").statusCode()).isEqualTo(204);
-      KekSource file = new KekSource.InFile(single.node(0).kek);
-      KekSource old = file;
-      for (KekSource next : List.of(source("pawl"), source("another"), file)) {
+      KekLocation file = new KekLocation.InFile(single.node(0).kek);
+      KekLocation old = file;
+      for (KekLocation next : List.of(source("pawl"), source("another"), file)) {
         single.replaceKek(old, member -> next);
         assertThat(single.member(0).get("/v1/values/a").body()).isEqualTo("content");
         old = next;
@@ -83,7 +83,7 @@ final class AwsKmsKekTest extends KekOutageScenarios<MotoKeyService> implements 
         .contains("KEK_UNAVAILABLE", "did not respond within 10 seconds");
   }
 
-  private KekSource.InAwsKms source(String name) {
-    return new KekSource.InAwsKms(service.arn(name), Optional.of(service.endpoint()));
+  private KekLocation.InAwsKms source(String name) {
+    return new KekLocation.InAwsKms(service.arn(name), Optional.of(service.endpoint()));
   }
 }

@@ -8,7 +8,7 @@ import io.pawl.app.cli.offline.NonceReport;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.machine.State;
@@ -57,7 +57,7 @@ final class ConcurrentWritersTest {
       ClusterId id = cluster.node(0).clusterId();
       cluster.stopAll();
 
-      NonceReport report = NonceReport.of(data, new KekSource.InFile(cluster.node(0).kek));
+      NonceReport report = NonceReport.of(data, new KekLocation.InFile(cluster.node(0).kek));
       assertThat(report.problems()).isEmpty();
       assertThat(report.envelopes()).isGreaterThanOrEqualTo(9L * cluster.size() * WRITES_PER_PHASE);
       assertEveryMemberHasEncrypted(cluster.node(0), id);

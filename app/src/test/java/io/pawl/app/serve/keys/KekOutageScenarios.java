@@ -8,7 +8,7 @@ import io.pawl.app.cli.Output;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestKeyService;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
@@ -35,7 +35,7 @@ abstract class KekOutageScenarios<S extends TestKeyService> {
     cluster =
         new TestCluster(directory, TestCluster.Kind.IN_PROCESS, "mvstore", "rocksdb", "mvstore");
     admitAll();
-    cluster.replaceKek(new KekSource.InFile(cluster.node(0).kek), this::kekOf);
+    cluster.replaceKek(new KekLocation.InFile(cluster.node(0).kek), this::kekOf);
     assertThat(cluster.member(0).put("old", SECRET).statusCode()).isEqualTo(204);
   }
 
@@ -124,7 +124,7 @@ abstract class KekOutageScenarios<S extends TestKeyService> {
     assertRecovers(added);
   }
 
-  private KekSource kekOf(int member) {
+  private KekLocation kekOf(int member) {
     return service.key("pawl", cluster.node(member).name);
   }
 

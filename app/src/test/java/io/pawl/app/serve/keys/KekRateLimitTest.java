@@ -8,7 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.pawl.app.harness.PawlKeyService;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -42,8 +42,8 @@ final class KekRateLimitTest {
       limiter.start();
       service.admit("all");
       String url = "http://127.0.0.1:" + limiter.getAddress().getPort();
-      KekSource kek = service.keyAt(url, "pawl", "all");
-      cluster.replaceKek(new KekSource.InFile(cluster.node(0).kek), member -> kek);
+      KekLocation kek = service.keyAt(url, "pawl", "all");
+      cluster.replaceKek(new KekLocation.InFile(cluster.node(0).kek), member -> kek);
       for (int keys = 2; keys < KEYS; keys++) {
         HttpResponse<String> rotated =
             cluster.member(0).send("POST", "/v1/keys", "{\"purpose\": \"storage\"}");

@@ -8,7 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.pawl.app.cli.Shell;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestKeyService;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -64,8 +64,8 @@ final class MotoKeyService implements TestKeyService {
   }
 
   @Override
-  public KekSource key(String name, String client) {
-    return KekSource.parse(
+  public KekLocation key(String name, String client) {
+    return KekLocation.parse(
         "%s?endpoint=http://127.0.0.1:%s/%s"
             .formatted(arn(name), proxy.getAddress().getPort(), client));
   }

@@ -2,7 +2,7 @@
 package io.pawl.app.serve.keys;
 
 import io.pawl.app.harness.PawlKeyService;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.ports.testkit.KekContract;
@@ -39,6 +39,6 @@ final class PawlTransitKekTest implements KekContract {
 
   /** On a busy machine, this JVM can pause for longer than the default timeout. */
   private Kek openKey(String name) {
-    return ((KekSource.InService) service.key(name, "test")).open(Deadline.TIMEOUT);
+    return ((KekLocation.InService) service.key(name, "test")).open(Deadline.TIMEOUT);
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.app.harness.TestNode;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,7 +17,7 @@ final class StartupChecksTest {
   @Test
   void a_node_needs_a_kek() {
     try (TestNode node = new TestNode(directory)) {
-      node.kekSource = new KekSource.Unconfigured();
+      node.kekSource = new KekLocation.Unconfigured();
 
       assertThatThrownBy(node::launch).hasMessageStartingWith("KEK_REQUIRED");
       assertThat(node.data).doesNotExist();

@@ -10,7 +10,7 @@ import io.pawl.adapters.ratis.RatisEngine;
 import io.pawl.app.Features;
 import io.pawl.app.harness.LogFiles;
 import io.pawl.app.harness.TestNode;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.core.internal.replica.keys.RaftCipher;
@@ -92,7 +92,7 @@ final class LogTamperingProperties {
         node.stop();
       }
       log = node.memberDirectory().resolve("log");
-      kek = new KekSource.InFile(node.kek).open();
+      kek = new KekLocation.InFile(node.kek).open();
     }
     original = LogFiles.read(log);
     genuine = new EmptyMember().replay(log);

@@ -14,7 +14,7 @@ import io.pawl.app.harness.GoldenFiles;
 import io.pawl.app.harness.Release;
 import io.pawl.app.harness.TestNode;
 import io.pawl.app.state.GoldenHistories;
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.node.directory.CopyMarker;
 import io.pawl.core.internal.node.directory.VersionMarker;
 import io.pawl.core.internal.protocol.json.Json;
@@ -68,7 +68,7 @@ final class GoldenFilesTest {
     ClusterId cluster = ClusterId.parse(golden.expected().cluster());
     String expected = golden.expected().fingerprint();
 
-    try (Kek kek = new KekSource.InFile(node.kek).open();
+    try (Kek kek = new KekLocation.InFile(node.kek).open();
         UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(cluster))) {
       InMemoryStore replayed = new InMemoryStore();
       new OfflineLog(node.memberDirectory().resolve("log"), cluster)

@@ -16,10 +16,10 @@ import java.util.Optional;
 /** The attributes of a KEK's URI. Errors do not quote them, in case one is a misplaced secret. */
 record Locator(Map<String, String> attributes) {
 
-  static KekSource parse(String locator) {
+  static KekLocation parse(String locator) {
     if (locator.startsWith("pkcs11:")) {
       Locator uri = of(locator, ':', List.of("slot-id", "object", "module-path", "pin-source"));
-      return new KekSource.InToken(
+      return new KekLocation.InToken(
           Path.of(uri.required("module-path")),
           Long.parseLong(uri.required("slot-id")),
           uri.required("object"),
@@ -29,25 +29,25 @@ record Locator(Map<String, String> attributes) {
       checkArgument(locator.contains("?"), "The KEK's URI requires ?token-file=FILE.");
       Locator uri = of(locator, '?', List.of("token-file", "ca-file"));
       Path tokenFile = Path.of(uri.required("token-file"));
-      return new KekSource.InService(
+      return new KekLocation.InService(
           locator.substring(0, locator.indexOf('?')), tokenFile, uri.file("ca-file"));
     }
     if (locator.startsWith("arn:")) {
       return parseArn(locator);
     }
-    return new KekSource.InFile(Path.of(locator));
+    return new KekLocation.InFile(Path.of(locator));
   }
 
-  private static KekSource parseArn(String locator) {
+  private static KekLocation parseArn(String locator) {
     int query = locator.indexOf('?');
     if (query < 0) {
-      return new KekSource.InAwsKms(locator, Optional.empty());
+      return new KekLocation.InAwsKms(locator, Optional.empty());
     }
     String endpoint = of(locator, '?', List.of("endpoint")).required("endpoint");
     checkArgument(
         endpoint.matches("https?://[^@?#]+") && URI.create(endpoint).getHost() != null,
         "The KMS endpoint must have the form https://HOST:PORT.");
-    return new KekSource.InAwsKms(locator.substring(0, query), Optional.of(URI.create(endpoint)));
+    return new KekLocation.InAwsKms(locator.substring(0, query), Optional.of(URI.create(endpoint)));
   }
 
   private static Locator of(String locator, char start, List<String> names) {

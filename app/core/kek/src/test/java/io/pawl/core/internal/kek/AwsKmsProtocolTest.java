@@ -157,7 +157,8 @@ final class AwsKmsProtocolTest {
       settings.forEach(System::setProperty);
       try (Kek local = source(ARN, "127.0.0.1").open();
           Kek remote =
-              new KekSource.InAwsKms(ARN, Optional.of(URI.create("https://kms.invalid"))).open()) {
+              new KekLocation.InAwsKms(ARN, Optional.of(URI.create("https://kms.invalid")))
+                  .open()) {
         assertThat(local.canUnwrap(BINDING, WRAPPED)).isTrue();
         assertUnavailable(remote, "the request failed");
         assertThat(proxied.join()).startsWith("CONNECT kms.invalid:443 ");
@@ -177,9 +178,9 @@ final class AwsKmsProtocolTest {
     }
   }
 
-  private KekSource.InAwsKms source(String arn, String host) {
+  private KekLocation.InAwsKms source(String arn, String host) {
     URI endpoint = URI.create("http://%s:%s".formatted(host, server.getAddress().getPort()));
-    return new KekSource.InAwsKms(arn, Optional.of(endpoint));
+    return new KekLocation.InAwsKms(arn, Optional.of(endpoint));
   }
 
   private static String success(String arn) {

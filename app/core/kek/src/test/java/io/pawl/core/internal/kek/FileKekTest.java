@@ -19,12 +19,12 @@ final class FileKekTest implements KekContract {
 
   @Override
   public Kek open() {
-    return new KekSource.InFile(ONE).open();
+    return new KekLocation.InFile(ONE).open();
   }
 
   @Override
   public Kek openAnother() {
-    return new KekSource.InFile(ANOTHER).open();
+    return new KekLocation.InFile(ANOTHER).open();
   }
 
   @Test
@@ -46,7 +46,7 @@ final class FileKekTest implements KekContract {
 
   private static Path generated(String name) {
     Path file = DIRECTORY.resolve(name);
-    new KekSource.InFile(file).generate();
+    new KekLocation.InFile(file).generate();
     file.toFile().deleteOnExit();
     return file;
   }

@@ -38,7 +38,7 @@ final class KekFileValidationTest {
   void a_32_byte_file_that_only_its_owner_can_access_is_accepted(String mode) throws IOException {
     Path file = TestFiles.withMode(files.file("kek", 32), mode);
 
-    try (Kek kek = new KekSource.InFile(file).open()) {
+    try (Kek kek = new KekLocation.InFile(file).open()) {
       assertThat(kek.id()).hasSize(8);
     }
   }
@@ -92,7 +92,7 @@ final class KekFileValidationTest {
     Path link = Files.createSymbolicLink(directory.resolve("kek"), Path.of("..data/kek"));
     Files.setAttribute(directory, "unix:mode", 03777);
 
-    try (Kek kek = new KekSource.InFile(link).open()) {
+    try (Kek kek = new KekLocation.InFile(link).open()) {
       assertThat(kek.id()).hasSize(8);
     }
   }
@@ -136,7 +136,7 @@ final class KekFileValidationTest {
 
   @Test
   void opening_an_unconfigured_kek_fails_with_kek_required() {
-    Fault fault = catchThrowableOfType(Fault.class, () -> new KekSource.Unconfigured().open());
+    Fault fault = catchThrowableOfType(Fault.class, () -> new KekLocation.Unconfigured().open());
 
     assertThat(fault.sentinel()).isEqualTo(KekError.KEK_REQUIRED);
   }
@@ -148,7 +148,7 @@ final class KekFileValidationTest {
   private void assertRejected(Path file, Sentinel sentinel, String detail) throws IOException {
     List<String> before = files.names();
 
-    Fault fault = catchThrowableOfType(Fault.class, () -> new KekSource.InFile(file).open());
+    Fault fault = catchThrowableOfType(Fault.class, () -> new KekLocation.InFile(file).open());
 
     assertThat(fault.sentinel()).isEqualTo(sentinel);
     assertThat(fault.detail()).contains(file.toString(), detail).hasLineCount(1);

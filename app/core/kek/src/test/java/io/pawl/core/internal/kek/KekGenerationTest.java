@@ -28,14 +28,14 @@ final class KekGenerationTest {
   void a_new_kek_has_32_bytes_and_mode_0600_and_can_be_opened() throws IOException {
     Path file = directory.resolve("kek");
 
-    new KekSource.InFile(file).generate();
+    new KekLocation.InFile(file).generate();
 
     assertThat(Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)).isTrue();
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
         .isEqualTo("rw-------");
     assertThat(Files.size(file)).isEqualTo(32);
     assertThat(new TestFiles(directory).names()).containsExactly("kek");
-    new KekSource.InFile(file).open().close();
+    new KekLocation.InFile(file).open().close();
   }
 
   @Test
@@ -43,7 +43,7 @@ final class KekGenerationTest {
     Set<Bytes> keys = new HashSet<>();
     for (int n = 0; n < 20; n++) {
       Path file = directory.resolve("kek" + n);
-      new KekSource.InFile(file).generate();
+      new KekLocation.InFile(file).generate();
       keys.add(Bytes.copyOf(Files.readAllBytes(file)));
     }
     assertThat(keys).hasSize(20);
@@ -75,7 +75,7 @@ final class KekGenerationTest {
         .forEach(
             n -> {
               try {
-                new KekSource.InFile(file).generate();
+                new KekLocation.InFile(file).generate();
               } catch (Fault fault) {
                 failures.add(fault.sentinel());
               }
@@ -83,7 +83,7 @@ final class KekGenerationTest {
 
     assertThat(failures).hasSize(31).containsOnly(KekError.KEK_EXISTS);
     assertThat(new TestFiles(directory).names()).containsExactly("kek");
-    new KekSource.InFile(file).open().close();
+    new KekLocation.InFile(file).open().close();
   }
 
   @Test
@@ -94,7 +94,7 @@ final class KekGenerationTest {
   }
 
   private static Sentinel failureOf(Path file) {
-    return catchThrowableOfType(Fault.class, () -> new KekSource.InFile(file).generate())
+    return catchThrowableOfType(Fault.class, () -> new KekLocation.InFile(file).generate())
         .sentinel();
   }
 }

@@ -46,7 +46,7 @@ final class KeyServiceFailureTest {
     server.start();
     token = new TestFiles(directory).file("token", "s3cret\n".getBytes(UTF_8));
     kek =
-        KekSource.parse(
+        KekLocation.parse(
                 "http://127.0.0.1:%s/v1/transit/keys/k?token-file=%s"
                     .formatted(server.getAddress().getPort(), token))
             .open();

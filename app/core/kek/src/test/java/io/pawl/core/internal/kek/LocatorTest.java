@@ -15,20 +15,23 @@ final class LocatorTest {
 
   @Test
   void anything_but_a_uri_is_a_file() {
-    assertThat(KekSource.parse("etc/a?b=c")).isEqualTo(new KekSource.InFile(Path.of("etc/a?b=c")));
+    assertThat(KekLocation.parse("etc/a?b=c"))
+        .isEqualTo(new KekLocation.InFile(Path.of("etc/a?b=c")));
   }
 
   @Test
   void a_pkcs11_uri_is_percent_decoded() {
-    assertThat(KekSource.parse("pkcs11:slot-id=7;object=a%20b+c?module-path=/l.so&pin-source=pin"))
+    assertThat(
+            KekLocation.parse("pkcs11:slot-id=7;object=a%20b+c?module-path=/l.so&pin-source=pin"))
         .hasToString("a b+c in slot 7 of /l.so");
   }
 
   @Test
   void a_url_names_a_transit_key() {
-    assertThat(KekSource.parse("https://vault/v1/team/transit/keys/pawl?token-file=t&ca-file=/ca"))
+    assertThat(
+            KekLocation.parse("https://vault/v1/team/transit/keys/pawl?token-file=t&ca-file=/ca"))
         .isEqualTo(
-            new KekSource.InService(
+            new KekLocation.InService(
                 "https://vault/v1/team/transit/keys/pawl",
                 Path.of("t"),
                 Optional.of(Path.of("/ca"))));
@@ -37,8 +40,8 @@ final class LocatorTest {
   @ParameterizedTest
   @ValueSource(strings = {"localhost", "127.0.0.1:8200", "[::1]:8200"})
   void plain_http_is_allowed_on_loopback(String host) {
-    assertThat(KekSource.parse("http://" + host + "/v1/transit/keys/k?token-file=t"))
-        .isInstanceOf(KekSource.InService.class);
+    assertThat(KekLocation.parse("http://" + host + "/v1/transit/keys/k?token-file=t"))
+        .isInstanceOf(KekLocation.InService.class);
   }
 
   @ParameterizedTest
@@ -62,7 +65,7 @@ final class LocatorTest {
       })
   void an_unsafe_or_incomplete_uri_is_rejected_without_quoting_a_secret(String uri) {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> KekSource.parse(uri))
+        .isThrownBy(() -> KekLocation.parse(uri))
         .withMessageNotContaining("s3cret");
   }
 }

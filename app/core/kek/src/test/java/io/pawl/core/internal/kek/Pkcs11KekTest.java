@@ -79,7 +79,7 @@ final class Pkcs11KekTest implements KekContract {
       throws IOException {
     Path file = new TestFiles(directory).file("kek", bytes(32, 1).toArray());
     try (Kek inToken = open();
-        Kek inFile = new KekSource.InFile(file).open();
+        Kek inFile = new KekLocation.InFile(file).open();
         SecretBytes dek = SecretBytes.copyOf(bytes(32, 7).toArray(), SecretAccess.granted())) {
       assertUnwraps(inFile, inToken.wrap(BINDING, dek), dek);
       assertUnwraps(inToken, inFile.wrap(BINDING, dek), dek);
@@ -113,8 +113,8 @@ final class Pkcs11KekTest implements KekContract {
   @Test
   void a_slot_without_a_token_is_unavailable() {
     for (long slot : new long[] {1, TOKEN.slot() + 1}) {
-      KekSource source =
-          new KekSource.InToken(SoftToken.LIBRARY, slot, "kek", Pin.of(SoftToken.PIN));
+      KekLocation source =
+          new KekLocation.InToken(SoftToken.LIBRARY, slot, "kek", Pin.of(SoftToken.PIN));
 
       assertRejected(KekError.KEK_UNAVAILABLE, source::open);
     }

@@ -80,8 +80,8 @@ final class Pkcs11SettingsTest {
     assertThat(source(Path.of("/lib.so"), 0, "kek").toString()).doesNotContain(PIN);
   }
 
-  private static KekSource source(Path library, long slot, String label) {
-    return new KekSource.InToken(library, slot, label, Pin.of(PIN));
+  private static KekLocation source(Path library, long slot, String label) {
+    return new KekLocation.InToken(library, slot, label, Pin.of(PIN));
   }
 
   private static void assertUnavailable(Path library, String detail) {

@@ -53,12 +53,12 @@ record SoftToken(long slot) {
     return new SoftToken(Long.parseLong(matcher.group(1)));
   }
 
-  KekSource source(String label) {
+  KekLocation source(String label) {
     return source(label, Pin.of(PIN));
   }
 
-  KekSource.InToken source(String label, Pin pin) {
-    return new KekSource.InToken(LIBRARY, slot, label, pin);
+  KekLocation.InToken source(String label, Pin pin) {
+    return new KekLocation.InToken(LIBRARY, slot, label, pin);
   }
 
   /** Whether and how a key can be exported from the token. */

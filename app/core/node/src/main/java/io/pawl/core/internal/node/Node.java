@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
  *     Node.builder()
  *         .name("n1")
  *         .data(Path.of("n1"))
- *         .kek(KekSource.parse("kek")::open)
+ *         .kek(KekLocation.parse("kek")::open)
  *         .store(new RocksEngine())
  *         .log(new RatisEngine())
  *         .listen("127.0.0.1:7001", "127.0.0.1:8001")

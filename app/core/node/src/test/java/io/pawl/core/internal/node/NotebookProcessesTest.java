@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
-import io.pawl.core.internal.kek.KekSource;
+import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.core.internal.replica.TestDirectories;
@@ -53,7 +53,7 @@ final class NotebookProcessesTest {
             ToolProvider.getSystemJavaCompiler()
                 .run(null, null, null, javac.toArray(String[]::new)))
         .isZero();
-    new KekSource.InFile(home.resolve("kek")).generate();
+    new KekLocation.InFile(home.resolve("kek")).generate();
     TestCa ca = new TestCa(home, "members");
     Stream.of("n0", "n1", "n2").map(ca::issueForServer).forEach(certificates::add);
   }

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** The location of a KEK. Nothing is read until {@link #open} is called. */
-public sealed interface KekSource {
+public sealed interface KekLocation {
 
   /**
    * Parses the path of a file, a {@code pkcs11:} URI, the URL of a transit key or the ARN of a KMS
@@ -23,7 +23,7 @@ public sealed interface KekSource {
    *
    * @throws IllegalArgumentException if a URI is malformed or incomplete
    */
-  static KekSource parse(String locator) {
+  static KekLocation parse(String locator) {
     return Locator.parse(locator);
   }
 
@@ -39,7 +39,7 @@ public sealed interface KekSource {
   String toString();
 
   /** No KEK was configured. */
-  record Unconfigured() implements KekSource {
+  record Unconfigured() implements KekLocation {
     @Override
     public Kek open() {
       throw KekError.KEK_REQUIRED.fault("No KEK is configured.");
@@ -52,7 +52,7 @@ public sealed interface KekSource {
   }
 
   /** A KEK stored in a file. */
-  record InFile(Path file) implements KekSource {
+  record InFile(Path file) implements KekLocation {
     @Override
     public Kek open() {
       return FileKek.open(file);
@@ -79,7 +79,7 @@ public sealed interface KekSource {
    *
    * @param library the path of the PKCS#11 library
    */
-  record InToken(Path library, long slot, String label, Pin pin) implements KekSource {
+  record InToken(Path library, long slot, String label, Pin pin) implements KekLocation {
     /** Characters with a special meaning in the provider's configuration. */
     private static final CharMatcher NOT_QUOTABLE =
         CharMatcher.anyOf("\"\\$").or(CharMatcher.javaIsoControl());
@@ -116,7 +116,7 @@ public sealed interface KekSource {
    * @param tokenFile a private file, which is read for each request
    * @param caFile the CAs to trust, in place of the JDK's
    */
-  record InService(String key, Path tokenFile, Optional<Path> caFile) implements KekSource {
+  record InService(String key, Path tokenFile, Optional<Path> caFile) implements KekLocation {
     public InService {
       checkArgument(
           key.matches("https?://[^/@?#]+/v1(/[\\w.-]+)+/keys/[\\w.-]+")
@@ -150,7 +150,7 @@ public sealed interface KekSource {
    * @param arn the key's ARN. An alias is refused, because it can be pointed at another key
    * @param endpoint replaces the public endpoint of the key's region
    */
-  record InAwsKms(String arn, Optional<URI> endpoint) implements KekSource {
+  record InAwsKms(String arn, Optional<URI> endpoint) implements KekLocation {
     public InAwsKms {
       checkArgument(
           arn.matches("arn:aws[a-z-]*:kms:[a-z0-9-]+:\\d{12}:key/[a-z0-9-]+"),
@@ -175,7 +175,7 @@ public sealed interface KekSource {
   }
 
   /** The new and the old KEK during a KEK rotation. They need not be of the same kind. */
-  record Replacing(KekSource current, KekSource old) implements KekSource {
+  record Replacing(KekLocation current, KekLocation old) implements KekLocation {
     @Override
     public Kek open() {
       Kek opened = current.open();
