@@ -123,7 +123,11 @@ final class ModuleRules {
               "io.pawl.core.internal.protocol..")
           .should()
           .transitivelyDependOnClassesThat()
-          .resideInAnyPackage("io.pawl.domain.machine..", "io.pawl.domain.registry..");
+          .resideInAnyPackage(
+              "io.pawl.domain.machine..",
+              "io.pawl.domain.registry..",
+              "io.pawl.domain.keyring..",
+              "io.pawl.domain.reencryption..");
 
   @ArchTest
   static final ArchRule only_the_catalog_names_a_feature =

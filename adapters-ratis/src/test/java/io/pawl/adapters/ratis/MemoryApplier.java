@@ -4,6 +4,7 @@ package io.pawl.adapters.ratis;
 import com.google.common.base.Splitter;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
+import io.pawl.domain.keyring.KeyRingSlice;
 import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
@@ -24,7 +25,8 @@ import java.util.concurrent.CompletableFuture;
 
 /** A fake applier that records the number and log position of every proposal it applies. */
 public final class MemoryApplier implements Applier {
-  public static final Catalog CATALOG = new Catalog(List.of(new RegistrySlice()));
+  public static final Catalog CATALOG =
+      new Catalog(List.of(new RegistrySlice(), new KeyRingSlice()));
 
   private static final LogPosition NOTHING = new LogPosition(0, 0);
 

@@ -12,7 +12,7 @@ import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.key.WrappedKey;
-import io.pawl.domain.registry.KeyTable;
+import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.ports.kek.Kek;

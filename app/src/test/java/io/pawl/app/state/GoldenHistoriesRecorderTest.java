@@ -4,10 +4,10 @@ package io.pawl.app.state;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.secrets.features.state.model.InMemorySystem;
 import io.pawl.secrets.features.state.model.ModelRun;

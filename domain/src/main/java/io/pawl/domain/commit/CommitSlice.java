@@ -2,13 +2,14 @@
 package io.pawl.domain.commit;
 
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.keyring.KeyRingSlice;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.registry.EnvelopeOwner;
+import io.pawl.domain.reencryption.EnvelopeOwner;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.StatePage;
@@ -28,7 +29,7 @@ public final class CommitSlice implements Slice, EnvelopeOwner {
 
   /** The state machine of every application on the core. */
   public static final Catalog CATALOG =
-      new Catalog(List.of(new RegistrySlice(), new CommitSlice()));
+      new Catalog(List.of(new RegistrySlice(), new KeyRingSlice(), new CommitSlice()));
 
   @Override
   public void declare(Schema schema) {

@@ -6,7 +6,7 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.registry.EnvelopeOwner;
+import io.pawl.domain.reencryption.EnvelopeOwner;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;

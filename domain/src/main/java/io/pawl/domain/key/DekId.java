@@ -3,6 +3,9 @@ package io.pawl.domain.key;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.wire.ByteReader;
+
 /** The public id of a data encryption key, from 1 to 2^32 - 1. Id 0 is reserved. */
 public record DekId(long value) implements Comparable<DekId> {
   public static final long MAX = 0xFFFF_FFFFL;
@@ -14,6 +17,13 @@ public record DekId(long value) implements Comparable<DekId> {
 
   public static boolean isReserved(long value) {
     return value == 0;
+  }
+
+  /** Reads the id of a key from a command. */
+  public static DekId read(ByteReader in) {
+    long value = in.u32("dek_id");
+    in.require(!isReserved(value), CoreError.KEY_ID_RESERVED, "The command uses key id 0.");
+    return new DekId(value);
   }
 
   @Override

@@ -67,11 +67,6 @@ public interface Command {
     return false;
   }
 
-  /** Whether a restore would keep this command's effect, and so need not hold it back. */
-  default boolean outlastsRestore(State state) {
-    return false;
-  }
-
   /** A command that withdraws access. */
   interface Revocation extends Command {
     @Override
@@ -103,11 +98,6 @@ public interface Command {
     }
 
     @Override
-    public boolean outlastsRestore(State state) {
-      return true;
-    }
-
-    @Override
     public void writeTo(ByteWriter out) {
       target.writeTo(CommandHeader.write(out, OPCODE));
       members.forEach(out::string);
@@ -131,11 +121,6 @@ public interface Command {
     @Override
     public Priority priority() {
       return Priority.ESSENTIAL;
-    }
-
-    @Override
-    public boolean outlastsRestore(State state) {
-      return true;
     }
 
     @Override

@@ -74,11 +74,6 @@ public record ExpireResults(long refuseBefore, long removeBefore) implements Com
   }
 
   @Override
-  public boolean outlastsRestore(State state) {
-    return true;
-  }
-
-  @Override
   public void writeTo(ByteWriter out) {
     out.u8(OPCODE).u64(refuseBefore).u64(removeBefore);
   }

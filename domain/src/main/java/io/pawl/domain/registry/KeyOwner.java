@@ -6,13 +6,17 @@ import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.writer.WriterKey;
 
-/** A slice with keys outside the key ring, whose nonces the writer registry protects as well. */
+/**
+ * A slice that has encryption keys, and relies on the writer registry to keep their nonces unique.
+ * The key ring is one. The registry stores no keys itself, so it asks these slices about them.
+ */
 public interface KeyOwner {
+  /** Whether this slice has a key with this id, even one that may only decrypt. */
   boolean hasKey(State state, DekId id);
 
-  /** Whether this slice owns the key, and the registry knows every epoch ever used under it. */
+  /** Whether this slice has the key, and the registry knows every epoch ever used under it. */
   boolean acceptsWriters(State state, DekId id);
 
-  /** Called when a writer first registers under one of its keys. */
+  /** Called when a writer first registers under one of this slice's keys. */
   void writerAdded(CommandTransaction tx, WriterKey writer);
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.registry;
 
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.StoredResult;
@@ -16,64 +15,75 @@ import io.pawl.domain.writer.Registration;
 import io.pawl.domain.writer.RegistrationOutcome;
 import io.pawl.domain.writer.RegistrationOutcome.Accepted;
 import io.pawl.domain.writer.RegistrationOutcome.Effect;
-import io.pawl.domain.writer.WriterKey;
-import io.pawl.domain.writer.WriterRegistry;
+import io.pawl.domain.writer.RegistrationOutcome.Refused;
+import io.pawl.domain.writer.WriterRow;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Registers an epoch, which a writer needs before it can encrypt. Runs the {@link WriterRegistry}
- * dispatch against the state, and stores its outcome.
+ * The command with which a writer registers an epoch, before it encrypts anything under a key. It
+ * reads the writer's row, lets the {@link WriterRegistry} decide, and writes the row back.
  */
 public record Register(Registration registration) implements Command {
   static final int OPCODE = 0x03;
 
-  /** A key with an origin is from a backup, which may lack used epochs, so it only decrypts. */
   @Override
   public StoredResult decide(CommandTransaction tx) {
-    DekId dek = registration.dek();
-    Optional<KeyOwner> owner =
-        tx.slices().implementing(KeyOwner.class).stream()
-            .filter(slice -> slice.acceptsWriters(tx, dek))
-            .findFirst();
-    if (owner.isEmpty() && KeyTable.get(tx, dek).filter(key -> key.origin().isEmpty()).isEmpty()) {
-      return Refusal.of(CoreRefusal.WRITER_KEY_UNKNOWN, registration.node().bits(), dek.value());
+    if (keyOwners(tx).findAny().isEmpty()) {
+      return unknownKey();
     }
-    WriterKey writer = registration.rowKey();
-    RegistrationOutcome outcome = WriterRegistry.decide(WriterTable.get(tx, writer), registration);
-    if (outcome instanceof RegistrationOutcome.Refused refused) {
-      return Refusal.of(
-          refused.code(),
-          registration.node().bits(),
-          dek.value(),
-          registration.epoch().value(),
-          refused.row().owner().bits(),
-          refused.row().lastEpoch().value());
+
+    Optional<WriterRow> stored = WriterTable.get(tx, registration.rowKey());
+    RegistrationOutcome outcome = WriterRegistry.decide(stored, registration);
+    if (outcome instanceof Refused refused) {
+      return refusal(refused);
     }
+
     Accepted accepted = (Accepted) outcome;
-    if (accepted.effect() != Effect.REPLAYED) {
-      WriterTable.put(tx, writer, accepted.row());
-    }
-    if (accepted.effect() == Effect.INSERTED) {
-      owner.ifPresent(slice -> slice.writerAdded(tx, writer));
-    }
+    store(tx, accepted);
     return Result.Done.registered(tx.newRevision(), accepted);
   }
 
-  /** A restore replaces the keys outside the ring. */
-  @Override
-  public boolean outlastsRestore(State state) {
-    return KeyTable.get(state, registration.dek()).isPresent();
+  private void store(CommandTransaction tx, Accepted accepted) {
+    if (accepted.effect() != Effect.REPLAYED) {
+      WriterTable.put(tx, registration.rowKey(), accepted.row());
+    }
+    if (accepted.effect() == Effect.INSERTED) {
+      keyOwners(tx).forEach(owner -> owner.writerAdded(tx, registration.rowKey()));
+    }
+  }
+
+  /** The slices that have this registration's key and allow encrypting under it. */
+  private Stream<KeyOwner> keyOwners(State state) {
+    return state.slices().implementing(KeyOwner.class).stream()
+        .filter(owner -> owner.acceptsWriters(state, registration.dek()));
+  }
+
+  private Refusal unknownKey() {
+    return Refusal.of(
+        CoreRefusal.WRITER_KEY_UNKNOWN, registration.node().bits(), registration.dek().value());
+  }
+
+  /** A refusal stores a code and numbers, from which each member formats the error message. */
+  private Refusal refusal(Refused refused) {
+    return Refusal.of(
+        refused.code(),
+        registration.node().bits(),
+        registration.dek().value(),
+        registration.epoch().value(),
+        refused.row().owner().bits(),
+        refused.row().lastEpoch().value());
   }
 
   @Override
   public void writeTo(ByteWriter out) {
-    int version = RegistryCodec.version(registration);
-    RegistryCodec.write(out.u8(OPCODE).u8(version), registration, version);
+    int version = RegistrationCodec.version(registration);
+    RegistrationCodec.write(out.u8(OPCODE).u8(version), registration, version);
   }
 
   static Register read(ByteReader in) {
     // A truncated registration is malformed regardless of its version.
     in.require(in.remaining() >= 15, "A registration must be 15 or 31 bytes long.");
-    return new Register(RegistryCodec.readWriter(in, CommandHeader.readVersion(in)));
+    return new Register(RegistrationCodec.read(in, CommandHeader.readVersion(in)));
   }
 }

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The core's own slice: the writer registry and the key ring. Start at {@link
- * io.pawl.domain.registry.Register}.
+ * The writer registry, which grants each epoch under a key to one process.
+ *
+ * <p>{@link io.pawl.domain.registry.WriterRegistry} is the dispatch, {@link
+ * io.pawl.domain.registry.Register} is the command that runs it, and {@link
+ * io.pawl.domain.registry.WriterTable} stores the rows. Read them in that order.
  */
 @NullMarked
 package io.pawl.domain.registry;

@@ -5,7 +5,7 @@ import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.refusal.RefusalCode;
 
 /**
- * How the {@link WriterRegistry} classifies a {@link Registration}.
+ * How the writer registry classifies a {@link Registration}.
  *
  * <p>There are four basic cases: {@link Inserted}, {@link Advanced}, {@link EpochRollback} and
  * {@link SlotCollision}. An epoch that equals the stored one is a fifth, and the {@link

@@ -18,7 +18,8 @@ public record WriterRow(
         lastEpoch);
   }
 
-  static WriterRow first(Registration registration) {
+  /** The row of a slot after its first registration. */
+  public static WriterRow first(Registration registration) {
     return new WriterRow(
         registration.node(),
         registration.epoch(),
@@ -26,7 +27,8 @@ public record WriterRow(
         registration.incarnation());
   }
 
-  WriterRow advancedBy(Registration registration) {
+  /** This row after its owner has registered a higher epoch. */
+  public WriterRow advancedBy(Registration registration) {
     return new WriterRow(owner, firstEpoch, registration.epoch(), registration.incarnation());
   }
 

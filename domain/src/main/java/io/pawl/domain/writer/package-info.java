@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-
 /**
- * The writer registry, which grants each epoch under a key to one process. Start at {@link
- * io.pawl.domain.writer.WriterRegistry}.
+ * The values that identify a writer and its epochs, and that describe a registration and its
+ * outcome. The registry that decides registrations is in {@code io.pawl.domain.registry}.
  */
 @NullMarked
 package io.pawl.domain.writer;

@@ -3,6 +3,8 @@ package io.pawl.domain.arbitrary;
 
 import com.google.common.collect.Lists;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.keyring.KeyChange.Bootstrap;
+import io.pawl.domain.keyring.KeyRingSlice;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
@@ -12,7 +14,6 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
-import io.pawl.domain.registry.KeyChange.Bootstrap;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.row.Rows;
@@ -36,9 +37,10 @@ public class InMemoryMachine implements OrderedBytes {
     this.catalog = catalog;
   }
 
-  /** An empty machine with the registry and the given slices. */
+  /** An empty machine with the registry, the key ring and the given slices. */
   public static InMemoryMachine withRegistry(Slice... others) {
-    return new InMemoryMachine(new Catalog(Lists.asList(new RegistrySlice(), others)));
+    return new InMemoryMachine(
+        new Catalog(Lists.asList(new RegistrySlice(), new KeyRingSlice(), others)));
   }
 
   @Override

@@ -4,8 +4,8 @@ package io.pawl.domain.log;
 import static io.pawl.domain.arbitrary.Limit.NO_LIMIT;
 
 import io.pawl.domain.arbitrary.Limit;
+import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.refusal.CoreRefusal;
-import io.pawl.domain.registry.KeyChange;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
+import io.pawl.domain.registry.WriterRegistry;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
@@ -12,7 +13,6 @@ import io.pawl.domain.writer.NodeSlot;
 import io.pawl.domain.writer.Registration;
 import io.pawl.domain.writer.RegistrationOutcome;
 import io.pawl.domain.writer.RegistrationOutcome.Accepted;
-import io.pawl.domain.writer.WriterRegistry;
 import io.pawl.domain.writer.WriterRow;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -12,13 +12,15 @@ import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.keyring.KeyChange.Bootstrap;
+import io.pawl.domain.keyring.KeyChange.Rotate;
+import io.pawl.domain.keyring.KeyRingSlice;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.registry.KeyChange.Bootstrap;
-import io.pawl.domain.registry.KeyChange.Rotate;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.registry.RegistrySlice;
+import io.pawl.domain.registry.WriterRegistry;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.domain.writer.Incarnation;
@@ -33,7 +35,6 @@ import io.pawl.domain.writer.RegistrationOutcome.Refused;
 import io.pawl.domain.writer.StoredRow;
 import io.pawl.domain.writer.StoredRowCodec;
 import io.pawl.domain.writer.WriterKey;
-import io.pawl.domain.writer.WriterRegistry;
 import io.pawl.domain.writer.WriterRow;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,8 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Checks the codecs and ciphers against the golden vectors. */
 class VectorsTest {
-  private static final Catalog CATALOG = new Catalog(List.of(new RegistrySlice()));
+  private static final Catalog CATALOG =
+      new Catalog(List.of(new RegistrySlice(), new KeyRingSlice()));
 
   private static final Map<String, Consumer<Vector>> V1 =
       ImmutableMap.<String, Consumer<Vector>>builder()

@@ -16,7 +16,7 @@ import java.util.function.IntConsumer;
  * <h2>Why a map of bytes</h2>
  *
  * <p>The store is named for the state it must never get wrong. The {@linkplain
- * io.pawl.domain.writer.WriterRegistry writer registry} records the epochs that each writer has
+ * io.pawl.domain.registry.WriterRegistry writer registry} records the epochs that each writer has
  * used, and a lost or stale registry row could let a nonce repeat. Even so, this interface has no
  * notion of a writer or an epoch, for two reasons:
  *

@@ -9,7 +9,7 @@ import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
-import io.pawl.domain.registry.EnvelopeOwner;
+import io.pawl.domain.reencryption.EnvelopeOwner;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;

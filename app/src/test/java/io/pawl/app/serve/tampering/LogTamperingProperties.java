@@ -21,7 +21,7 @@ import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.registry.KeyTable;
+import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;

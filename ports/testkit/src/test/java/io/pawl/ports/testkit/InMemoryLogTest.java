@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.google.common.collect.Maps;
+import io.pawl.domain.keyring.KeyRingSlice;
 import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
@@ -136,7 +137,7 @@ final class InMemoryLogTest extends ReplicatedLogContract {
 
     @Override
     public Catalog catalog() {
-      return new Catalog(List.of(new RegistrySlice()));
+      return new Catalog(List.of(new RegistrySlice(), new KeyRingSlice()));
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.pawl.core.internal.replica.jobs.Job;
 import io.pawl.core.internal.replica.jobs.SingleFlight;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.core.internal.replica.keys.StorageCipher;
+import io.pawl.domain.keyring.KeyRingSlice;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
@@ -88,7 +89,11 @@ public final class Server implements Host, AutoCloseable {
     List<Slice> slices =
         new ArrayList<>(
             List.of(
-                new RegistrySlice(), new AccessSlice(), new SuccessionSlice(), new RestoreSlice()));
+                new RegistrySlice(),
+                new KeyRingSlice(),
+                new AccessSlice(),
+                new SuccessionSlice(),
+                new RestoreSlice()));
     features.forEach(feature -> slices.add(feature.slice()));
     return new Catalog(slices);
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server;
 
+import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.StoredResult;
@@ -9,7 +10,6 @@ import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
-import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.ByteWriter;

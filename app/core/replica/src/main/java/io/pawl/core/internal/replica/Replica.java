@@ -26,6 +26,8 @@ import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.keyring.KeyRingSlice;
+import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Catalog;
@@ -33,7 +35,6 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
-import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.writer.NodeName;
@@ -62,8 +63,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One member of an encrypted, replicated state machine: a store, a log, and the keys that protect
- * both. It works with any catalog that has the {@link RegistrySlice}. It starts no thread and never
- * waits for another member, so a simulation can run it. Thread-safe.
+ * both. It works with any catalog that has the {@link RegistrySlice} and the {@link KeyRingSlice}.
+ * It starts no thread and never waits for another member, so a simulation can run it. Thread-safe.
  *
  * <p>This class is for the wiring, and has operations that are unsafe on their own. Applications
  * use a {@code Database}.

@@ -18,6 +18,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.keyring.KeyRingSlice;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
@@ -50,7 +51,8 @@ import org.junit.jupiter.api.Test;
  * itself.
  */
 final class ReplicaTest {
-  private static final Catalog CATALOG = new Catalog(List.of(new RegistrySlice()));
+  private static final Catalog CATALOG =
+      new Catalog(List.of(new RegistrySlice(), new KeyRingSlice()));
   private static final Member N1 = new Member("n1-1", "127.0.0.1:1", "127.0.0.1:2");
   private static final Member N2 = new Member("n2-1", "127.0.0.1:3", "127.0.0.1:4");
   private static final Bytes PLAINTEXT = Bytes.utf8("under the third flowerpot");

@@ -8,13 +8,14 @@ import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.keyring.KeyChange;
+import io.pawl.domain.keyring.KeyRingSlice;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.row.TableSpec;
@@ -42,7 +43,8 @@ import java.util.TreeMap;
 /** Builds replicated states whose keys a KEK can unwrap, without a log. */
 public final class TestStates {
   public static final ClusterId CLUSTER = new ClusterId(1, 2);
-  public static final Catalog CATALOG = new Catalog(List.of(new RegistrySlice()));
+  public static final Catalog CATALOG =
+      new Catalog(List.of(new RegistrySlice(), new KeyRingSlice()));
   public static final Kek KEK = new InMemoryKek(1);
   public static final Entropy ENTROPY = new SystemEntropy();
 

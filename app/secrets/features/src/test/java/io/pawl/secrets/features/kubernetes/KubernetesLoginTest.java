@@ -11,9 +11,9 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
+import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.registry.KeyTable;
 import io.pawl.secrets.features.SynchronousProviders;
 import io.pawl.secrets.features.login.io.TestProvider;
 import io.pawl.secrets.features.login.state.Endpoint;

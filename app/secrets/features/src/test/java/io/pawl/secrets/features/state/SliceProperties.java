@@ -9,7 +9,7 @@ import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.registry.EnvelopeOwner;
+import io.pawl.domain.reencryption.EnvelopeOwner;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;

@@ -9,7 +9,7 @@ import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedKey;
-import io.pawl.domain.registry.KeyChange.Rotate;
+import io.pawl.domain.keyring.KeyChange.Rotate;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretBytes;

@@ -4,6 +4,7 @@ package io.pawl.secrets.server.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSortedSet;
+import io.pawl.domain.keyring.KeyRingSlice;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Catalog;
@@ -38,7 +39,8 @@ import org.junit.jupiter.api.Test;
 
 final class AclCacheTest {
   private static final Catalog CATALOG =
-      new Catalog(List.of(new RegistrySlice(), new AccessSlice(), new Groups()));
+      new Catalog(
+          List.of(new RegistrySlice(), new KeyRingSlice(), new AccessSlice(), new Groups()));
   private static final PolicyName GRANTING = new PolicyName("a");
   private static final PolicyName DENYING = new PolicyName("b");
 

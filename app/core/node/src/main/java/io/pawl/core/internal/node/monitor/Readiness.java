@@ -4,9 +4,9 @@ package io.pawl.core.internal.node.monitor;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.core.internal.replica.Replica;
+import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.machine.Restorer;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.registry.KeyTable;
 import io.pawl.ports.log.ReplicatedLog;
 import io.pawl.ports.peers.MemberStatus;
 import java.util.ArrayList;

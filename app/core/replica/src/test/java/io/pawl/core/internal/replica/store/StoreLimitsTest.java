@@ -14,11 +14,12 @@ import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.Purpose;
+import io.pawl.domain.keyring.KeyChange;
+import io.pawl.domain.keyring.KeyRingSlice;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.WriteLimits;
-import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.Bytes;
@@ -139,6 +140,7 @@ final class StoreLimitsTest {
         new Catalog(
             List.of(
                 new RegistrySlice(),
+                new KeyRingSlice(),
                 schema ->
                     schema.tables(
                         TableSpec.Content.CREDENTIALS, List.of(TableSpec.index(prefix)))));

@@ -2,11 +2,11 @@
 package io.pawl.secrets.features.kv.state;
 
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.kv.state.ValueChange.Condition;

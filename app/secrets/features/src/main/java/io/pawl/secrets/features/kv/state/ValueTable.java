@@ -4,7 +4,7 @@ package io.pawl.secrets.features.kv.state;
 import com.google.common.collect.Comparators;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.registry.EnvelopeCounts;
+import io.pawl.domain.reencryption.EnvelopeCounts;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.StatePage;
 import io.pawl.domain.row.TableSpec;

@@ -7,7 +7,7 @@ import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.registry.EnvelopeOwner;
+import io.pawl.domain.reencryption.EnvelopeOwner;
 import io.pawl.domain.registry.KeyOwner;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.seal.BoundEnvelope;

@@ -2,10 +2,10 @@
 package io.pawl.secrets.features.transit.state;
 
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.registry.EnvelopeCounts;
-import io.pawl.domain.registry.KeyTable;
+import io.pawl.domain.reencryption.EnvelopeCounts;
 import io.pawl.domain.registry.WriterTable;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.TableSpec;

@@ -4,13 +4,13 @@ package io.pawl.secrets.features.state.model;
 import static io.pawl.secrets.features.TestFeatures.CATALOG;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.RecordedSchema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.refusal.RefusalCode;
-import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.writer.RegistrationOutcome;
 import io.pawl.secrets.features.approle.state.AppRoleRefusal;
 import io.pawl.secrets.features.approle.state.SecretIdChange;

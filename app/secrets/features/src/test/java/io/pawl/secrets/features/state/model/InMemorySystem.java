@@ -4,10 +4,10 @@ package io.pawl.secrets.features.state.model;
 import static io.pawl.secrets.features.TestFeatures.CATALOG;
 
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.secrets.server.state.TestState;
 import java.util.List;

@@ -2,9 +2,9 @@
 package io.pawl.secrets.features.state.model;
 
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.registry.KeyChange;
 import io.pawl.domain.row.OrderedBytes;
 import java.util.List;
 

@@ -13,7 +13,7 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.WriteLimits;
-import io.pawl.domain.registry.EnvelopeOwner;
+import io.pawl.domain.reencryption.EnvelopeOwner;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;

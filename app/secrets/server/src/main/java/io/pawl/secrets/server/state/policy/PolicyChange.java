@@ -48,11 +48,6 @@ public sealed interface PolicyChange extends Command {
     }
 
     @Override
-    public boolean outlastsRestore(State state) {
-      return policy.suspendsOwner();
-    }
-
-    @Override
     public Priority priority() {
       return policy.name().isOwnedByPrincipal() ? Priority.ESSENTIAL : Priority.ROUTINE;
     }

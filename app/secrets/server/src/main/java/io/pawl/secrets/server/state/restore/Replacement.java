@@ -4,7 +4,7 @@ package io.pawl.secrets.server.state.restore;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.registry.EnvelopeOwner;
+import io.pawl.domain.reencryption.EnvelopeOwner;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.StatePage;
 import io.pawl.domain.row.TableSpec;

@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
@@ -13,10 +14,8 @@ import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Slices;
-import io.pawl.domain.machine.State;
+import io.pawl.domain.reencryption.EnvelopeOwner;
 import io.pawl.domain.refusal.CoreRefusal;
-import io.pawl.domain.registry.EnvelopeOwner;
-import io.pawl.domain.registry.KeyTable;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.seal.BoundEnvelope;
@@ -47,11 +46,6 @@ public sealed interface RestoreChange extends Command {
   @Override
   default ClusterVersion since() {
     return ClusterVersion.V3;
-  }
-
-  @Override
-  default boolean outlastsRestore(State state) {
-    return true;
   }
 
   @Override

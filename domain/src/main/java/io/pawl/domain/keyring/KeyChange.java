@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.registry;
+package io.pawl.domain.keyring;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
@@ -24,6 +24,8 @@ import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.refusal.CoreRefusal;
+import io.pawl.domain.registry.Register;
+import io.pawl.domain.registry.RegistrationCodec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.writer.Registration;
 import java.util.ArrayList;
@@ -33,16 +35,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A change to the key ring. {@link RegistryCodec} describes the encoding. */
+/** A change to the key ring. {@link KeyChangeCodec} describes the encoding. */
 public sealed interface KeyChange extends Command {
   /** The raft key that this command would add. It has no revision yet. */
   default Optional<RingKey> addedRaftKey() {
     return Optional.empty();
-  }
-
-  @Override
-  default boolean outlastsRestore(State state) {
-    return true;
   }
 
   /**
@@ -103,11 +100,11 @@ public sealed interface KeyChange extends Command {
       } else {
         clusterVersion.writeTo(out.u8(OPCODE_WITH_VERSION));
       }
-      int version = RegistryCodec.writeHeader(out, createdAt);
-      RegistryCodec.write(out, storage);
-      RegistryCodec.write(out, raft);
+      int version = KeyChangeCodec.writeHeader(out, createdAt);
+      KeyChangeCodec.write(out, storage);
+      KeyChangeCodec.write(out, raft);
       out.u32(cohort.size());
-      cohort.forEach(writer -> RegistryCodec.write(out, writer, version));
+      cohort.forEach(writer -> RegistrationCodec.write(out, writer, version));
     }
 
     @Override
@@ -222,9 +219,9 @@ public sealed interface KeyChange extends Command {
 
     @Override
     public void writeTo(ByteWriter out) {
-      int version = RegistryCodec.writeHeader(out.u8(OPCODE), createdAt);
+      int version = KeyChangeCodec.writeHeader(out.u8(OPCODE), createdAt);
       out.u8(kind.subtag).u32(key.id().value()).u8(purpose.code()).blob(key.wrapped().bytes());
-      RegistryCodec.write(out, proposer, version);
+      RegistrationCodec.write(out, proposer, version);
     }
 
     @Override
@@ -277,9 +274,9 @@ public sealed interface KeyChange extends Command {
 
     @Override
     public void writeTo(ByteWriter out) {
-      RegistryCodec.writeHeader(out.u8(Rotate.OPCODE), createdAt);
+      KeyChangeCodec.writeHeader(out.u8(Rotate.OPCODE), createdAt);
       out.u8(SUBTAG).u32(keys.size());
-      keys.forEach(key -> RegistryCodec.write(out, key));
+      keys.forEach(key -> KeyChangeCodec.write(out, key));
     }
   }
 

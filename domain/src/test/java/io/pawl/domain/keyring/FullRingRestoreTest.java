@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.registry;
+package io.pawl.domain.keyring;
 
 import static io.pawl.domain.arbitrary.KeyFixtures.TIME;
 import static io.pawl.domain.arbitrary.KeyFixtures.bootstrap;

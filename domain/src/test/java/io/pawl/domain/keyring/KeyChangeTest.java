@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.registry;
+package io.pawl.domain.keyring;
 
 import static io.pawl.domain.arbitrary.KeyFixtures.RAFT;
 import static io.pawl.domain.arbitrary.KeyFixtures.STORAGE;
@@ -21,17 +21,18 @@ import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.keyring.KeyChange.AutoRotate;
+import io.pawl.domain.keyring.KeyChange.Bootstrap;
+import io.pawl.domain.keyring.KeyChange.Rewrap;
+import io.pawl.domain.keyring.KeyChange.Rotate;
+import io.pawl.domain.keyring.KeyChange.ScheduleRotation;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.refusal.CoreRefusal;
-import io.pawl.domain.registry.KeyChange.AutoRotate;
-import io.pawl.domain.registry.KeyChange.Bootstrap;
-import io.pawl.domain.registry.KeyChange.Rewrap;
-import io.pawl.domain.registry.KeyChange.Rotate;
-import io.pawl.domain.registry.KeyChange.ScheduleRotation;
+import io.pawl.domain.registry.WriterTable;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.Registration;
 import java.util.List;
@@ -40,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The key commands and cases that {@link RegistryProperties} leaves out to stay small. */
+/** The key commands and cases that {@code RegistryProperties} leaves out to stay small. */
 class KeyChangeTest {
   private static final DekId NEXT = new DekId(9);
   private static final WrappedKey EMPTY_RAFT = new WrappedKey(RAFT, WrappedDek.EMPTY);

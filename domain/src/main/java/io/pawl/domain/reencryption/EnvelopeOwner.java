@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.registry;
+package io.pawl.domain.reencryption;
 
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.Command;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.registry;
+package io.pawl.domain.keyring;
 
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
@@ -9,7 +9,9 @@ import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.reencryption.EnvelopeOwner;
 import io.pawl.domain.refusal.CoreRefusal;
+import io.pawl.domain.registry.KeyOwner;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
@@ -64,10 +66,11 @@ public final class KeyTable {
         : Optional.of(Refusal.of(CoreRefusal.KEY_REPLACED, key.value(), active.get().value()));
   }
 
-  /** Whether an id is unavailable for new keys, both in the ring and of any {@link KeyOwner}. */
+  /**
+   * Whether an id is unavailable for new keys, because it is retired or a {@link KeyOwner} has it.
+   */
   public static boolean isTaken(State state, DekId id) {
-    return get(state, id).isPresent()
-        || isRetired(state, id)
+    return isRetired(state, id)
         || state.slices().implementing(KeyOwner.class).stream()
             .anyMatch(it -> it.hasKey(state, id));
   }

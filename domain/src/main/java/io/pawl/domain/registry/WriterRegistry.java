@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.writer;
+package io.pawl.domain.registry;
 
+import io.pawl.domain.writer.Registration;
+import io.pawl.domain.writer.RegistrationOutcome;
 import io.pawl.domain.writer.RegistrationOutcome.Advanced;
 import io.pawl.domain.writer.RegistrationOutcome.Cloned;
 import io.pawl.domain.writer.RegistrationOutcome.EpochRollback;
 import io.pawl.domain.writer.RegistrationOutcome.Inserted;
 import io.pawl.domain.writer.RegistrationOutcome.Replayed;
 import io.pawl.domain.writer.RegistrationOutcome.SlotCollision;
+import io.pawl.domain.writer.WriterRow;
 import java.util.Optional;
 
 /**

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.registry;
+package io.pawl.domain.keyring;
 
 import static io.pawl.domain.arbitrary.KeyFixtures.RAFT;
 import static io.pawl.domain.arbitrary.KeyFixtures.STORAGE;
@@ -13,10 +13,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pawl.domain.arbitrary.DomainArbitraries;
 import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.keyring.KeyChange.Bootstrap;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.registry.KeyChange.Bootstrap;
+import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.domain.writer.Incarnation;
@@ -34,8 +35,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Domain(DomainArbitraries.class)
-class RegistryCodecTest {
-  private final Catalog catalog = new Catalog(List.of(new RegistrySlice()));
+class CommandCodecTest {
+  private final Catalog catalog = new Catalog(List.of(new RegistrySlice(), new KeyRingSlice()));
 
   @Property
   void a_command_round_trips(@ForAll @Size(5) List<Command> commands) {

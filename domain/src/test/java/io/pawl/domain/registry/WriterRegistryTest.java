@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.writer;
+package io.pawl.domain.registry;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.arbitrary.DomainArbitraries;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.writer.Incarnation;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.Registration;
+import io.pawl.domain.writer.RegistrationOutcome;
 import io.pawl.domain.writer.RegistrationOutcome.Accepted;
 import io.pawl.domain.writer.RegistrationOutcome.Advanced;
 import io.pawl.domain.writer.RegistrationOutcome.Cloned;
@@ -13,6 +18,8 @@ import io.pawl.domain.writer.RegistrationOutcome.EpochRollback;
 import io.pawl.domain.writer.RegistrationOutcome.Inserted;
 import io.pawl.domain.writer.RegistrationOutcome.Replayed;
 import io.pawl.domain.writer.RegistrationOutcome.SlotCollision;
+import io.pawl.domain.writer.WriterKey;
+import io.pawl.domain.writer.WriterRow;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.keyring;
+
+
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.registry.RegistrationCodec;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
+
+/**
+ * Encodes the fields that the commands of the key ring share. Members write version 2 and read both
+ * versions. Fields in brackets exist only in version 2. {@link RegistrationCodec} encodes a writer.
+ *
+ * <pre>
+ * 04 bootstrap  version u8 | [created_at_ms u64] | dek_id u32 | len u32 | wrapped     for storage
+ *                 | dek_id u32 | len u32 | wrapped                                    for raft
+ *                 | count u32 | writers
+ * 05 rotate     version u8 | [created_at_ms u64] | kind u8 (1, 4, 5) | dek_id u32 | purpose u8
+ *                 | len u32 | wrapped | writer
+ *    rewrap     version u8 = 2 | created_at_ms u64 | kind u8 = 2
+ *                 | count u32 | each: dek_id u32 | len u32 | wrapped
+ * 13 retire     version u8 = 2 | dek_id u32
+ * 14 schedule   version u8 = 2 | period_ms u64
+ * 15 automatic  version u8 = 2 | dek_id u32 of the key to replace | rotate, with its opcode
+ * 17 initialize cluster_version u16, at least 2 | bootstrap, without its opcode
+ * </pre>
+ */
+final class KeyChangeCodec {
+  private KeyChangeCodec() {}
+
+  /** Writes the format version and the time, and returns the version that it chose. */
+  static int writeHeader(ByteWriter out, CreatedAt createdAt) {
+    if (createdAt instanceof CreatedAt.Recorded recorded) {
+      out.u8(2).u64(recorded.unixMillis());
+      return 2;
+    }
+    out.u8(1);
+    return 1;
+  }
+
+  static CreatedAt readCreatedAt(ByteReader in, int version) {
+    return version == 1 ? CreatedAt.UNRECORDED : new CreatedAt.Recorded(in.u64("created_at_ms"));
+  }
+
+  static void write(ByteWriter out, WrappedKey key) {
+    out.u32(key.id().value()).blob(key.wrapped().bytes());
+  }
+
+  static WrappedKey readKey(ByteReader in) {
+    return new WrappedKey(DekId.read(in), new WrappedDek(in.blob("wrapped")));
+  }
+}

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.keyring;
+
+import static io.pawl.domain.machine.CommandHeader.requireCurrentFormat;
+
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.keyring.KeyChange.AutoRotate;
+import io.pawl.domain.keyring.KeyChange.Bootstrap;
+import io.pawl.domain.keyring.KeyChange.Retire;
+import io.pawl.domain.keyring.KeyChange.Rewrap;
+import io.pawl.domain.keyring.KeyChange.Rotate;
+import io.pawl.domain.keyring.KeyChange.ScheduleRotation;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Schema;
+import io.pawl.domain.machine.Slice;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.KeyOwner;
+import io.pawl.domain.registry.RegistrationCodec;
+import io.pawl.domain.registry.RegistrySlice;
+import io.pawl.domain.row.TableSpec;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.writer.WriterKey;
+import java.util.stream.Stream;
+
+/** The key ring. Every encrypted state machine needs this slice, and the {@link RegistrySlice}. */
+public final class KeyRingSlice implements Slice, KeyOwner {
+  @Override
+  public void declare(Schema schema) {
+    schema.command(Bootstrap.OPCODE, in -> readBootstrap(in, ClusterVersion.INITIAL));
+    schema.command(Bootstrap.OPCODE_WITH_VERSION, KeyRingSlice::readBootstrapWithVersion);
+    schema.command(Rotate.OPCODE, KeyRingSlice::readRotateOrRewrap);
+    schema.command(Retire.OPCODE, in -> new Retire(DekId.read(requireCurrentFormat(in))));
+    schema.command(
+        ScheduleRotation.OPCODE,
+        in -> new ScheduleRotation(requireCurrentFormat(in).u64("period_ms")));
+    schema.command(
+        AutoRotate.OPCODE,
+        in -> new AutoRotate(DekId.read(requireCurrentFormat(in)), readRotation(in)));
+    schema.tables(TableSpec.Content.CLUSTER, KeyTable.tables());
+  }
+
+  @Override
+  public boolean hasKey(State state, DekId id) {
+    return KeyTable.get(state, id).isPresent();
+  }
+
+  /**
+   * A key that was restored from a backup may only decrypt. The backup does not record the epochs
+   * that were used after it was taken, so encrypting could repeat a nonce.
+   */
+  @Override
+  public boolean acceptsWriters(State state, DekId id) {
+    return KeyTable.get(state, id).filter(key -> key.origin().isEmpty()).isPresent();
+  }
+
+  /** The ring needs no list of its writers, because it never removes them from the registry. */
+  @Override
+  public void writerAdded(CommandTransaction tx, WriterKey writer) {}
+
+  private static Bootstrap readBootstrapWithVersion(ByteReader in) {
+    ClusterVersion first = ClusterVersion.read(in);
+    in.require(first.isAfter(ClusterVersion.INITIAL), "The cluster version must be at least 2.");
+    return readBootstrap(in, first);
+  }
+
+  private static Bootstrap readBootstrap(ByteReader in, ClusterVersion clusterVersion) {
+    int version = CommandHeader.readVersion(in);
+    return new Bootstrap(
+        KeyChangeCodec.readCreatedAt(in, version),
+        KeyChangeCodec.readKey(in),
+        KeyChangeCodec.readKey(in),
+        in.list(in.u32("count"), each -> RegistrationCodec.read(each, version)),
+        clusterVersion);
+  }
+
+  private static Rotate readRotation(ByteReader in) {
+    if (in.u8("opcode") == Rotate.OPCODE && readRotateOrRewrap(in) instanceof Rotate rotation) {
+      return rotation;
+    }
+    throw CoreError.ENTRY_MALFORMED.fault("Expected a rotation.");
+  }
+
+  private static Command readRotateOrRewrap(ByteReader in) {
+    int version = CommandHeader.readVersion(in);
+    CreatedAt createdAt = KeyChangeCodec.readCreatedAt(in, version);
+    int subtag = in.u8("kind");
+    if (subtag == Rewrap.SUBTAG && createdAt instanceof CreatedAt.Recorded recorded) {
+      return new Rewrap(recorded, in.list(in.u32("count"), KeyChangeCodec::readKey));
+    }
+    Rotate.Kind kind =
+        Stream.of(Rotate.Kind.values())
+            .filter(candidate -> candidate.subtag == subtag)
+            .findFirst()
+            .orElseThrow(() -> CoreError.ENTRY_SUBTAG_UNKNOWN.fault("Unknown kind %02x.", subtag));
+    DekId id = DekId.read(in);
+    Purpose purpose = Purpose.ofCode(in.u8("purpose"));
+    WrappedKey key = new WrappedKey(id, new WrappedDek(in.blob("wrapped")));
+    return new Rotate(createdAt, kind, purpose, key, RegistrationCodec.read(in, version));
+  }
+}
