@@ -9,7 +9,9 @@ import io.pawl.core.internal.node.NodeBuilder;
 import io.pawl.core.internal.node.frontend.Frontend;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.domain.fault.KekError;
+import io.pawl.domain.wire.Sentinels;
 import io.pawl.ports.kek.Kek;
+import io.pawl.secrets.api.Problems;
 import io.pawl.secrets.server.audit.file.AuditDestination;
 import io.pawl.secrets.server.metrics.PrometheusMetrics;
 import java.nio.file.Path;
@@ -51,6 +53,11 @@ public record SecretStore(KekLocation kek, Security security, @Nullable AuditDes
           @Override
           public boolean isInsecure() {
             return security.insecure();
+          }
+
+          @Override
+          public Sentinels sentinels() {
+            return Problems.SENTINELS;
           }
         };
     return node.kek(() -> metrics.meter(openKek())).frontend(frontend).start();

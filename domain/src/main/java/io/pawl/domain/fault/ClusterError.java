@@ -3,10 +3,6 @@ package io.pawl.domain.fault;
 
 /** The errors of a node's lifecycle and of cluster administration. */
 public enum ClusterError implements Sentinel {
-  BACKUP_UNKNOWN(
-      Kind.NOT_FOUND,
-      "This member holds no such backup.",
-      "Take a new backup, and only one at a time on each member."),
   HISTORY_DIVERGED(
       Kind.CORRUPT,
       "This member's state differs from the others' after applying the same entries.",
@@ -36,8 +32,6 @@ public enum ClusterError implements Sentinel {
       "Recovering from this node could lose acknowledged writes.",
       "Start every node that still has its data, and recover from the one that `pawl"
           + " recover` names."),
-  MEMBER_UNKNOWN(
-      Kind.NOT_FOUND, "There is no such member.", "List the members with `pawl members list`."),
   MEMBER_SUSPENDED(
       Kind.NOT_SERVING,
       "This member has stopped serving, because it is damaged, is a copy, or has left its cluster.",
@@ -52,19 +46,6 @@ public enum ClusterError implements Sentinel {
       "The member's clock may be wrong.",
       "Use another member, and synchronize this one's clock. It recovers once a majority agrees with"
           + " it. The only member of a cluster accepts a new time after 30 seconds."),
-  RESTORE_IN_PROGRESS(
-      Kind.NOT_SERVING,
-      "A restore is replacing the cluster's state.",
-      "Retry. The restore ends by itself, as long as the cluster has a leader."),
-  RESTORE_INTERRUPTED(
-      Kind.CONFLICT,
-      "The restore was interrupted before it changed anything.",
-      "Run `pawl restore` again, against one member rather than a load balancer."),
-  RESTORE_DESTROYS_KEYS(
-      Kind.CONFLICT,
-      "The restore would destroy transit keys, and make their ciphertexts unreadable.",
-      "To recover single secrets instead, use `pawl backup get`. To accept the loss, add"
-          + " --destroy-keys and keep the file that the restore saves."),
   UPGRADE_BLOCKED(
       Kind.CONFLICT,
       "Not every member is known to support the new cluster version, so it was not raised.",

@@ -3,45 +3,19 @@ package io.pawl.domain.fault;
 
 /** The errors of any request, and of the connection that carries it. */
 public enum RequestError implements Sentinel {
-  CLIENT_DISCONNECTED(
-      Kind.ENVIRONMENT,
-      "The client disconnected before its request was served.",
-      "The request had no effect. If the client timed out, raise its timeout."),
   TLS_REQUIRED(
       Kind.ENVIRONMENT,
       "Connections over a network require TLS on both sides.",
       "Use https addresses, and configure TLS on the client and the node. `pawl certs generate`"
           + " creates certificates."),
-  TLS_FAILED(
-      Kind.ENVIRONMENT,
-      "The TLS handshake failed.",
-      "The client must trust the CA of the port's certificate, and use a host that it names. A client"
-          + " certificate must be current, and from the clients' CA."),
   CERTIFICATE_UNUSABLE(
       Kind.ENVIRONMENT,
       "A certificate, private key or CA file is unusable.",
       "Fix the file. It must be in PEM format, and a private key must be unencrypted."),
-  ORIGIN_REFUSED(
-      Kind.FORBIDDEN,
-      "The request appears to be a cross-site request from a browser.",
-      "Address the node as localhost, by its IP address or by its advertised host, and do not send"
-          + " a cross-origin Origin header."),
-  AUDIT_FAILED(
-      Kind.NOT_SERVING,
-      "The audit log cannot be written.",
-      "Use another member: this one only revokes access until it can write its audit log."
-          + " Check that file and the free space on its disk."),
-  AUDIT_THROTTLED(
-      Kind.OVERLOADED,
-      "The principal has used up its share of the audit log.",
-      "Send fewer requests, or give each application its own principal. An operator can raise"
-          + " --audit-log-size."),
   REQUEST_MALFORMED(
       Kind.NOT_FOUND,
       "The node does not support this request.",
       "Check the request path, and that the client and server versions match."),
-  METHOD_UNKNOWN(
-      Kind.UNSUPPORTED, "The path does not support this HTTP method.", "Use a supported method."),
   SENTINEL_UNKNOWN(
       Kind.ENVIRONMENT,
       "A newer member reported an error that this version does not know.",
@@ -50,23 +24,6 @@ public enum RequestError implements Sentinel {
       Kind.ENVIRONMENT,
       "A file or directory could not be read.",
       "Check the path, its permissions and the disk, then retry."),
-  VALUE_TOO_LARGE(
-      Kind.REQUEST_TOO_LARGE,
-      "The value is too large.",
-      "Keep values within 1 MiB. `pawl encrypt` encrypts files of any size."),
-  DIRECTORY_TOO_LARGE(
-      Kind.RESULT_TOO_LARGE,
-      "The directory is too large to list in one response.",
-      "Use `pawl list`, `pawl token list` or the native API, which are paginated."),
-  NAME_MALFORMED(
-      Kind.INVALID,
-      "The name is invalid.",
-      "After the mount, use 1 to 512 bytes of UTF-8 without control characters."),
-  NOT_AUTHENTICATED(
-      Kind.UNAUTHENTICATED,
-      "The client or the node could not be authenticated.",
-      "Send a token, or use valid certificates from the same CA with the principal as the common"
-          + " name. Inspect one with `openssl x509 -noout -subject -issuer -dates -in FILE`."),
   NOT_PERMITTED(
       Kind.FORBIDDEN,
       "Permission denied.",

@@ -7,6 +7,7 @@ import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
+import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.client.PawlClient;
 import io.pawl.secrets.client.VaultApiClient;
 import java.util.Map;
@@ -99,8 +100,7 @@ final class Verbs {
         var unused = resource.read(api);
       } catch (Fault e) {
         // Continue if the read was denied or could not be audited: the deletion may still succeed.
-        if (e.sentinel() != RequestError.NOT_PERMITTED
-            && e.sentinel() != RequestError.AUDIT_FAILED) {
+        if (e.sentinel() != RequestError.NOT_PERMITTED && e.sentinel() != ApiError.AUDIT_FAILED) {
           throw e;
         }
       }

@@ -10,6 +10,8 @@ import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
+import io.pawl.secrets.api.error.AdminError;
+import io.pawl.secrets.api.error.ApiError;
 import java.util.stream.Stream;
 
 /** The exit codes of commands, each with the errors that cause it. Scripts depend on both. */
@@ -24,7 +26,7 @@ public enum ExitCode {
       LogError.MEMBERS_CHANGING,
       LogError.MEMBERS_MISSING,
       ClusterError.MEMBER_SUSPENDED,
-      ClusterError.RESTORE_IN_PROGRESS),
+      AdminError.RESTORE_IN_PROGRESS),
 
   /** The default for an error that no other code lists. */
   REFUSED(11),
@@ -45,7 +47,7 @@ public enum ExitCode {
   INTEGRITY(
       14,
       RequestError.REQUEST_MALFORMED,
-      RequestError.METHOD_UNKNOWN,
+      ApiError.METHOD_UNKNOWN,
       CoreError.INPUT_MALFORMED,
       StoreError.STORE_CORRUPTED,
       CoreError.STORED_VALUE_MALFORMED),

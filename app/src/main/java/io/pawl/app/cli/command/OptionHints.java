@@ -6,6 +6,7 @@ import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.secrets.api.error.AccessError;
+import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.api.error.KvError;
 import java.util.Map;
 
@@ -13,13 +14,13 @@ import java.util.Map;
 public final class OptionHints {
   private static final Map<Sentinel, String> HINTS =
       Map.of(
-          RequestError.NOT_AUTHENTICATED,
+          ApiError.NOT_AUTHENTICATED,
           "If you are not logged in, run `pawl login`.",
           AccessError.TOKEN_UNKNOWN,
           "To log in, run `pawl login`, and unset PAWL_TOKEN if it is set.",
           RequestError.TLS_REQUIRED,
           "Check --tls-ca, --tls-cert and --tls-key, or PAWL_TLS_*. On a trusted network, pass --insecure.",
-          RequestError.TLS_FAILED,
+          ApiError.TLS_FAILED,
           "Check --addr, --tls-ca (such as members-ca.pem) and --tls-cert.",
           ClusterError.RECOVERY_UNSAFE,
           "On that node, --force accepts the loss of what only unreachable or damaged members have.",

@@ -7,6 +7,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.api.error.ApiError;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -112,7 +113,7 @@ public final class ValueInput {
     try (InputStream source = file == null ? console.in() : new FileInputStream(file.toFile())) {
       byte[] bytes = source.readNBytes(maxLength);
       if (source.read() >= 0) {
-        throw RequestError.VALUE_TOO_LARGE.fault("The input exceeds %s bytes.", maxLength);
+        throw ApiError.VALUE_TOO_LARGE.fault("The input exceeds %s bytes.", maxLength);
       }
       return bytes;
     } catch (IOException e) {

@@ -8,6 +8,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.client.VaultApiClient;
 import io.pawl.secrets.client.VaultApiClient.Data;
 import java.util.Optional;
@@ -70,7 +71,7 @@ public record Pass(
         && !error.isAnyOf(
             RequestError.REQUEST_MALFORMED,
             RequestError.TLS_REQUIRED,
-            RequestError.TLS_FAILED,
+            ApiError.TLS_FAILED,
             CliError.OUTPUT_FAILED);
   }
 

@@ -17,6 +17,7 @@ import io.pawl.core.internal.node.directory.Engines;
 import io.pawl.core.internal.node.peers.HttpPeers;
 import io.pawl.core.internal.node.settings.Address;
 import io.pawl.core.internal.node.settings.NodeSettings.Limits;
+import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
@@ -111,7 +112,9 @@ public final class BankProcess {
     }
     Runtime.getRuntime().addShutdownHook(new Thread(node::close));
     HttpPeers peers =
-        new HttpPeers(settings.tls().map(it -> Credentials.of(it.files()).context()).orElse(null));
+        new HttpPeers(
+            settings.tls().map(it -> Credentials.of(it.files()).context()).orElse(null),
+            Problem.NODE_SENTINELS);
     new BankRoutes(node, peers, settings.address(settings.peerPort()).advertised())
         .listen(settings.clientPort());
     node.initialize(Duration.ofDays(1));

@@ -9,11 +9,11 @@ import io.pawl.app.harness.TestNode;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
-import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.api.ClusterApi;
+import io.pawl.secrets.api.error.AdminError;
 import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -293,7 +293,7 @@ final class HttpServerTest {
         try {
           var unused = pawl.cluster().backup(file);
         } catch (Fault refusal) {
-          assertThat(refusal.sentinel()).isEqualTo(ClusterError.BACKUP_UNKNOWN);
+          assertThat(refusal.sentinel()).isEqualTo(AdminError.BACKUP_UNKNOWN);
           continue;
         }
         try (Kek kek = new KekLocation.InFile(node.kek).open()) {

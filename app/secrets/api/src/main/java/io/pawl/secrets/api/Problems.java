@@ -6,6 +6,8 @@ import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Sentinels;
 import io.pawl.secrets.api.error.AccessError;
+import io.pawl.secrets.api.error.AdminError;
+import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.api.error.GroupError;
 import io.pawl.secrets.api.error.KvError;
 import io.pawl.secrets.api.error.LoginError;
@@ -17,6 +19,8 @@ public final class Problems {
   /** Every error that a node of this release can report. */
   public static final Sentinels SENTINELS =
       Problem.NODE_SENTINELS
+          .with(AdminError.values())
+          .with(ApiError.values())
           .with(AccessError.values())
           .with(KvError.values())
           .with(TransitError.values())

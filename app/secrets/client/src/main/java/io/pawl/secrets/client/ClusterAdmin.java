@@ -3,7 +3,6 @@ package io.pawl.secrets.client;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.pawl.core.internal.protocol.MemberApi;
-import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
@@ -11,6 +10,7 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.secrets.api.ClusterApi;
 import io.pawl.secrets.api.KeyApi;
+import io.pawl.secrets.api.error.AdminError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -88,7 +88,7 @@ public final class ClusterAdmin {
         members().stream()
             .filter(member -> member.name().equals(name))
             .findFirst()
-            .orElseThrow(() -> ClusterError.MEMBER_UNKNOWN.fault("No member is named %s.", name));
+            .orElseThrow(() -> AdminError.MEMBER_UNKNOWN.fault("No member is named %s.", name));
     transport.write(Call.of("DELETE", "/v1/members/" + removed.id()));
   }
 

@@ -6,6 +6,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
+import io.pawl.secrets.api.error.ApiError;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -40,7 +41,7 @@ final class Failures {
       Throwable reason = cause(failure, CertificateException.class).orElse(tls.get());
       return new Fault(
           tls.get() instanceof SSLHandshakeException
-              ? RequestError.TLS_FAILED
+              ? ApiError.TLS_FAILED
               : RequestError.TLS_REQUIRED,
           "%s: %s".formatted(member, reason.getMessage()),
           failure);
@@ -60,7 +61,7 @@ final class Failures {
 
   /** Returns whether retrying is futile until someone fixes the certificates or addresses. */
   static boolean isPermanent(Fault failure) {
-    return failure.sentinel().isAnyOf(RequestError.TLS_FAILED, RequestError.TLS_REQUIRED);
+    return failure.sentinel().isAnyOf(ApiError.TLS_FAILED, RequestError.TLS_REQUIRED);
   }
 
   /**

@@ -2,7 +2,6 @@
 package io.pawl.secrets.client;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
@@ -10,6 +9,7 @@ import io.pawl.secrets.api.Api;
 import io.pawl.secrets.api.ClusterApi;
 import io.pawl.secrets.api.ClusterApi.RestoreStatus;
 import io.pawl.secrets.api.Problems;
+import io.pawl.secrets.api.error.AdminError;
 import io.pawl.secrets.client.ClusterAdmin.RestoreOption;
 import io.pawl.secrets.client.RestoreListener.Step;
 import java.io.IOException;
@@ -97,7 +97,7 @@ record LiveRestore(HttpTransport transport, Set<RestoreOption> options, RestoreL
       step(restore, "commit");
     } catch (Fault e) {
       // The response may have been lost. Only a restore that is not committed can be abandoned.
-      if (e.sentinel() == ClusterError.RESTORE_INTERRUPTED || abandon(restore)) {
+      if (e.sentinel() == AdminError.RESTORE_INTERRUPTED || abandon(restore)) {
         throw e;
       }
     }
@@ -143,7 +143,7 @@ record LiveRestore(HttpTransport transport, Set<RestoreOption> options, RestoreL
         yield true;
       }
       case ABANDONED ->
-          throw ClusterError.RESTORE_INTERRUPTED.fault("Nothing was restored. The commit failed.");
+          throw AdminError.RESTORE_INTERRUPTED.fault("Nothing was restored. The commit failed.");
       case SUPERSEDED -> throw CoreError.OUTCOME_UNKNOWN.fault("Another restore has followed.");
     };
   }
@@ -152,7 +152,7 @@ record LiveRestore(HttpTransport transport, Set<RestoreOption> options, RestoreL
   private static Fault nothingRestored(Fault cause) {
     boolean isUnknown = cause.sentinel() == CoreError.OUTCOME_UNKNOWN;
     return new Fault(
-        isUnknown ? ClusterError.RESTORE_INTERRUPTED : cause.sentinel(),
+        isUnknown ? AdminError.RESTORE_INTERRUPTED : cause.sentinel(),
         "Nothing was restored. " + cause.detail(),
         cause);
   }

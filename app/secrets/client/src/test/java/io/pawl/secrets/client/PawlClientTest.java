@@ -16,6 +16,7 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.Condition;
 import io.pawl.secrets.api.ValueApi;
 import io.pawl.secrets.api.error.AccessError;
+import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.api.error.KvError;
 import io.pawl.secrets.client.PawlClient.Value;
 import io.pawl.secrets.client.WriteResult.Written;
@@ -105,7 +106,7 @@ class PawlClientTest {
                   // Like a real member, it holds further refusals back until Retry-After.
                   if (isFirst.getAndSet(false)) {
                     request.getResponseHeaders().set("Retry-After", "60");
-                    ScriptedMember.problem(request, 429, RequestError.AUDIT_THROTTLED);
+                    ScriptedMember.problem(request, 429, ApiError.AUDIT_THROTTLED);
                   }
                 });
         PawlClient pawl = PawlClient.connect(member.address())) {

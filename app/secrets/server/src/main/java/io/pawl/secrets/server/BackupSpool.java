@@ -5,11 +5,11 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.core.internal.node.directory.DiskFaults;
 import io.pawl.core.internal.replica.StoreApplier;
-import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.secrets.api.ClusterApi.Backup;
+import io.pawl.secrets.api.error.AdminError;
 import io.pawl.secrets.server.service.cluster.BackupService;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -96,7 +96,7 @@ public final class BackupSpool implements BackupService.Spool {
 
   private void requireCurrent(String id) {
     if (!current.equals(Optional.of(id))) {
-      throw ClusterError.BACKUP_UNKNOWN.fault(
+      throw AdminError.BACKUP_UNKNOWN.fault(
           "This backup has been downloaded, has expired, or was replaced by a newer one.");
     }
   }

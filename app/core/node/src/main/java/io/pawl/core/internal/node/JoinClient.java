@@ -5,11 +5,11 @@ import com.google.common.base.Throwables;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.lifecycle.Survey;
 import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.log.ClusterVersion;
@@ -29,10 +29,6 @@ import javax.net.ssl.SSLException;
 
 /** The requests with which a node finds its cluster and joins it. Most methods block. */
 record JoinClient(NodeResources node) {
-
-  /** Errors whose details are not relayed, because they would seem to describe this node. */
-  private static final Set<Sentinel> ABOUT_OTHER_NODE =
-      Set.of(ClusterError.MEMBER_SUSPENDED, RequestError.AUDIT_FAILED);
 
   /** Errors that are reported even if a node that is asked later fails for another reason. */
   private static final Set<Sentinel> MOST_TELLING =
@@ -148,7 +144,7 @@ record JoinClient(NodeResources node) {
             throw refusal;
           } else if (!MOST_TELLING.contains(last.sentinel())) {
             last =
-                ABOUT_OTHER_NODE.contains(refusal.sentinel())
+                isAboutOtherNode(refusal.sentinel())
                     ? LogError.NO_LEADER.fault("%s failed with %s.", address, refusal.sentinel())
                     : refusal;
           }
@@ -156,6 +152,15 @@ record JoinClient(NodeResources node) {
       }
     }
     throw last;
+  }
+
+  /**
+   * Whether an error describes the node that has sent it, as those of its frontend do. Its detail
+   * is not relayed, because it would seem to describe this node.
+   */
+  private static boolean isAboutOtherNode(Sentinel refusal) {
+    return refusal == ClusterError.MEMBER_SUSPENDED
+        || Problem.NODE_SENTINELS.named(refusal.name()).isEmpty();
   }
 
   /** Whether another node is worth trying, because it may respond differently. */

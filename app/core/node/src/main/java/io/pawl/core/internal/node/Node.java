@@ -127,7 +127,9 @@ public final class Node implements AutoCloseable {
         directory,
         kek,
         credentials,
-        new HttpPeers(credentials == null ? null : credentials.members().context()),
+        new HttpPeers(
+            credentials == null ? null : credentials.members().context(),
+            build.frontend().sentinels()),
         scheduler,
         new TrustedClock(scheduler),
         new SystemEntropy(),

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.net.HostAndPort;
 import io.pawl.core.internal.node.peers.HttpPeers;
 import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
@@ -39,7 +40,8 @@ final class PeerAccessTest {
     TestCa ca = new TestCa(home, "members");
     TlsFiles own = ca.issueForServer("n0");
     TlsFiles foreign = new TestCa(home, "others").issueForServer("n1").withAuthorities(ca.file());
-    HttpPeers member = new HttpPeers(Credentials.of(ca.issueForServer("n2")).context());
+    HttpPeers member =
+        new HttpPeers(Credentials.of(ca.issueForServer("n2")).context(), Problem.NODE_SENTINELS);
     try (Nodes nodes = new Nodes(home, 2)) {
       nodes.start(0, nodes.builder(0).tls(own.certificate(), own.key(), ca.file()));
       String address = nodes.http(0);
@@ -47,9 +49,9 @@ final class PeerAccessTest {
       Deadline.await(() -> member.objectionToNewCluster(address, List.of()).join().isEmpty());
       assertThat(
               List.of(
-                  new HttpPeers(null),
-                  new HttpPeers(Credentials.trusting(ca.file())),
-                  new HttpPeers(Credentials.of(foreign).context())))
+                  new HttpPeers(null, Problem.NODE_SENTINELS),
+                  new HttpPeers(Credentials.trusting(ca.file()), Problem.NODE_SENTINELS),
+                  new HttpPeers(Credentials.of(foreign).context(), Problem.NODE_SENTINELS)))
           .noneMatch(
               stranger -> stranger.objectionToNewCluster(address, List.of()).join().isEmpty());
       String cluster = TestStates.CLUSTER.toString();
@@ -74,8 +76,9 @@ final class PeerAccessTest {
     TestCa clients = ca.intermediate("clients", Duration.ofDays(1));
     TlsFiles files = clients.issueForServer("n1").withAuthorities(ca.file());
     Files.writeString(files.certificate(), Files.readString(clients.file()), APPEND);
-    HttpPeers client = new HttpPeers(Credentials.of(files).context());
-    HttpPeers member = new HttpPeers(Credentials.of(ca.issueForServer("n2")).context());
+    HttpPeers client = new HttpPeers(Credentials.of(files).context(), Problem.NODE_SENTINELS);
+    HttpPeers member =
+        new HttpPeers(Credentials.of(ca.issueForServer("n2")).context(), Problem.NODE_SENTINELS);
     try (Nodes nodes = new Nodes(home, 2)) {
       nodes.start(0, nodes.builder(0).tls(own.certificate(), own.key(), ca.file()));
       String address = nodes.http(0);

@@ -11,11 +11,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.pawl.core.internal.replica.clock.ClockComparison;
-import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.error.AccessError;
+import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.api.error.KvError;
 import io.pawl.secrets.features.kv.service.Edit;
 import io.pawl.secrets.features.kv.service.ValueReads;
@@ -103,8 +103,7 @@ final class DisputedClockTest {
 
     follower.await(follower.time.after(TTL.multipliedBy(2)));
     assertFails(follower.run(expiringToken, get("permanent")), AccessError.TOKEN_UNKNOWN);
-    assertFails(
-        follower.run(expiringCertificate, get("permanent")), RequestError.NOT_AUTHENTICATED);
+    assertFails(follower.run(expiringCertificate, get("permanent")), ApiError.NOT_AUTHENTICATED);
     assertFails(follower.run(OPERATOR, get("expiring")), KvError.VALUE_UNKNOWN);
   }
 

@@ -36,7 +36,7 @@ final class HistoryControlsTest {
             "a member that lags denies a new token",
             Patch.of(
                 "Pipeline",
-                "fault.sentinel() == RequestError.NOT_AUTHENTICATED",
+                "fault.sentinel() == ApiError.NOT_AUTHENTICATED",
                 "fault.sentinel() == AccessError.TOKEN_UNKNOWN"),
             "A valid credential was denied"));
   }

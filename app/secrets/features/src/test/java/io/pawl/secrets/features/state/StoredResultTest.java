@@ -25,7 +25,6 @@ import io.pawl.domain.arbitrary.Edit;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.Read;
-import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.key.DekId;
@@ -53,6 +52,7 @@ import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.Registration;
+import io.pawl.secrets.api.error.AdminError;
 import io.pawl.secrets.features.kv.state.KvMounts;
 import io.pawl.secrets.features.kv.state.ValueChange;
 import io.pawl.secrets.features.kv.state.ValueChange.Condition;
@@ -309,7 +309,7 @@ class StoredResultTest {
   void no_stored_refusal_invites_a_retry() {
     assertThat(codes().map(code -> code.format().sentinel()))
         .filteredOn(sentinel -> sentinel.kind().retry() != Kind.Retry.NEVER)
-        .containsOnly(CoreError.KEY_REPLACED, ClusterError.RESTORE_IN_PROGRESS);
+        .containsOnly(CoreError.KEY_REPLACED, AdminError.RESTORE_IN_PROGRESS);
   }
 
   private static Sample bootstrapped(String refusal, Command... commands) {

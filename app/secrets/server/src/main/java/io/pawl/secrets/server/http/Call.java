@@ -13,8 +13,8 @@ import io.netty.handler.codec.http.QueryStringDecoder;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.server.pipeline.MemoryBudget.Lease;
 import io.pawl.secrets.server.state.mount.Mount;
 import java.util.List;
@@ -120,7 +120,7 @@ public final class Call {
     if (decoded.indexOf('\uFFFD') >= 0
         && CharMatcher.is('\uFFFD').countIn(decoded)
             >= Splitter.on("%EF%BF%BD").splitToList(Ascii.toUpperCase(encoded)).size()) {
-      throw RequestError.NAME_MALFORMED.fault("The name is not valid UTF-8.");
+      throw ApiError.NAME_MALFORMED.fault("The name is not valid UTF-8.");
     }
     return decoded;
   }

@@ -3,8 +3,8 @@ package io.pawl.secrets.server.http;
 
 import io.netty.buffer.ByteBuf;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.server.pipeline.MemoryBudget.Lease;
 import java.util.Arrays;
 
@@ -28,7 +28,7 @@ final class RequestBody {
 
   void ensureCapacity(long required) {
     if (required > MAX_BYTES) {
-      throw RequestError.VALUE_TOO_LARGE.fault("The request body exceeds 2 MiB.");
+      throw ApiError.VALUE_TOO_LARGE.fault("The request body exceeds 2 MiB.");
     }
     if (required > bytes.length) {
       int capacity = Math.max((int) required, Math.min(MAX_BYTES, 2 * bytes.length));

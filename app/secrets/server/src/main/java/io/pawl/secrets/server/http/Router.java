@@ -3,7 +3,7 @@ package io.pawl.secrets.server.http;
 
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.RequestError;
+import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.server.pipeline.Caller;
 import io.pawl.secrets.server.pipeline.MemoryBudget.Lease;
 import io.pawl.secrets.server.pipeline.MountLookup;
@@ -91,7 +91,7 @@ public record Router(
   private Operation<Response> operation(Routes api, Call call, MountLookup mounts) {
     return origins
         .violation(call)
-        .map(violation -> Routes.refuse(RequestError.ORIGIN_REFUSED, violation))
+        .map(violation -> Routes.refuse(ApiError.ORIGIN_REFUSED, violation))
         .orElseGet(() -> api.operation(call, mounts));
   }
 

@@ -9,6 +9,7 @@ import com.google.common.collect.Iterables;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.server.pipeline.MountLookup;
 import io.pawl.secrets.server.pipeline.Operation;
 import io.pawl.secrets.server.state.policy.Permission;
@@ -171,6 +172,6 @@ public final class Routes {
     boolean isMounted = alternatives.stream().anyMatch(route -> route.pattern().isBelowMount());
     return Operation.refused(
         isMounted ? Permission.AUTHENTICATED : Permission.PUBLIC,
-        RequestError.METHOD_UNKNOWN.fault("Supported: %s.", Joiner.on(", ").join(alternatives)));
+        ApiError.METHOD_UNKNOWN.fault("Supported: %s.", Joiner.on(", ").join(alternatives)));
   }
 }

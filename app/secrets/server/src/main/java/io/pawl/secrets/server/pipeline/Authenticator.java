@@ -3,10 +3,10 @@ package io.pawl.secrets.server.pipeline;
 
 import io.pawl.core.internal.replica.clock.ClockReading;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.error.AccessError;
+import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.server.state.policy.Identity;
 import io.pawl.secrets.server.state.policy.Principal;
 import io.pawl.secrets.server.state.token.Token;
@@ -53,18 +53,16 @@ public record Authenticator(boolean hasTls, Set<String> operators) {
       return Principal.UNRESTRICTED;
     }
     Caller.Certificate certificate =
-        caller
-            .certificate()
-            .orElseThrow(() -> RequestError.NOT_AUTHENTICATED.fault(NO_CERTIFICATE));
+        caller.certificate().orElseThrow(() -> ApiError.NOT_AUTHENTICATED.fault(NO_CERTIFICATE));
     if (time.evaluate(now -> certificate.expiresAt() <= now)) {
-      throw RequestError.NOT_AUTHENTICATED.fault(
+      throw ApiError.NOT_AUTHENTICATED.fault(
           "The certificate of %s has expired.", certificate.name());
     }
     if (certificate.isMember()) {
       return new Principal(certificate.name(), Principal.Kind.MEMBER);
     }
     if (!Principal.isAvailable(certificate.name())) {
-      throw RequestError.NOT_AUTHENTICATED.fault(
+      throw ApiError.NOT_AUTHENTICATED.fault(
           "The certificate's name is too long, or starts with %s.", Principal.ASSIGNED);
     }
     return Principal.client(certificate.name(), operators.contains(certificate.name()));

@@ -7,7 +7,6 @@ import io.pawl.core.internal.replica.clock.ClockReading;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
@@ -15,6 +14,7 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.secrets.api.error.AccessError;
+import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.server.pipeline.OperationSpec.Trait;
 import io.pawl.secrets.server.state.restore.RestoreTable;
 import java.time.Duration;
@@ -116,7 +116,7 @@ final class Execution {
 
   void requireClient() {
     if (request.lease().isAbandoned()) {
-      throw RequestError.CLIENT_DISCONNECTED.fault("The connection has been closed.");
+      throw ApiError.CLIENT_DISCONNECTED.fault("The connection has been closed.");
     }
   }
 

@@ -11,13 +11,13 @@ import io.pawl.core.internal.replica.store.Caches;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Guard;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.error.AccessError;
+import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.server.audit.AuditRecord;
 import io.pawl.secrets.server.pipeline.OperationSpec.Trait;
 import io.pawl.secrets.server.state.policy.Permission;
@@ -205,7 +205,7 @@ public final class Pipeline {
   }
 
   private <T> CompletableFuture<T> retry(Execution execution, Operation<T> operation, Fault fault) {
-    if (execution.isOverdue() || fault.sentinel() == RequestError.NOT_AUTHENTICATED) {
+    if (execution.isOverdue() || fault.sentinel() == ApiError.NOT_AUTHENTICATED) {
       return failedFuture(fault);
     }
     if (execution.authorization().owesUse()) {

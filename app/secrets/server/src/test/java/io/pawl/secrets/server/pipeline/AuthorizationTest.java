@@ -14,11 +14,11 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.domain.fault.ClusterError;
-import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.secrets.api.error.AccessError;
+import io.pawl.secrets.api.error.AdminError;
+import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.server.AccessFixtures;
 import io.pawl.secrets.server.InMemoryMember;
 import io.pawl.secrets.server.Notes;
@@ -126,7 +126,7 @@ final class AuthorizationTest {
 
     assertThat(resultOf(follower.run(caller, read(GRANTED)))).isTrue();
     follower.await(follower.time.after(Duration.ofSeconds(1)));
-    assertFails(follower.run(caller, read(GRANTED)), RequestError.NOT_AUTHENTICATED);
+    assertFails(follower.run(caller, read(GRANTED)), ApiError.NOT_AUTHENTICATED);
   }
 
   @Test
@@ -222,7 +222,7 @@ final class AuthorizationTest {
                                 ? completedFuture(true)
                                 : failedFuture(AccessError.MOUNT_UNKNOWN.fault("Not loaded."))));
 
-    assertFails(follower.run(InMemoryMember.OPERATOR, read), ClusterError.RESTORE_IN_PROGRESS);
+    assertFails(follower.run(InMemoryMember.OPERATOR, read), AdminError.RESTORE_IN_PROGRESS);
     assertThat(RestoreTable.current(follower.leader.readableState())).isEmpty();
   }
 
@@ -234,7 +234,7 @@ final class AuthorizationTest {
             GRANTED,
             context -> applyWholeRestore().thenCompose(applied -> propose(context, true)));
 
-    assertFails(follower.run(InMemoryMember.OPERATOR, write), ClusterError.RESTORE_IN_PROGRESS);
+    assertFails(follower.run(InMemoryMember.OPERATOR, write), AdminError.RESTORE_IN_PROGRESS);
   }
 
   private CompletableFuture<Boolean> applyWholeRestore() {

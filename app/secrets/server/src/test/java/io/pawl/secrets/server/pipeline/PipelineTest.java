@@ -21,6 +21,7 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.error.AccessError;
+import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.server.AccessFixtures;
 import io.pawl.secrets.server.InMemoryMember;
 import io.pawl.secrets.server.Notes;
@@ -106,7 +107,7 @@ final class PipelineTest {
               return queued;
             });
 
-    assertFails(follower.await(serve(lease, slow)), RequestError.CLIENT_DISCONNECTED);
+    assertFails(follower.await(serve(lease, slow)), ApiError.CLIENT_DISCONNECTED);
   }
 
   private <T> CompletableFuture<Outcome<T>> serve(Lease lease, Operation<T> operation) {
@@ -290,8 +291,7 @@ final class PipelineTest {
 
   @Test
   void a_refused_public_request_is_audited_with_its_principal() {
-    follower.run(
-        APP, Operation.refused(Permission.PUBLIC, new Fault(RequestError.ORIGIN_REFUSED, "")));
+    follower.run(APP, Operation.refused(Permission.PUBLIC, new Fault(ApiError.ORIGIN_REFUSED, "")));
 
     assertThat(member.auditLog).map(AuditRecord::principal).containsExactly("app");
   }
@@ -317,8 +317,8 @@ final class PipelineTest {
           throw new AssertionError("The body must not be parsed.");
         };
 
-    assertFails(follower.run(ANONYMOUS, notes.get(NAME)), RequestError.NOT_AUTHENTICATED);
-    assertFails(follower.run(ANONYMOUS, KEY, 1 << 20, parser), RequestError.NOT_AUTHENTICATED);
+    assertFails(follower.run(ANONYMOUS, notes.get(NAME)), ApiError.NOT_AUTHENTICATED);
+    assertFails(follower.run(ANONYMOUS, KEY, 1 << 20, parser), ApiError.NOT_AUTHENTICATED);
     assertThat(follower.barriers).isZero();
     assertFails(follower.run(token("wrong"), KEY, 1 << 20, parser), AccessError.TOKEN_UNKNOWN);
     assertThat(outcomes())

@@ -4,9 +4,11 @@ package io.pawl.core.internal.node.frontend;
 import io.pawl.core.internal.node.monitor.Readiness;
 import io.pawl.core.internal.node.repair.Scrubber;
 import io.pawl.core.internal.node.settings.NodeSettings;
+import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.tls.MemberCredentials;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.core.internal.replica.Replica;
+import io.pawl.domain.wire.Sentinels;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.SystemScheduler;
 import java.nio.file.Path;
@@ -41,6 +43,11 @@ public interface Frontend extends AutoCloseable {
     /** Whether the node may listen on a non-loopback address without TLS. */
     default boolean isInsecure() {
       return false;
+    }
+
+    /** Every error with which this frontend, on another node, can respond to a member. */
+    default Sentinels sentinels() {
+      return Problem.NODE_SENTINELS;
     }
   }
 

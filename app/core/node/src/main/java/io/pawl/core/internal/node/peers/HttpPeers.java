@@ -15,6 +15,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
+import io.pawl.domain.wire.Sentinels;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Peers;
@@ -55,11 +56,14 @@ public final class HttpPeers implements Peers {
 
   private final String scheme;
   private final HttpClient http;
+  private final Sentinels sentinels;
 
   /**
    * @param tls has this node's certificate and trusts only members; null without TLS
+   * @param sentinels the errors that the other members can respond with
    */
-  public HttpPeers(@Nullable SSLContext tls) {
+  public HttpPeers(@Nullable SSLContext tls, Sentinels sentinels) {
+    this.sentinels = sentinels;
     this.scheme = tls == null ? "http" : "https";
     HttpClient.Builder client =
         HttpClient.newBuilder()
@@ -214,9 +218,9 @@ public final class HttpPeers implements Peers {
     return Timers.orTimeout(body, backstop.toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  private static <T extends Record> T bodyOrThrow(Class<T> type, HttpResponse<byte[]> response) {
+  private <T extends Record> T bodyOrThrow(Class<T> type, HttpResponse<byte[]> response) {
     if (response.statusCode() != 200) {
-      throw Problem.faultOf(response, Problem.NODE_SENTINELS);
+      throw Problem.faultOf(response, sentinels);
     }
     return Json.readResponse(response.body(), type);
   }

@@ -3,9 +3,9 @@ package io.pawl.secrets.features.kv.service;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.features.kv.state.ValueChange;
 import io.pawl.secrets.features.kv.state.ValueChange.Condition;
 import io.pawl.secrets.features.kv.state.ValueChange.Permitted;
@@ -32,8 +32,7 @@ public sealed interface Edit {
       checkArgument(type.equals(type.strip()), "A media type must not start or end with a space.");
       if (plaintext.length() > Put.MAX_LENGTH) {
         // Omit the actual length: after a patch, it includes fields that the caller may not read.
-        throw RequestError.VALUE_TOO_LARGE.fault(
-            "The value would exceed %s bytes.", Put.MAX_LENGTH);
+        throw ApiError.VALUE_TOO_LARGE.fault("The value would exceed %s bytes.", Put.MAX_LENGTH);
       }
     }
 

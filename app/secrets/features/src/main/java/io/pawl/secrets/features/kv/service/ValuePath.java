@@ -4,7 +4,7 @@ package io.pawl.secrets.features.kv.service;
 import static com.google.common.base.Preconditions.checkState;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.RequestError;
+import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.features.kv.state.KvMounts;
 import io.pawl.secrets.features.kv.state.ValueChange;
 import io.pawl.secrets.features.kv.state.ValueName;
@@ -27,7 +27,7 @@ public record ValuePath(Mount mount, ValueName name) {
   public static ValuePath of(Mount mount, String name) {
     Optional<String> error = ValueName.validate(name);
     if (error.isPresent()) {
-      throw RequestError.NAME_MALFORMED.fault(error.get());
+      throw ApiError.NAME_MALFORMED.fault(error.get());
     }
     return new ValuePath(mount, new ValueName(mount.id(), name));
   }

@@ -11,10 +11,10 @@ import io.pawl.core.internal.replica.keys.StorageCipher;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.row.StatePage;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.api.error.KvError;
 import io.pawl.secrets.features.kv.state.ValueHistory;
 import io.pawl.secrets.features.kv.state.ValueMetadata;
@@ -242,7 +242,7 @@ public record ValueReads(StorageCipher cipher, ChangeHub changes) {
       children.add(child);
       bytes += Utf8.encodedLength(child);
       if (children.size() > MAX_CHILDREN || bytes > MAX_CHILDREN_KIB << 10) {
-        throw RequestError.DIRECTORY_TOO_LARGE.fault(
+        throw ApiError.DIRECTORY_TOO_LARGE.fault(
             "Directory '%s' has more than %s entries, or more than %s KiB of names.",
             directory, MAX_CHILDREN, MAX_CHILDREN_KIB);
       }

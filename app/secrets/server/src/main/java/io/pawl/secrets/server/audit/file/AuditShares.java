@@ -4,7 +4,7 @@ package io.pawl.secrets.server.audit.file;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.RequestError;
+import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.server.pipeline.Account;
 import java.time.Duration;
 import java.util.HashMap;
@@ -68,7 +68,7 @@ final class AuditShares {
           account);
     }
     return Optional.of(
-        RequestError.AUDIT_THROTTLED.fault(
+        ApiError.AUDIT_THROTTLED.fault(
             "More requests of %s would push recent records out of this member's audit log.",
             account));
   }

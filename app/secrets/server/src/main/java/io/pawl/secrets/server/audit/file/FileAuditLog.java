@@ -11,7 +11,7 @@ import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.RequestError;
+import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.server.audit.AuditLog;
 import io.pawl.secrets.server.audit.AuditRecord;
 import io.pawl.secrets.server.pipeline.Account;
@@ -259,11 +259,11 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
   }
 
   private Fault failure(IOException cause) {
-    return RequestError.AUDIT_FAILED.fault(cause, "Cannot write to %s: %s.", destination, cause);
+    return ApiError.AUDIT_FAILED.fault(cause, "Cannot write to %s: %s.", destination, cause);
   }
 
   private Fault stall() {
-    return RequestError.AUDIT_FAILED.fault(
+    return ApiError.AUDIT_FAILED.fault(
         "A write to %s has not completed within %s seconds.",
         destination, WRITE_TIMEOUT.toSeconds());
   }

@@ -3,8 +3,8 @@ package io.pawl.secrets.server.http.v1;
 
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.RequestError;
 import io.pawl.secrets.api.error.AccessError;
+import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.server.http.Call;
 import io.pawl.secrets.server.http.Response;
 import io.pawl.secrets.server.http.Routes;
@@ -54,7 +54,7 @@ public final class NativeApi {
    */
   private static boolean needsState(Call call, Fault fault) {
     return fault.sentinel() == AccessError.TOKEN_UNKNOWN
-        || (fault.sentinel() == RequestError.NOT_AUTHENTICATED
+        || (fault.sentinel() == ApiError.NOT_AUTHENTICATED
             && call.method().equals("GET")
             && call.presentsToken());
   }

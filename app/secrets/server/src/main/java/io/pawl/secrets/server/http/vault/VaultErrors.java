@@ -7,6 +7,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.secrets.api.error.AccessError;
+import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.api.error.GroupError;
 import io.pawl.secrets.api.error.KvError;
 import io.pawl.secrets.api.error.LoginError;
@@ -32,7 +33,7 @@ final class VaultErrors {
       Map.of(
           LoginError.SECRET_ID_UNKNOWN, "failed to find accessor entry. ",
           AccessError.TOKEN_UNKNOWN, "permission denied: invalid token. ",
-          RequestError.NOT_AUTHENTICATED, "permission denied. ",
+          ApiError.NOT_AUTHENTICATED, "permission denied. ",
           RequestError.NOT_PERMITTED, "permission denied. ",
           AccessError.LOGIN_METHOD_UNKNOWN, "permission denied. ",
           AccessError.TOKEN_NOT_FOUND, "bad token, token not found or invalid accessor. ",
@@ -67,7 +68,7 @@ final class VaultErrors {
 
   /** Whether Vault reports this as a missing resource, without a message. */
   private static boolean isAbsence(Call call, Sentinel error) {
-    if (error == RequestError.NAME_MALFORMED) {
+    if (error == ApiError.NAME_MALFORMED) {
       // Vault rejects a trailing slash only in writes. Reading such a name finds nothing.
       return call.method().equals("GET") && call.path().endsWith("/");
     }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.service.access;
 
-import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.row.StatePage;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.server.pipeline.Context;
 import io.pawl.secrets.server.pipeline.Operation;
 import io.pawl.secrets.server.service.access.TokenService.Lease;
@@ -59,7 +59,7 @@ public record TokenListing(List<Entry> tokens, Optional<Bytes> next) {
                         .filter(id -> TokenTable.isUsable(state, token, now)))
             .toList();
     if (stored.size() > MAX_LISTED_ACCESSORS) {
-      throw RequestError.DIRECTORY_TOO_LARGE.fault(
+      throw ApiError.DIRECTORY_TOO_LARGE.fault(
           "There are more than %s tokens.", MAX_LISTED_ACCESSORS);
     }
     return stored.stream().flatMap(Optional::stream).toList();

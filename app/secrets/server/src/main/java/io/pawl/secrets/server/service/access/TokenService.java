@@ -5,11 +5,11 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.io.BaseEncoding;
-import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.system.Entropy;
+import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.server.pipeline.Context;
 import io.pawl.secrets.server.pipeline.Operation;
 import io.pawl.secrets.server.state.mount.TokenMount;
@@ -216,7 +216,7 @@ public record TokenService(Entropy entropy) {
                   context
                       .identity()
                       .orElseThrow(
-                          () -> RequestError.NOT_AUTHENTICATED.fault("This login requires TLS."));
+                          () -> ApiError.NOT_AUTHENTICATED.fault("This login requires TLS."));
               requireOwnRole(role, client);
               TokenSpec spec = TokenSpec.of(client, CERTIFICATE_LOGIN_TTL.toMillis());
               return issue(secret, spec, Optional.empty(), context);

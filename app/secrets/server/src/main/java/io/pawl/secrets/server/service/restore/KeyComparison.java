@@ -7,10 +7,10 @@ import static java.util.stream.Collectors.toMap;
 import com.google.common.collect.Iterators;
 import com.google.common.collect.Maps;
 import com.google.common.collect.PeekingIterator;
-import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.api.error.AdminError;
 import io.pawl.secrets.server.state.mount.Mount;
 import io.pawl.secrets.server.state.mount.MountMerge;
 import io.pawl.secrets.server.state.mount.MountTable;
@@ -66,7 +66,7 @@ final class KeyComparison {
     LostKeys lost = new LostKeys();
     owners.forEach(owner -> findLost(owner, lost));
     if (!lost.isEmpty()) {
-      throw ClusterError.RESTORE_DESTROYS_KEYS.fault(
+      throw AdminError.RESTORE_DESTROYS_KEYS.fault(
           "The restore would destroy %s. %s",
           lost,
           canMerge

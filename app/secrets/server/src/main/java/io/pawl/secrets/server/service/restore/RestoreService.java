@@ -7,7 +7,6 @@ import static com.google.common.math.LongMath.saturatedMultiply;
 
 import io.pawl.core.internal.replica.cluster.ClusterView;
 import io.pawl.core.internal.replica.keys.StorageCipher;
-import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.State;
@@ -18,6 +17,7 @@ import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.RowCount;
 import io.pawl.secrets.api.ClusterApi.RestoreStatus;
 import io.pawl.secrets.api.ClusterApi.RestoreStatus.Outcome;
+import io.pawl.secrets.api.error.AdminError;
 import io.pawl.secrets.server.pipeline.Context;
 import io.pawl.secrets.server.pipeline.Operation;
 import io.pawl.secrets.server.state.policy.Permission;
@@ -123,7 +123,7 @@ public final class RestoreService implements AutoCloseable {
             context -> {
               Upload current = upload.get();
               if (current == null || current.id() != id) {
-                throw ClusterError.RESTORE_INTERRUPTED.fault(
+                throw AdminError.RESTORE_INTERRUPTED.fault(
                     "Restore %s has ended or began on another member, or this one has restarted.",
                     id);
               }

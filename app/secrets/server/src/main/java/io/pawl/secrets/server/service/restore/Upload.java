@@ -5,7 +5,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.snapshot.BackupReader;
-import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.StoreError;
@@ -17,6 +16,7 @@ import io.pawl.domain.reencryption.EnvelopeOwner;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.api.error.AdminError;
 import io.pawl.secrets.server.state.policy.PolicyTable;
 import io.pawl.secrets.server.state.restore.RestoreChange.Stage;
 import io.pawl.secrets.server.state.restore.RestoreTable;
@@ -74,7 +74,7 @@ final class Upload implements AutoCloseable {
       return latest;
     }
     if (!isUsable) {
-      throw ClusterError.RESTORE_INTERRUPTED.fault("The upload has failed or ended.");
+      throw AdminError.RESTORE_INTERRUPTED.fault("The upload has failed or ended.");
     }
     checkArgument(
         offset == received && !part.isEmpty() && offset + part.length() <= terms.length(),

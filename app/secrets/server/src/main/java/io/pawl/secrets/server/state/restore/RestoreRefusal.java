@@ -3,20 +3,20 @@ package io.pawl.secrets.server.state.restore;
 
 import static io.pawl.domain.refusal.RefusalCode.code;
 
-import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.refusal.RefusalCode;
 import io.pawl.domain.refusal.RefusalCode.Format;
 import io.pawl.domain.refusal.RefusalCode.Layout;
+import io.pawl.secrets.api.error.AdminError;
 
 /** The refusals of a restore's commands, and of the commands that it holds back. */
 public enum RestoreRefusal implements RefusalCode {
   RESTORE_UNDER_WAY(
-      code(160).withNumbers("id"), ClusterError.RESTORE_IN_PROGRESS, "Restore {id} is under way."),
+      code(160).withNumbers("id"), AdminError.RESTORE_IN_PROGRESS, "Restore {id} is under way."),
   RESTORE_ABANDONED(
       code(161).withNumbers("id"),
-      ClusterError.RESTORE_INTERRUPTED,
+      AdminError.RESTORE_INTERRUPTED,
       "Restore {id} was abandoned by an operator, or because it made no progress."),
   RESTORE_STEP_UNEXPECTED(
       code(162).withNumbers("id"),
@@ -24,7 +24,7 @@ public enum RestoreRefusal implements RefusalCode {
       "Restore {id} is not ready for this step, or is past it. Check its phase."),
   RESTORE_KEY_ROTATED(
       code(163),
-      ClusterError.RESTORE_INTERRUPTED,
+      AdminError.RESTORE_INTERRUPTED,
       "The storage key was rotated while the backup was being uploaded.");
 
   private final Format format;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.state.restore;
 
-import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
@@ -10,6 +9,7 @@ import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.api.error.AdminError;
 import io.pawl.secrets.server.state.restore.Restore.Phase;
 import java.util.List;
 import java.util.Optional;
@@ -108,7 +108,7 @@ public final class RestoreTable {
   }
 
   public static Fault replacing() {
-    return ClusterError.RESTORE_IN_PROGRESS.fault("A restore is replacing the data.");
+    return AdminError.RESTORE_IN_PROGRESS.fault("A restore is replacing the data.");
   }
 
   /**

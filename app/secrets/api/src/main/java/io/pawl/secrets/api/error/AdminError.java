@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.api.error;
+
+import io.pawl.domain.fault.Kind;
+import io.pawl.domain.fault.Sentinel;
+
+/** The errors of administering members, backups and restores through the API. */
+public enum AdminError implements Sentinel {
+  MEMBER_UNKNOWN(
+      Kind.NOT_FOUND, "There is no such member.", "List the members with `pawl members list`."),
+  BACKUP_UNKNOWN(
+      Kind.NOT_FOUND,
+      "This member holds no such backup.",
+      "Take a new backup, and only one at a time on each member."),
+  RESTORE_IN_PROGRESS(
+      Kind.NOT_SERVING,
+      "A restore is replacing the cluster's state.",
+      "Retry. The restore ends by itself, as long as the cluster has a leader."),
+  RESTORE_INTERRUPTED(
+      Kind.CONFLICT,
+      "The restore was interrupted before it changed anything.",
+      "Run `pawl restore` again, against one member rather than a load balancer."),
+  RESTORE_DESTROYS_KEYS(
+      Kind.CONFLICT,
+      "The restore would destroy transit keys, and make their ciphertexts unreadable.",
+      "To recover single secrets instead, use `pawl backup get`. To accept the loss, add"
+          + " --destroy-keys and keep the file that the restore saves.");
+
+  private final Definition definition;
+
+  AdminError(Kind kind, String description, String remedy) {
+    this.definition = new Definition(kind, description, remedy);
+  }
+
+  @Override
+  public Definition definition() {
+    return definition;
+  }
+}
