@@ -1,20 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.simulation;
 
-import static io.pawl.domain.fault.Kind.BUG;
-import static io.pawl.domain.fault.Kind.CORRUPT;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import com.google.common.base.Throwables;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
 import io.pawl.core.internal.replica.database.Keys;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.keys.StorageCipher;
 import io.pawl.core.simulation.Incident.Kind;
-import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
@@ -26,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -128,22 +121,10 @@ final class Incidents {
     return call.handle(
         (value, thrown) -> {
           world.record(
-              node, name + (thrown == null ? " succeeds" : " fails with " + expected(thrown)));
+              node,
+              name + (thrown == null ? " succeeds" : " fails with " + Failures.expected(thrown)));
           return name;
         });
-  }
-
-  /** Returns the sentinel of a failure that an incident can cause, and rethrows any other. */
-  static Sentinel expected(Throwable thrown) {
-    Throwable cause = Threads.causeOf(thrown);
-    if (cause instanceof Fault fault && !Set.of(CORRUPT, BUG).contains(fault.sentinel().kind())) {
-      if (fault.sentinel() == CoreError.OUTCOME_UNKNOWN && fault.getCause() != null) {
-        var unused = expected(fault.getCause()); // A retry may have run into a bug.
-      }
-      return fault.sentinel();
-    }
-    Throwables.throwIfUnchecked(cause);
-    throw new AssertionError(cause);
   }
 
   private CompletableFuture<?> crash(

@@ -102,7 +102,7 @@ public final class SimulatedCluster {
       record(node, "call is refused with " + cause);
       return Outcome.REFUSED;
     }
-    Sentinel error = Incidents.expected(thrown);
+    Sentinel error = Failures.expected(thrown);
     if (error == CoreError.CODEC_FAILED) {
       throw new AssertionError(cause);
     }

@@ -110,7 +110,7 @@ public final class SimulatedNode {
   private void checkJobFailure(Throwable failure) {
     execute(
         () -> {
-          var unused = Incidents.expected(failure);
+          var unused = Failures.expected(failure);
         });
   }
 

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.simulation;
+
+import static io.pawl.domain.fault.Kind.BUG;
+import static io.pawl.domain.fault.Kind.CORRUPT;
+
+import com.google.common.base.Throwables;
+import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import java.util.Set;
+
+/** Tells the failures that a simulated incident can cause from bugs. */
+final class Failures {
+  private Failures() {}
+
+  /** Returns the sentinel of a failure that an incident can cause, and rethrows any other. */
+  static Sentinel expected(Throwable thrown) {
+    Throwable cause = Threads.causeOf(thrown);
+    if (cause instanceof Fault fault && !Set.of(CORRUPT, BUG).contains(fault.sentinel().kind())) {
+      if (fault.sentinel() == CoreError.OUTCOME_UNKNOWN && fault.getCause() != null) {
+        var unused = expected(fault.getCause()); // A retry may have run into a bug.
+      }
+      return fault.sentinel();
+    }
+    Throwables.throwIfUnchecked(cause);
+    throw new AssertionError(cause);
+  }
+}
