@@ -232,6 +232,11 @@
         </dependency>
         <dependency>
           <groupId>io.pawl</groupId>
+          <artifactId>pawl-simulation</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.pawl</groupId>
           <artifactId>pawl-testkit</artifactId>
           <scope>test</scope>
         </dependency>

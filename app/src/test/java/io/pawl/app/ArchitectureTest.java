@@ -2,18 +2,23 @@
 package io.pawl.app;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.be;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static io.pawl.app.ModuleRules.CORE;
+import static io.pawl.app.ModuleRules.SIMULATION;
+import static io.pawl.app.RuleNames.named;
 import static java.util.stream.Collectors.toSet;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.cache.CacheBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaConstructor;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
@@ -42,18 +47,15 @@ import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.log.Snapshots;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.InterceptedStore;
-import io.pawl.ports.support.StreamingCipher;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.system.Scheduler;
 import io.pawl.secrets.api.Problems;
-import io.pawl.secrets.features.jwt.io.NimbusJwtVerifier;
-import io.pawl.secrets.features.login.io.ProviderClient;
-import io.pawl.secrets.features.oidc.io.NimbusOidcProvider;
 import io.pawl.secrets.server.audit.AuditLog;
 import io.pawl.secrets.server.pipeline.Context;
 import io.pawl.secrets.server.state.policy.Acl;
 import io.pawl.secrets.server.state.policy.Permission;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -82,12 +84,22 @@ class ArchitectureTest {
           "getProperty",
           "identityHashCode");
 
-  /** Everything in the directory {@code app}. */
-  private static final String[] APP = {"io.pawl.app..", "io.pawl.core..", "io.pawl.secrets.."};
+  /** The classes that declare rules. */
+  static final List<Class<?>> RULE_SETS =
+      List.of(
+          ArchitectureTest.class,
+          AllowlistRules.class,
+          CommandRules.class,
+          LibraryRules.class,
+          ModuleRules.class,
+          StructureRules.class);
 
   private static final String[] USE_CASES = {
     "io.pawl..service..",
-    "io.pawl.core.internal.replica.(clock|cluster|jobs|keys)",
+    "io.pawl.core.internal.replica.clock",
+    "io.pawl.core.internal.replica.cluster",
+    "io.pawl.core.internal.replica.jobs",
+    "io.pawl.core.internal.replica.keys",
     "io.pawl.secrets.server.pipeline.."
   };
 
@@ -110,6 +122,15 @@ class ArchitectureTest {
   @ArchTest static final ArchTests commands = ArchTests.in(CommandRules.class);
   @ArchTest static final ArchTests structure = ArchTests.in(StructureRules.class);
   @ArchTest static final ArchTests allowlists = ArchTests.in(AllowlistRules.class);
+  @ArchTest static final ArchTests libraries = ArchTests.in(LibraryRules.class);
+
+  /** After a move or a rename, a rule with a stale name would pass without checking anything. */
+  @ArchTest
+  static void every_name_in_a_rule_matches_a_class(JavaClasses classes) {
+    assertThat(RULE_SETS.stream().flatMap(rules -> RuleNames.unmatched(rules, classes)))
+        .as("Names in the rules that match no class. Update or remove them.")
+        .isEmpty();
+  }
 
   /** The client would report any other error as unknown, and the error reference would omit it. */
   @ArchTest
@@ -135,18 +156,21 @@ class ArchitectureTest {
   static final ArchRule the_core_does_not_use_the_jdks_timer =
       noClasses()
           .that()
-          .resideInAnyPackage(
-              "io.pawl.adapters..", "io.pawl.ports..", "io.pawl.core.internal.(node|replica)..")
+          .resideInAnyPackage(CORE)
           .should()
-          .callMethodWhere(
+          .accessTargetWhere(
               describe(
                   "it is a timed method of CompletableFuture",
-                  call ->
-                      call.getTargetOwner().isEquivalentTo(CompletableFuture.class)
-                          && call.getName()
+                  access ->
+                      access.getTargetOwner().isEquivalentTo(CompletableFuture.class)
+                          && access
+                              .getName()
                               .matches("orTimeout|completeOnTimeout|delayedExecutor")));
 
-  /** Replicas stay identical only if every write comes from the log or a snapshot. */
+  /**
+   * Replicas stay identical only if every write comes from the log or a snapshot. The decorators
+   * pass on the applier's writes, and the demo and the simulation corrupt stores on purpose.
+   */
   @ArchTest
   static final ArchRule only_the_applier_writes_to_the_store =
       noClasses()
@@ -159,15 +183,15 @@ class ArchitectureTest {
               EncryptedStore.class)
           .and()
           .doNotHaveFullyQualifiedName("io.pawl.app.demo.StoreTampering")
+          .and()
+          .resideOutsideOfPackage(SIMULATION)
           .should()
-          .callMethodWhere(
+          .accessTargetWhere(
               describe(
                   "it commits to a store",
-                  call ->
-                      call.getTarget().getName().equals("commit")
-                          && call.getTarget()
-                              .getOwner()
-                              .isAssignableTo(WriterRegistryStore.class)));
+                  access ->
+                      access.getName().equals("commit")
+                          && access.getTargetOwner().isAssignableTo(WriterRegistryStore.class)));
 
   /** A sequence created any other way could repeat the nonces of one that is in use. */
   @ArchTest
@@ -216,24 +240,37 @@ class ArchitectureTest {
 
   /** One member's wall clock may be wrong, so nothing that expires or is stored may rely on it. */
   @ArchTest
-  static final ArchRule the_unchecked_wall_clock_is_only_compared_and_logged =
+  static final ArchRule use_cases_only_compare_and_log_the_unchecked_wall_clock =
       noClasses()
           .that()
           .resideInAnyPackage(USE_CASES)
-          .and()
-          .haveNameNotMatching(".*[.](TrustedClock|ClockMonitor|RequestAudit)")
+          .and(
+              not(
+                  named(
+                      "io.pawl.core.internal.replica.clock.TrustedClock",
+                      "io.pawl.core.internal.replica.cluster.ClockMonitor",
+                      "io.pawl.secrets.server.pipeline.RequestAudit")))
           .should()
-          .callMethod(Scheduler.class, "millis");
+          .accessTargetWhere(
+              describe(
+                  "it reads the wall clock",
+                  access ->
+                      access.getName().equals("millis")
+                          && access.getTargetOwner().isAssignableTo(Scheduler.class)));
 
-  /** A proposal from anywhere else would lack the guard that rechecks its authorization. */
+  /**
+   * A proposal from anywhere else would lack the guard that rechecks its authorization. That
+   * includes the KEK providers and the protocol, which the secret store calls.
+   */
   @ArchTest
   static final ArchRule the_secret_store_proposes_only_through_a_guard =
       noClasses()
           .that()
-          .resideInAnyPackage(APP)
-          .and()
-          .resideOutsideOfPackages(
-              "io.pawl.core.internal.replica..", "io.pawl.core.internal.node..")
+          .resideInAnyPackage(
+              "io.pawl.app..",
+              "io.pawl.secrets..",
+              "io.pawl.core.internal.kek..",
+              "io.pawl.core.internal.protocol..")
           .and()
           .doNotHaveFullyQualifiedName("io.pawl.secrets.server.pipeline.Execution")
           .should()
@@ -250,15 +287,18 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideOutsideOfPackage("io.pawl.core.internal.replica..")
-          .and()
-          .haveNameNotMatching(".*[.](Server|TransitFeature)")
+          .and(
+              not(
+                  named(
+                      "io.pawl.secrets.server.Server",
+                      "io.pawl.secrets.features.transit.TransitFeature")))
           .should()
           .accessTargetWhere(
               describe("it schedules a job", access -> access.getName().equals("onLeader")));
 
   /** A route can only select an operation, so it cannot bypass the pipeline. */
   @ArchTest
-  static final ArchRule routes_do_not_touch_the_state_or_the_log =
+  static final ArchRule the_secret_stores_routes_do_not_touch_the_state_or_the_log =
       noClasses()
           .that()
           .resideInAPackage("io.pawl..http..")
@@ -277,7 +317,7 @@ class ArchitectureTest {
                   Replica.class));
 
   @ArchTest
-  static final ArchRule the_two_apis_are_independent =
+  static final ArchRule the_two_http_apis_are_independent =
       slices().matching("io.pawl.secrets.server.http.(*)..").should().notDependOnEachOther();
 
   /** {@code Context} has no public constructor, so the compiler also prevents creating one. */
@@ -295,96 +335,6 @@ class ArchitectureTest {
                   describe(
                       "it authorizes, audits or creates a context",
                       ArchitectureTest::isReservedForPipeline)));
-
-  /** These classes may change with any release of Ratis. */
-  @ArchTest
-  static final ArchRule only_the_patches_use_ratis_internals =
-      noClasses()
-          .that()
-          .haveNameNotMatching(
-              "io.pawl.adapters.ratis.(PatchedRpc|transport.Reconnector"
-                  + "|election.(CandidateRpc|RaftState)|snapshot.(SnapshotSender|SnapshotStream)"
-                  + "|replication.(AppendStream|Leadership|ObservedLeaderState|ReadConfirmation"
-                  + "|ResendingAppender))([$].*)?")
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage(
-              "org.apache.ratis.server.impl..",
-              "org.apache.ratis.server.leader..",
-              "org.apache.ratis.grpc.server..");
-
-  /** Only what that package looks up is checked at startup. */
-  @ArchTest
-  static final ArchRule only_one_package_of_the_adapters_uses_reflection =
-      noClasses()
-          .that()
-          .resideInAPackage("io.pawl.adapters..")
-          .and()
-          .resideOutsideOfPackage("io.pawl.adapters.ratis.reflection")
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage(
-              "java.lang.reflect..", "java.lang.invoke..", "com.google.common.reflect..")
-          .orShould()
-          .callMethod(Class.class, "forName", String.class);
-
-  /** Tink is an optional dependency, and most commands start without loading it. */
-  @ArchTest
-  static final ArchRule only_two_ciphers_use_tink =
-      noClasses()
-          .that()
-          .doNotBelongToAnyOf(StreamingCipher.class)
-          .and()
-          .doNotHaveFullyQualifiedName("io.pawl.core.internal.replica.store.RowCipher")
-          .should()
-          .dependOnClassesThat()
-          .resideInAPackage("com.google.crypto.tink..");
-
-  /** The SDK is large, and is loaded only when a KEK in AWS KMS is opened. */
-  @ArchTest
-  static final ArchRule only_the_kms_client_uses_the_aws_sdk =
-      noClasses()
-          .that()
-          .haveNameNotMatching(".*[.]AwsKmsClient([$].*)?")
-          .should()
-          .dependOnClassesThat()
-          .resideInAPackage("software.amazon..");
-
-  /** Use cases see verified claims, and cannot parse a JWT without verifying it. */
-  @ArchTest
-  static final ArchRule only_the_infrastructure_uses_nimbus =
-      noClasses()
-          .that()
-          .resideOutsideOfPackage("io.pawl.secrets.features.*.io")
-          .should()
-          .dependOnClassesThat()
-          .resideInAPackage("com.nimbusds..");
-
-  /** The launcher puts it on the class path only for {@code pawl certs}. */
-  @ArchTest
-  static final ArchRule only_the_certs_command_uses_bouncy_castle =
-      noClasses()
-          .that()
-          .haveNameNotMatching(".*[.]certs[.]Certificate(Authority|Directory)")
-          .should()
-          .dependOnClassesThat()
-          .resideInAPackage("org.bouncycastle..");
-
-  /**
-   * In Guava's caches, a client that can choose colliding keys slows down every lookup. The
-   * exceptions hold at most 256 identity providers.
-   */
-  @ArchTest
-  static final ArchRule caches_withstand_colliding_keys =
-      noClasses()
-          .that()
-          .resideInAnyPackage(APP)
-          .and()
-          .doNotBelongToAnyOf(
-              NimbusJwtVerifier.class, NimbusOidcProvider.class, ProviderClient.class)
-          .should()
-          .dependOnClassesThat()
-          .belongToAnyOf(CacheBuilder.class);
 
   private static boolean proposesDirectly(AccessTarget target) {
     JavaClass owner = target.getOwner();

@@ -13,6 +13,7 @@ import io.pawl.adapters.ratis.ReflectionViolations;
 import io.pawl.app.cycle.Paper;
 import io.pawl.app.cycle.Rock;
 import io.pawl.app.cycle.Scissors;
+import io.pawl.core.internal.node.NodeViolations;
 import io.pawl.core.internal.node.lifecycle.LifecycleViolations;
 import io.pawl.core.internal.replica.CoreViolations;
 import io.pawl.domain.machine.DeterminismViolations;
@@ -35,6 +36,7 @@ import io.pawl.secrets.server.service.UseCaseViolations;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -54,6 +56,7 @@ public final class ArchitectureViolationsTest {
           RouteViolations.class,
           VaultApi.class,
           CoreViolations.class,
+          NodeViolations.class,
           ClientViolations.class,
           LifecycleViolations.class,
           FeatureViolations.class,
@@ -72,13 +75,7 @@ public final class ArchitectureViolationsTest {
   /** Uses reflection, so that a new rule fails this test until it has a violating fixture. */
   static Stream<ArchRule> rules() throws IllegalAccessException {
     Stream.Builder<ArchRule> rules = Stream.builder();
-    for (Class<?> holder :
-        List.of(
-            ArchitectureTest.class,
-            AllowlistRules.class,
-            ModuleRules.class,
-            CommandRules.class,
-            StructureRules.class)) {
+    for (Class<?> holder : ArchitectureTest.RULE_SETS) {
       for (Field field : holder.getDeclaredFields()) {
         if (field.getType() == ArchRule.class) {
           rules.add((ArchRule) field.get(null));
@@ -111,7 +108,17 @@ public final class ArchitectureViolationsTest {
             List.of("Permission.isGrantedTo", "Acl.permits")),
         arguments(
             ModuleRules.modules_depend_only_on_lower_layers,
-            List.of("client()", "server()", "node()", "feature()")),
+            List.of(
+                "client()", "server()", "node()", "feature()", "PortViolations> is not contained")),
+        arguments(
+            ModuleRules.the_core_does_not_depend_on_the_secret_store,
+            List.of("client()", "server()", "feature()", "command()")),
+        arguments(
+            LibraryRules.the_core_uses_http_only_between_members_and_for_remote_keks,
+            List.of("CoreViolations.http()", "NodeViolations.channel()")),
+        arguments(
+            ArchitectureTest.only_the_applier_writes_to_the_store,
+            List.of("StoreViolations.commit(", "StoreViolations.committer(")),
         arguments(
             ModuleRules.a_feature_depends_inward,
             List.of("service()", "routes()", "otherFeature()")),
@@ -125,6 +132,25 @@ public final class ArchitectureViolationsTest {
   void a_rule_detects_each_kind_of_violation(ArchRule rule, List<String> methods) {
     assertThat(String.join("\n", rule.evaluate(VIOLATIONS).getFailureReport().getDetails()))
         .contains(methods);
+  }
+
+  @Test
+  void a_name_that_matches_no_class_is_detected() {
+    assertThat(RuleNames.unmatched(StaleNames.class, VIOLATIONS))
+        .containsExactly(
+            "io.pawl.app.replica..", "io.pawl.ports.log.Moved", "io.pawl.ports.(log|moved)");
+  }
+
+  /** The first two names match classes, and the others do not. */
+  private static final class StaleNames {
+    @SuppressWarnings("unused") // Read from the bytecode.
+    static final List<String> NAMES =
+        List.of(
+            "io.pawl.ports..",
+            "io.pawl.ports.log.Applier",
+            "io.pawl.app.replica..",
+            "io.pawl.ports.log.Moved",
+            "io.pawl.ports.(log|moved)");
   }
 
   /** Unlike {@code importClasses}, this does not list the contents of every library. */

@@ -29,7 +29,7 @@ final class CommandRules {
   private static final String VALUE_CHANGE = "io.pawl.secrets.features.kv.state.ValueChange";
 
   @ArchTest
-  static final ArchRule only_the_state_machine_creates_a_transaction =
+  static final ArchRule only_the_state_machine_creates_a_command_transaction =
       noClasses()
           .that()
           .doNotBelongToAnyOf(StateMachine.class)
@@ -43,14 +43,14 @@ final class CommandRules {
 
   /** A query may be given a transaction as its {@link State}, and must not write to it. */
   @ArchTest
-  static final ArchRule no_state_is_cast_to_a_transaction =
+  static final ArchRule no_state_is_cast_to_a_command_transaction =
       classes()
           .that(
               containAnyCodeUnitsThat(describe("use a transaction", CommandRules::usesTransaction)))
           .should(have(describe("no cast to a transaction", type -> !castsToTransaction(type))));
 
   @ArchTest
-  static final ArchRule no_state_is_tested_for_being_a_transaction =
+  static final ArchRule no_state_is_tested_for_being_a_command_transaction =
       codeUnits()
           .should(
               have(

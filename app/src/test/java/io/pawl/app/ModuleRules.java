@@ -9,30 +9,46 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
-import com.tngtech.archunit.base.DescribedPredicate;
-import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.pawl.ports.testkit.StoreContract;
 import io.pawl.secrets.server.spi.Feature;
 import java.util.ServiceLoader;
 
 /** Which modules and features may depend on which. Part of {@link ArchitectureTest}. */
 final class ModuleRules {
-  private static final String[] CORE = {
-    "io.pawl.domain..", "io.pawl.ports..", "io.pawl.adapters..", "io.pawl.core.internal.replica.."
+  static final String[] CORE = {
+    "io.pawl.domain..", "io.pawl.ports..", "io.pawl.adapters..", "io.pawl.core.."
   };
 
-  private static final String FEATURES = "io.pawl.secrets.features..";
+  static final String SIMULATION = "io.pawl.core..simulation..";
 
-  /** The rest of {@code app} is the top layer, so none of these may depend on it. */
+  private static final String FEATURES = "io.pawl.secrets.features..";
+  private static final String APPROLE = "io.pawl.secrets.features.approle..";
+  private static final String JWT = "io.pawl.secrets.features.jwt..";
+  private static final String KUBERNETES = "io.pawl.secrets.features.kubernetes..";
+  private static final String KV = "io.pawl.secrets.features.kv..";
+  private static final String LOGIN = "io.pawl.secrets.features.login..";
+  private static final String OIDC = "io.pawl.secrets.features.oidc..";
+
+  /**
+   * The layers are optional only because the planted violations do not fill them all. {@link
+   * RuleNames} checks that none is empty in the real code.
+   */
   @ArchTest
   static final ArchRule modules_depend_only_on_lower_layers =
       layeredArchitecture()
           .consideringOnlyDependenciesInAnyPackage("io.pawl..")
+          .ensureAllClassesAreContainedInArchitecture()
           .optionalLayer("domain")
           .definedBy("io.pawl.domain..")
           .optionalLayer("ports")
-          .definedBy("io.pawl.ports.(kek|log|peers|store|system)")
+          .definedBy(
+              "io.pawl.ports.kek",
+              "io.pawl.ports.log",
+              "io.pawl.ports.peers",
+              "io.pawl.ports.store",
+              "io.pawl.ports.system")
           .optionalLayer("support")
           .definedBy("io.pawl.ports.support..")
           .optionalLayer("adapters")
@@ -55,6 +71,10 @@ final class ModuleRules {
           .definedBy("io.pawl.secrets.console..")
           .optionalLayer("node")
           .definedBy("io.pawl.core.internal.node..")
+          .optionalLayer("simulation")
+          .definedBy(SIMULATION)
+          .optionalLayer("app")
+          .definedBy("io.pawl.app..")
           .whereLayer("domain")
           .mayNotAccessAnyLayer()
           .whereLayer("ports")
@@ -80,16 +100,24 @@ final class ModuleRules {
           .whereLayer("console")
           .mayOnlyAccessLayers("domain", "protocol", "api", "server")
           .whereLayer("node")
-          .mayOnlyAccessLayers("domain", "ports", "support", "protocol", "replica");
+          .mayOnlyAccessLayers("domain", "ports", "support", "protocol", "replica")
+          .whereLayer("simulation")
+          .mayOnlyAccessLayers("domain", "ports", "support", "replica")
+          .whereLayer("simulation")
+          .mayNotBeAccessedByAnyLayer()
+          .ignoreDependency(
+              resideInAnyPackage(SIMULATION),
+              resideInAnyPackage(StoreContract.class.getPackageName()));
 
+  /** The core builds, and is useful, without the secret store. */
   @ArchTest
-  static final ArchRule the_core_uses_no_http_library =
+  static final ArchRule the_core_does_not_depend_on_the_secret_store =
       noClasses()
           .that()
           .resideInAnyPackage(CORE)
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("io.netty..", "java.net.http..", "com.sun.net.httpserver..");
+          .resideInAnyPackage("io.pawl.secrets..", "io.pawl.app..");
 
   /** An adapter can be replaced by changing only the wiring. */
   @ArchTest
@@ -130,7 +158,7 @@ final class ModuleRules {
               "io.pawl.domain.reencryption..");
 
   @ArchTest
-  static final ArchRule only_the_catalog_names_a_feature =
+  static final ArchRule only_the_feature_list_names_a_features_entry_point =
       noClasses()
           .that()
           .doNotBelongToAnyOf(Features.class)
@@ -139,9 +167,9 @@ final class ModuleRules {
           .dependOnClassesThat()
           .implement(Feature.class);
 
-  /** A feature can be removed by deleting its package and its line in the catalog. */
+  /** A feature can be removed by deleting its package and its line in {@link Features}. */
   @ArchTest
-  static final ArchRule only_the_catalog_depends_on_features =
+  static final ArchRule only_the_feature_list_depends_on_features =
       noClasses()
           .that()
           .resideOutsideOfPackage(FEATURES)
@@ -158,9 +186,10 @@ final class ModuleRules {
           .matching("io.pawl.secrets.features.(*)..")
           .should()
           .notDependOnEachOther()
-          .ignoreDependency(partOf("approle|jwt|kubernetes|oidc"), partOf("login"))
-          .ignoreDependency(partOf("oidc"), partOf("jwt"))
-          .ignoreDependency(partOf("login|kubernetes|oidc"), partOf("kv"));
+          .ignoreDependency(
+              resideInAnyPackage(APPROLE, JWT, KUBERNETES, OIDC), resideInAnyPackage(LOGIN))
+          .ignoreDependency(resideInAnyPackage(OIDC), resideInAnyPackage(JWT))
+          .ignoreDependency(resideInAnyPackage(LOGIN, KUBERNETES, OIDC), resideInAnyPackage(KV));
 
   @ArchTest
   static final ArchRule a_feature_depends_inward =
@@ -186,14 +215,10 @@ final class ModuleRules {
   static final ArchRule only_storage_engines_are_discovered =
       noClasses()
           .that()
-          .doNotHaveSimpleName("Engines")
+          .doNotHaveFullyQualifiedName("io.pawl.core.internal.node.directory.Engines")
           .should()
           .dependOnClassesThat()
           .belongToAnyOf(ServiceLoader.class);
 
   private ModuleRules() {}
-
-  private static DescribedPredicate<JavaClass> partOf(String features) {
-    return resideInAnyPackage("io.pawl.secrets.features.(" + features + ")..");
-  }
 }

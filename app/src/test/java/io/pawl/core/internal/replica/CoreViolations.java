@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica;
 
+import io.pawl.app.cli.command.CliError;
 import io.pawl.core.internal.node.Node;
 import io.pawl.domain.machine.Slice;
 import io.pawl.secrets.client.PawlClient;
@@ -22,6 +23,8 @@ public interface CoreViolations {
   Node node();
 
   KvFeature feature();
+
+  CliError command();
 
   ServiceLoader<Slice> plugIns();
 
