@@ -16,6 +16,7 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Upgrade;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,7 +80,7 @@ final class LogChainTest {
       throws IOException {
     cluster.start("n1");
     cluster.append(1);
-    Command upgrade = new Command.Upgrade(ClusterVersion.V3, List.of(cluster.member("n1").id()));
+    Command upgrade = new Upgrade(ClusterVersion.V3, List.of(cluster.member("n1").id()));
     var unused = cluster.log("n1").propose(new Proposal(new RequestId(0, 0, 2), upgrade)).join();
     assertThat(lastLink("n1")).isEqualTo(Link.NONE);
 

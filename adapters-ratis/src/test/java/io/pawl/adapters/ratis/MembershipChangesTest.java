@@ -13,8 +13,8 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
-import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.ports.log.Member;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -149,7 +149,7 @@ final class MembershipChangesTest {
   private static CompletableFuture<Result> upgrade(RatisLog log) {
     List<String> ids = log.members().stream().map(Member::id).toList();
     return log.propose(
-        new Proposal(new RequestId(0, 0, 1), new Command.Upgrade(new ClusterVersion(2), ids)));
+        new Proposal(new RequestId(0, 0, 1), new Upgrade(new ClusterVersion(2), ids)));
   }
 
   @Test

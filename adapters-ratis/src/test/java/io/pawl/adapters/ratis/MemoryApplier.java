@@ -10,8 +10,8 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Catalog;
-import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.testkit.Deadline;
@@ -117,7 +117,7 @@ public final class MemoryApplier implements Applier {
     }
     entries.add(new Applied(position, lineage, numbers));
     for (Proposal proposal : proposals) {
-      if (proposal.command() instanceof Command.Upgrade upgrade) {
+      if (proposal.command() instanceof Upgrade upgrade) {
         version = version.max(upgrade.target());
       }
     }

@@ -20,7 +20,9 @@ import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.ExpireResults;
+import io.pawl.domain.machine.Noop;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.state.model.SystemUnderTest;
 import java.util.List;
@@ -47,9 +49,9 @@ final class CoreScript extends Script {
 
   private void exceedLimits() {
     Command longKey = new Fill(1, MAX_KEY_BYTES + 1, 0);
-    accept(new Command.Upgrade(ClusterVersion.V3, List.of()));
+    accept(new Upgrade(ClusterVersion.V3, List.of()));
     accept(longKey);
-    accept(new Command.Upgrade(ClusterVersion.SUPPORTED, List.of()));
+    accept(new Upgrade(ClusterVersion.SUPPORTED, List.of()));
     refuse(WRITE_LIMIT_EXCEEDED, proposal(longKey));
     refuse(WRITE_LIMIT_EXCEEDED, proposal(new Fill(1, 20, MAX_ROW_BYTES + 1)));
     refuse(WRITE_LIMIT_EXCEEDED, proposal(new Fill(120, 20, 1 << 20)));
@@ -97,8 +99,7 @@ final class CoreScript extends Script {
   }
 
   private void expireResults() {
-    List<Proposal> old =
-        Stream.generate(() -> proposal(new Command.Noop())).limit(RESULTS).toList();
+    List<Proposal> old = Stream.generate(() -> proposal(new Noop())).limit(RESULTS).toList();
     system.apply(old).forEach(result -> result.orThrow());
     long revision = state().revision();
     accept(new ExpireResults(revision, 0));

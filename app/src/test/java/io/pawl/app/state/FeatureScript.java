@@ -17,6 +17,8 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Noop;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.row.StatePage;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.error.AccessError;
@@ -127,8 +129,7 @@ final class FeatureScript extends Script {
   /** The leader adopts the person who has signed in before. */
   private void upgrade() {
     var unused = signIn("early", "guests");
-    api.commit(
-        List.of(new Command.Upgrade(ClusterVersion.SUPPORTED, List.of("n1-1", "n2-1", "n3-1"))));
+    api.commit(List.of(new Upgrade(ClusterVersion.SUPPORTED, List.of("n1-1", "n2-1", "n3-1"))));
     api.runJobs();
     assertThat(PersonTable.get(api.states().get(0), "auth/jwt/sub:early")).isPresent();
   }
@@ -252,7 +253,7 @@ final class FeatureScript extends Script {
     accept(
         write(put("a".repeat(ValueName.MAX_LENGTH), 0), put("b".repeat(ValueName.MAX_LENGTH), 0)));
     for (int i = 0; i < CLEANUP_INTERVAL; i++) {
-      accept(new Command.Noop());
+      accept(new Noop());
     }
   }
 

@@ -21,6 +21,7 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.refusal.CoreRefusal;
@@ -55,7 +56,7 @@ public sealed interface KeyChange extends Command {
       WrappedKey raft,
       List<Registration> cohort,
       ClusterVersion clusterVersion)
-      implements KeyChange {
+      implements KeyChange, Prioritized {
     static final int OPCODE = 0x04;
     static final int OPCODE_WITH_VERSION = 0x17;
 

@@ -22,7 +22,8 @@ import java.util.Optional;
  * @param removeBefore the same bound as of an earlier log entry. The removal scans, and would miss
  *     a result that is stored in its own entry
  */
-public record ExpireResults(long refuseBefore, long removeBefore) implements Command {
+public record ExpireResults(long refuseBefore, long removeBefore)
+    implements Command, Weighted, Prioritized {
   static final int OPCODE = 0x1f;
 
   /**

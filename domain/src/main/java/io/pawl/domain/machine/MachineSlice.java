@@ -10,8 +10,8 @@ import java.util.List;
 final class MachineSlice implements Slice {
   @Override
   public void declare(Schema schema) {
-    schema.command(Command.Noop.OPCODE, Command.Noop::read);
-    schema.command(Command.Upgrade.OPCODE, Command.Upgrade::read);
+    schema.command(Noop.OPCODE, Noop::read);
+    schema.command(Upgrade.OPCODE, Upgrade::read);
     schema.command(ExpireResults.OPCODE, ExpireResults::read);
     schema.guard(Guard.None.KIND, in -> Guard.NONE);
     schema.refusals(CoreRefusal.values());

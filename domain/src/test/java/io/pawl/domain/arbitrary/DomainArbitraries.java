@@ -13,6 +13,8 @@ import io.pawl.domain.keyring.KeyChange.Rotate;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.ExpireResults;
+import io.pawl.domain.machine.Noop;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.Incarnation;
@@ -94,7 +96,7 @@ public class DomainArbitraries extends DomainContextBase {
   public Arbitrary<Command> commands() {
     return Arbitraries.frequencyOf(
         Tuple.of(4, registrations().map(Register::new)),
-        Tuple.of(1, Arbitraries.just(new Command.Noop())),
+        Tuple.of(1, Arbitraries.just(new Noop())),
         Tuple.of(1, Arbitraries.longs().greaterOrEqual(0).map(it -> new ExpireResults(it, it / 2))),
         Tuple.of(1, bootstraps(Arbitraries.just(Incarnation.ABSENT), unrecorded())),
         Tuple.of(1, bootstraps(presentIncarnations(), recorded())),
@@ -113,7 +115,7 @@ public class DomainArbitraries extends DomainContextBase {
             Combinators.combine(
                     Arbitraries.integers().between(1, 0xffff).map(ClusterVersion::new),
                     Arbitraries.of("n1-1", "n2-2").list().ofMaxSize(3))
-                .as(Command.Upgrade::new)),
+                .as(Upgrade::new)),
         Tuple.of(
             1,
             wrappedKeys()

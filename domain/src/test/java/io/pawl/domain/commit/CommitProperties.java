@@ -22,6 +22,7 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.reencryption.EnvelopeOwner;
 import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.seal.BoundEnvelope;
@@ -185,7 +186,7 @@ class CommitProperties {
 
     Cluster() {
       execute(newKeys()).orThrow();
-      execute(new Command.Upgrade(ClusterVersion.V5, List.of())).orThrow();
+      execute(new Upgrade(ClusterVersion.V5, List.of())).orThrow();
     }
 
     void take(Step step) {

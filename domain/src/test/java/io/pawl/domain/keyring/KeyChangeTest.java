@@ -8,6 +8,7 @@ import static io.pawl.domain.arbitrary.KeyFixtures.bootstrap;
 import static io.pawl.domain.arbitrary.KeyFixtures.key;
 import static io.pawl.domain.arbitrary.KeyFixtures.registration;
 import static io.pawl.domain.arbitrary.KeyFixtures.rotation;
+import static io.pawl.domain.machine.Prioritized.priorityOf;
 import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -206,8 +207,8 @@ class KeyChangeTest {
 
   @Test
   void only_the_bootstrap_bypasses_a_full_queue() {
-    assertThat(bootstrap(STORAGE, RAFT).priority().bypassesFullQueue()).isTrue();
-    assertThat(rotation(Purpose.RAFT, NEXT).priority().bypassesFullQueue()).isFalse();
+    assertThat(priorityOf(bootstrap(STORAGE, RAFT)).bypassesFullQueue()).isTrue();
+    assertThat(priorityOf(rotation(Purpose.RAFT, NEXT)).bypassesFullQueue()).isFalse();
   }
 
   private static void assertSizes(int min, int max, IntFunction<Command> constructor) {

@@ -27,7 +27,7 @@ class ExpireResultsProperties {
   @BeforeTry
   void start() {
     machine = InMemoryMachine.withRegistry();
-    machine.execute(new Command.Upgrade(ClusterVersion.V4, List.of()));
+    machine.execute(new Upgrade(ClusterVersion.V4, List.of()));
   }
 
   /** The bounds may decrease or lie in the future, as if several confused leaders chose them. */
@@ -37,7 +37,7 @@ class ExpireResultsProperties {
     Map<Proposal, Result> firstResults = new HashMap<>();
     long oldest = 0;
     for (int bound : bounds) {
-      Proposal request = proposal(new Command.Noop());
+      Proposal request = proposal(new Noop());
       firstResults.put(request, apply(request).orThrow());
       oldest = Math.max(oldest, Math.min(bound, revision()));
       apply(proposal(new ExpireResults(bound, bound))).orThrow();
@@ -58,7 +58,7 @@ class ExpireResultsProperties {
     long before = revision();
 
     for (int i = 0; i < 4; i++) {
-      Proposal late = new Proposal(new RequestId(0, 1, i), new Command.Noop());
+      Proposal late = new Proposal(new RequestId(0, 1, i), new Noop());
       machine.apply(List.of(late, proposal(next(before).orElseThrow())));
     }
 
@@ -80,7 +80,7 @@ class ExpireResultsProperties {
   @Example
   void nothing_is_due_before_the_upgrade() {
     machine = InMemoryMachine.withRegistry();
-    machine.execute(new Command.Upgrade(ClusterVersion.V3, List.of()));
+    machine.execute(new Upgrade(ClusterVersion.V3, List.of()));
     write(1000);
 
     assertThat(next(revision())).isEmpty();
@@ -91,7 +91,7 @@ class ExpireResultsProperties {
   }
 
   private void write(int count) {
-    machine.apply(Stream.generate(() -> proposal(new Command.Noop())).limit(count).toList());
+    machine.apply(Stream.generate(() -> proposal(new Noop())).limit(count).toList());
   }
 
   private Result apply(Proposal proposal) {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the state machine does around every command, whichever slice defines it. */
 class StateMachineTest {
-  private static final Command NOOP = new Command.Noop();
+  private static final Command NOOP = new Noop();
 
   private final InMemoryMachine machine = InMemoryMachine.withRegistry();
 
@@ -64,7 +64,7 @@ class StateMachineTest {
     assertRefused(
         new Proposal(newer.id(), NOOP, new AtRevision(0, ClusterVersion.V2)),
         CoreError.UPGRADE_REQUIRED);
-    machine.execute(new Command.Upgrade(ClusterVersion.V2, List.of()));
+    machine.execute(new Upgrade(ClusterVersion.V2, List.of()));
 
     assertThat(machine.apply(List.of(newer))).containsExactly(new Done(2, 0));
   }
@@ -84,7 +84,7 @@ class StateMachineTest {
     InMemoryMachine cluster = InMemoryMachine.withRegistry();
     int highest = 1;
     for (int target : targets) {
-      cluster.execute(new Command.Upgrade(new ClusterVersion(target), List.of()));
+      cluster.execute(new Upgrade(new ClusterVersion(target), List.of()));
       highest = Math.max(highest, target);
       assertThat(cluster.view().clusterVersion().value()).isEqualTo(highest);
     }

@@ -175,7 +175,7 @@ class WriteLimitsTest {
 
   private static InMemoryMachine at(ClusterVersion version, Slice... slices) {
     InMemoryMachine machine = new InMemoryMachine(new Catalog(List.of(slices)));
-    machine.execute(new Command.Upgrade(version, List.of())).orThrow();
+    machine.execute(new Upgrade(version, List.of())).orThrow();
     return machine;
   }
 

@@ -28,8 +28,8 @@ public interface ReplicatedLog {
    * later. In all three cases, the caller may retry with the same id.
    *
    * <p>A proposal that the catalog does not decode is refused. An {@link
-   * io.pawl.domain.machine.Command.Upgrade} is refused with {@code MEMBERS_CHANGING} unless it
-   * names exactly the members, and no node is being added.
+   * io.pawl.domain.machine.Upgrade} is refused with {@code MEMBERS_CHANGING} unless it names
+   * exactly the members, and no node is being added.
    */
   CompletableFuture<Result> propose(Proposal proposal);
 

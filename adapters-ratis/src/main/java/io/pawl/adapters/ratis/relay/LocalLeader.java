@@ -8,8 +8,8 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
-import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.LogCipher;
 import io.pawl.ports.log.Member;
@@ -229,7 +229,7 @@ public final class LocalLeader implements Leader {
   }
 
   private Optional<Result> admitUpgrade(Proposal proposal) {
-    return proposal.command() instanceof Command.Upgrade upgrade
+    return proposal.command() instanceof Upgrade upgrade
         ? changes.admit(upgrade)
         : Optional.empty();
   }

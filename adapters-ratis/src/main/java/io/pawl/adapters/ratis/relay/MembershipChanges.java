@@ -9,7 +9,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
-import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.log.Member;
@@ -150,7 +150,7 @@ final class MembershipChanges {
    * Refuses an upgrade unless it names exactly the members, and no node is being added. Once it is
    * admitted, nodes that do not support its version can no longer join.
    */
-  synchronized Optional<Result> admit(Command.Upgrade upgrade) {
+  synchronized Optional<Result> admit(Upgrade upgrade) {
     try {
       List<RaftPeer> current = stableMembers();
       Set<String> ids =

@@ -7,7 +7,9 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Weighted;
 import io.pawl.ports.log.ReplicatedLog;
 import io.pawl.ports.support.Timers;
 import java.time.Duration;
@@ -92,7 +94,7 @@ final class ProposalBatcher {
     Pending added =
         new Pending(
             bytes,
-            bytes.size() + proposal.command().applyWeight(),
+            bytes.size() + Weighted.weightOf(proposal.command()),
             System.nanoTime() + timeoutNanos,
             new CompletableFuture<>());
     synchronized (this) {
@@ -100,7 +102,7 @@ final class ProposalBatcher {
           queue.size() >= MessageLimits.MAX_QUEUED_PROPOSALS
               || queuedBytes + bytes.size() > capacityBytes;
       // Revocations are small, and the members limit how many each principal has in flight.
-      if (isFull && !proposal.command().priority().bypassesFullQueue()) {
+      if (isFull && !Prioritized.priorityOf(proposal.command()).bypassesFullQueue()) {
         return refused(LogError.OVERLOADED, "The proposal queue is full.");
       }
       queue.add(added);

@@ -6,7 +6,7 @@ import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.RequestId;
-import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Noop;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.support.DurableFile;
@@ -22,7 +22,7 @@ import org.apache.ratis.server.RaftServer;
 public record LogCompactor(
     RunningLog log, RaftServer.Division division, Snapshotter snapshotter, Path groupDirectory) {
   /** Appended only to advance the log. Its result is ignored, so the request ID can be constant. */
-  private static final Proposal NOOP = new Proposal(new RequestId(0, 0, 0), new Command.Noop());
+  private static final Proposal NOOP = new Proposal(new RequestId(0, 0, 0), new Noop());
 
   private static final ClientId CLIENT_ID = ClientId.randomId();
   private static final long PURGE_AFTER_ENTRIES = 1;

@@ -12,8 +12,11 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Noop;
+import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Weighted;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -131,14 +134,14 @@ final class ProposalBatcherTest {
         .isInstanceOfSatisfying(
             Result.Refused.class,
             refused -> assertThat(refused.sentinel()).isEqualTo(LogError.OVERLOADED));
-    Command revocation = new Weighted(Priority.REVOCATION, 0);
+    Command revocation = new Stub(Priority.REVOCATION, 0);
     assertThat(submit(new Proposal(TestCluster.proposal(0).id(), revocation))).isNotDone();
   }
 
   @Test
   void proposals_that_are_expensive_to_apply_form_small_batches() {
-    assertThat(largestBatch(new Weighted(Priority.ROUTINE, 1 << 20))).isOne();
-    assertThat(largestBatch(new Weighted(Priority.ROUTINE, 500 << 10))).isLessThan(5);
+    assertThat(largestBatch(new Stub(Priority.ROUTINE, 1 << 20))).isOne();
+    assertThat(largestBatch(new Stub(Priority.ROUTINE, 500 << 10))).isLessThan(5);
   }
 
   /** Submits the command a hundred times, and returns the size of the largest batch. */
@@ -166,7 +169,8 @@ final class ProposalBatcherTest {
   }
 
   /** Decodes as a no-op. */
-  private record Weighted(Priority priority, int applyWeight) implements Command {
+  private record Stub(Priority priority, int applyWeight)
+      implements Command, Prioritized, Weighted {
     @Override
     public StoredResult decide(CommandTransaction tx) {
       return tx.done();
@@ -174,7 +178,7 @@ final class ProposalBatcherTest {
 
     @Override
     public void writeTo(ByteWriter out) {
-      new Command.Noop().writeTo(out);
+      new Noop().writeTo(out);
     }
   }
 }

@@ -8,7 +8,7 @@ import io.pawl.domain.fault.LogError;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Result;
-import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.LogCipher;
 import io.pawl.ports.log.Member;
@@ -139,7 +139,7 @@ public final class InMemoryCluster {
   }
 
   /** Refuses an upgrade that overlooks a member. After any other, older nodes cannot join. */
-  Optional<Result> admit(Command.Upgrade upgrade) {
+  Optional<Result> admit(Upgrade upgrade) {
     if (!Set.copyOf(upgrade.members()).equals(Set.copyOf(Lists.transform(members, Member::id)))) {
       return Optional.of(new Result.Refused(LogError.MEMBERS_CHANGING, ""));
     }

@@ -10,8 +10,9 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
-import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Noop;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.LogCipher;
@@ -159,7 +160,7 @@ public final class InMemoryLog implements RunningLog {
     if (encoded.length() > MAX_PROPOSAL_BYTES) {
       return Optional.of(new Result.Refused(LogError.LOG_ENTRY_TOO_LARGE, ""));
     }
-    return proposal.command() instanceof Command.Upgrade upgrade
+    return proposal.command() instanceof Upgrade upgrade
         ? cluster.admit(upgrade)
         : Optional.empty();
   }
@@ -352,8 +353,7 @@ public final class InMemoryLog implements RunningLog {
       leadership.orElseThrow().appendConfiguration();
     }
     LogPosition last = disk.last();
-    var unused =
-        cluster.time().await(propose(new Proposal(new RequestId(0, 0, 0), new Command.Noop())));
+    var unused = cluster.time().await(propose(new Proposal(new RequestId(0, 0, 0), new Noop())));
     if (!cluster.time().await(readBarrier())
         || isClosed
         || !disk.writeSnapshot(applier).isAfter(last)) {

@@ -18,6 +18,7 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.writer.Incarnation;
@@ -328,8 +329,7 @@ public abstract class ReplicatedLogContract {
   }
 
   private static Proposal upgrade(long number, List<String> members) {
-    return new Proposal(
-        new RequestId(0, 0, number), new Command.Upgrade(new ClusterVersion(2), members));
+    return new Proposal(new RequestId(0, 0, number), new Upgrade(new ClusterVersion(2), members));
   }
 
   private void assertRefusesWithNoLeader(RunningLog log, long number) {

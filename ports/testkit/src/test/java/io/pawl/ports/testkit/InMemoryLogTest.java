@@ -11,8 +11,8 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Catalog;
-import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -154,7 +154,7 @@ final class InMemoryLogTest extends ReplicatedLogContract {
     public List<Result> apply(Entry entry) {
       applied = entry.position();
       for (Proposal proposal : entry.proposals()) {
-        if (proposal.command() instanceof Command.Upgrade upgrade) {
+        if (proposal.command() instanceof Upgrade upgrade) {
           version = version.max(upgrade.target());
         }
       }

@@ -17,6 +17,7 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Noop;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
 import io.pawl.ports.kek.Kek;
@@ -192,7 +193,7 @@ public final class ScriptedReplica {
     @Override
     public CompletableFuture<Void> remove(String id) {
       requests.add("remove " + id);
-      return propose(new Proposal(TestStates.ENTROPY.requestId(0), new Command.Noop()))
+      return propose(new Proposal(TestStates.ENTROPY.requestId(0), new Noop()))
           .thenAccept(Result::orThrow);
     }
 

@@ -24,6 +24,7 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
@@ -166,7 +167,7 @@ final class StoreApplierTest {
 
   private static Proposal unsupportedUpgrade() {
     ClusterVersion next = new ClusterVersion(ClusterVersion.SUPPORTED.value() + 1);
-    return new Proposal(new RequestId(0, 1, 0), new Command.Upgrade(next, List.of()));
+    return new Proposal(new RequestId(0, 1, 0), new Upgrade(next, List.of()));
   }
 
   private static void assertTooOld(Runnable action) {
@@ -350,7 +351,7 @@ final class StoreApplierTest {
                 0,
                 version -> announced.add(stored.clusterVersion() + " to " + version));
 
-    TestStates.apply(start.get(), new Command.Upgrade(ClusterVersion.V3, List.of()));
+    TestStates.apply(start.get(), new Upgrade(ClusterVersion.V3, List.of()));
     StoreApplier restarted = start.get();
 
     assertThat(announced).containsExactly("1 to 3", "3 to 3");

@@ -5,7 +5,7 @@ import static io.pawl.secrets.features.groups.Company.ROLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.http.InMemoryApi;
 import io.pawl.secrets.server.http.InMemoryApi.Client;
@@ -145,8 +145,7 @@ final class OperatorGroupTest {
     old.api.putPolicy("principal:mallory", Rule.of(ROLE, Capability.UPDATE));
     old.api.withCertificate("mallory").post(ROLE).expect(204);
     String rootAlias = old.group("admins", "root");
-    old.api.commit(
-        List.of(new Command.Upgrade(ClusterVersion.V4, List.of("n1-1", "n2-1", "n3-1"))));
+    old.api.commit(List.of(new Upgrade(ClusterVersion.V4, List.of("n1-1", "n2-1", "n3-1"))));
 
     old.operator.send("DELETE", rootAlias, "").expect(204);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.http.InMemoryApi.Client;
 import io.pawl.secrets.server.http.InMemoryApi.Reply;
@@ -34,8 +35,7 @@ final class PersonRecordsTest {
     company.operator.get("access/dana").expect(200, "last_login", "staff");
     assertThat(PersonTable.all(company.api.states().get(0), "")).isEmpty();
 
-    company.api.commit(
-        List.of(new Command.Upgrade(ClusterVersion.V4, List.of("n1-1", "n2-1", "n3-1"))));
+    company.api.commit(List.of(new Upgrade(ClusterVersion.V4, List.of("n1-1", "n2-1", "n3-1"))));
     company.api.advance(Duration.ofHours(2));
     company.api.runJobs();
 

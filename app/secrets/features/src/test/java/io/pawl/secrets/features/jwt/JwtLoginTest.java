@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.features.jwt;
 
+import static io.pawl.domain.machine.Prioritized.priorityOf;
 import static io.pawl.secrets.features.TestFeatures.JWT;
 import static io.pawl.secrets.features.TestFeatures.KV;
 import static io.pawl.secrets.features.TestFeatures.LOGIN;
@@ -89,7 +90,7 @@ class JwtLoginTest {
   void a_full_store_admits_a_login() {
     login(ISSUER.sign(CLAIMS)).expect(200);
 
-    assertThat(requireNonNull(Iterables.getLast(api.proposals())).command().priority())
+    assertThat(priorityOf(requireNonNull(Iterables.getLast(api.proposals())).command()))
         .isEqualTo(Priority.LOGIN);
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.features.kubernetes;
 
+import static io.pawl.domain.machine.Prioritized.priorityOf;
 import static io.pawl.secrets.features.TestFeatures.KUBERNETES;
 import static io.pawl.secrets.features.TestFeatures.KV;
 import static io.pawl.secrets.features.TestFeatures.LOGIN;
@@ -110,7 +111,7 @@ class KubernetesLoginTest {
   void a_full_store_admits_a_login() {
     login().expect(200);
 
-    assertThat(requireNonNull(Iterables.getLast(api.proposals())).command().priority())
+    assertThat(priorityOf(requireNonNull(Iterables.getLast(api.proposals())).command()))
         .isEqualTo(Priority.LOGIN);
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.features.oidc;
 
+import static io.pawl.domain.machine.Prioritized.priorityOf;
 import static io.pawl.secrets.features.TestFeatures.GROUPS;
 import static io.pawl.secrets.features.TestFeatures.JWT;
 import static io.pawl.secrets.features.TestFeatures.KV;
@@ -119,7 +120,7 @@ class OidcLoginTest extends ProviderFixture {
         .allMatch(record -> record.principal().startsWith("auth/sso/sub:"))
         .allMatch(record -> record.displayName().equals(Optional.of("sso-dana")));
     assertThat(requestsTo("/userinfo")).isZero();
-    assertThat(requireNonNull(Iterables.getLast(api.proposals())).command().priority())
+    assertThat(priorityOf(requireNonNull(Iterables.getLast(api.proposals())).command()))
         .as("a full store admits the login")
         .isEqualTo(Priority.LOGIN);
   }

@@ -12,7 +12,9 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Guard;
 import io.pawl.domain.machine.Priority;
+import io.pawl.domain.machine.Revocation;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Weighted;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.approle.state.AppRoleBinding;
 import io.pawl.secrets.features.approle.state.SecretId;
@@ -82,7 +84,7 @@ class AccessQueriesTest {
   /** Otherwise, a client could fill a disk by repeating it. */
   @ParameterizedTest
   @MethodSource("revocations")
-  void a_revocation_has_priority_until_it_has_taken_effect(Command revocation) {
+  void a_revocation_has_priority_until_it_has_taken_effect(Revocation revocation) {
     assertThat(revocation.priority()).isEqualTo(Priority.REVOCATION);
     assertThat(revocation.revokesSomethingIn(view)).isTrue();
 
@@ -116,7 +118,7 @@ class AccessQueriesTest {
   void credentials_are_swept_once_they_have_expired() {
     assertThat(sweeps(9)).isEmpty();
     assertThat(sweeps(10)).singleElement().isInstanceOf(SecretIdChange.Sweep.class);
-    assertThat(sweeps(20)).hasSize(2).allMatch(sweep -> sweep.applyWeight() == 1 << 10);
+    assertThat(sweeps(20)).hasSize(2).allMatch(sweep -> Weighted.weightOf(sweep) == 1 << 10);
 
     sweeps(20).forEach(state::execute);
 

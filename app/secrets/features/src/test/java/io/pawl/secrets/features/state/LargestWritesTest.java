@@ -22,6 +22,7 @@ import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.Bytes;
@@ -62,7 +63,7 @@ class LargestWritesTest {
 
   @BeforeEach
   void enforceLimits() {
-    state.execute(new Command.Upgrade(ClusterVersion.V4, List.of())).orThrow();
+    state.execute(new Upgrade(ClusterVersion.V4, List.of())).orThrow();
   }
 
   @Test

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.groups.state.Group;
 import io.pawl.secrets.features.groups.state.GroupChange;
@@ -45,7 +46,7 @@ import java.util.Optional;
 public final class SignOnFixtures {
   public static final Mount MOUNT =
       new Mount("auth/oidc/", 0, OidcBinding.METHOD, Mount.Settings.UNSET);
-  public static final Command UPGRADE = new Command.Upgrade(ClusterVersion.V2, List.of());
+  public static final Command UPGRADE = new Upgrade(ClusterVersion.V2, List.of());
 
   static final ClaimRules RULES = new ClaimRules("sub", List.of("pawl"), "", false, List.of());
   private static final ClaimMapping MAPPING =

@@ -44,6 +44,7 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.refusal.RefusalCode;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.row.Rows;
@@ -89,8 +90,8 @@ class StoredResultTest {
   private static final DekId NEXT = new DekId(9);
   private static final Mount MOUNT = new Mount("a/", 0, KvMounts.V2, Mount.Settings.UNSET);
   private static final Token TOKEN = TestState.token(0, 0, Optional.empty());
-  private static final Command V3 = new Command.Upgrade(ClusterVersion.V3, List.of());
-  private static final Command V4 = new Command.Upgrade(ClusterVersion.V4, List.of());
+  private static final Command V3 = new Upgrade(ClusterVersion.V3, List.of());
+  private static final Command V4 = new Upgrade(ClusterVersion.V4, List.of());
   private static final Command BEGIN = new RestoreChange.Begin();
   private static final Command COMMIT = new RestoreChange.Step(3, RestoreChange.Action.COMMIT);
 
@@ -194,7 +195,7 @@ class StoredResultTest {
               rotation(Purpose.STORAGE, NEXT),
               new KeyChange.Retire(STORAGE));
       case "READS_CHANGED" ->
-          empty("008b", new Command.Upgrade(ClusterVersion.V5, List.of()), conflictingCommit());
+          empty("008b", new Upgrade(ClusterVersion.V5, List.of()), conflictingCommit());
       case "ROW_KEY_LENGTH" ->
           empty("0088 0000000000000000 00000000000003c0", V4, store(Bytes.EMPTY, 0));
       case "ROW_TOO_LARGE" ->

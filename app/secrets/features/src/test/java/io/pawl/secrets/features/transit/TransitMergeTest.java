@@ -11,8 +11,8 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.transit.state.TransitSlice;
 import io.pawl.secrets.features.transit.state.TransitTable;
@@ -236,7 +236,7 @@ final class TransitMergeTest {
     createKeys("later", 102);
 
     restore.freeze().expect(409, "destroy transit/keys/later", "and 2 versions of other keys");
-    api.commit(List.of(new Command.Upgrade(ClusterVersion.V4, List.of("n1-1", "n2-1", "n3-1"))));
+    api.commit(List.of(new Upgrade(ClusterVersion.V4, List.of("n1-1", "n2-1", "n3-1"))));
     restore.freeze().expect(200);
     finish(restore.commit());
 

@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.log.Result;
-import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Noop;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.api.error.AdminError;
 import io.pawl.secrets.api.error.ApiError;
@@ -174,7 +174,7 @@ final class AuthorizationTest {
         });
 
     assertFails(
-        follower.run(APP, read(GRANTED).withPrerequisite(it -> it.commit(new Command.Noop()))),
+        follower.run(APP, read(GRANTED).withPrerequisite(it -> it.commit(new Noop()))),
         NOT_PERMITTED);
     assertThat(follower.leader.revision()).as("after only the suspension").isEqualTo(before + 1);
   }
@@ -257,7 +257,7 @@ final class AuthorizationTest {
 
   /** Commits a command, and returns what this attempt had found. */
   private static CompletableFuture<Boolean> propose(Context.Write context, boolean found) {
-    return context.propose(new Command.Noop()).thenApply(Result::orThrow).thenApply(done -> found);
+    return context.propose(new Noop()).thenApply(Result::orThrow).thenApply(done -> found);
   }
 
   private void suspendApp() {

@@ -9,9 +9,11 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Guard;
+import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Restorer;
+import io.pawl.domain.machine.Revocation;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.registry.Register;
@@ -123,7 +125,7 @@ public final class CapacityCheck {
    * includes a member's registration under a ring key, but not under keys that clients can add.
    */
   private static boolean isAlwaysAdmitted(Proposal proposal, State state) {
-    return proposal.command().priority() == Priority.ESSENTIAL
+    return Prioritized.priorityOf(proposal.command()) == Priority.ESSENTIAL
         || (proposal.command() instanceof Register register
             && proposal.guard().equals(Guard.NONE)
             && KeyTable.get(state, register.registration().dek()).isPresent());
@@ -140,13 +142,15 @@ public final class CapacityCheck {
       return settled;
     }
     Command command = proposal.command();
+    Priority priority = Prioritized.priorityOf(command);
     Optional<Result> refusal = Optional.of(shortage.refusal());
-    if (!shortage.admits(command.priority())) {
+    if (!shortage.admits(priority)) {
       return mayPrecedeRestore(shortage, state) ? retryLater(shortage.describe()) : refusal;
     }
-    return switch (command.priority()) {
+    return switch (priority) {
       case LOGIN, RESTORE, SWEEP, ESSENTIAL -> Optional.empty();
-      case REVOCATION -> admitOnce(proposal, command::revokesSomethingIn, state);
+      case REVOCATION ->
+          admitOnce(proposal, expected -> revokesSomething(command, expected), state);
       case PURGE ->
           removesRows(command, state)
               ? admitOnce(proposal, expected -> removesRows(command, expected), state)
@@ -169,6 +173,10 @@ public final class CapacityCheck {
         ? Optional.empty()
         : retryLater(
             "A member is short of space, and the leader is waiting for a conflicting change.");
+  }
+
+  private static boolean revokesSomething(Command command, State state) {
+    return command instanceof Revocation revocation && revocation.revokesSomethingIn(state);
   }
 
   private static boolean removesRows(Command command, State state) {

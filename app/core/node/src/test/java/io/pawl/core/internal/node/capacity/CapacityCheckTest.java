@@ -15,9 +15,11 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Guard;
+import io.pawl.domain.machine.Noop;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Restorer;
+import io.pawl.domain.machine.Revocation;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
@@ -179,7 +181,7 @@ final class CapacityCheckTest {
   @Test
   void a_row_count_that_may_precede_a_restore_causes_a_retry_instead_of_a_refusal() {
     observe(AMPLE, TOO_MANY_ROWS);
-    log.commitElsewhere(new Command.Noop());
+    log.commitElsewhere(new Noop());
     slice.restoredAt = state.revision();
     assertThat(outcome(byClient(WRITE))).isEqualTo("NO_LEADER");
 
@@ -221,7 +223,7 @@ final class CapacityCheckTest {
   }
 
   /** Removes the only row, at any priority. */
-  private record Removal(Priority priority) implements Command {
+  private record Removal(Priority priority) implements Revocation {
     @Override
     public StoredResult decide(CommandTransaction tx) {
       if (revokesSomethingIn(tx)) {

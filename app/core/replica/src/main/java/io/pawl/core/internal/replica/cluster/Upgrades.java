@@ -7,7 +7,7 @@ import io.pawl.core.internal.replica.jobs.Proposer;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
-import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Report;
 import java.util.List;
@@ -46,7 +46,7 @@ public record Upgrades(ClusterView cluster) {
     }
     List<String> ids = members.stream().map(report -> report.member().id()).toList();
     return request
-        .propose(new Command.Upgrade(target, ids))
+        .propose(new Upgrade(target, ids))
         .thenApply(Result::orThrow)
         .thenApply(done -> new Upgraded(target, true));
   }

@@ -13,8 +13,8 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
-import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Upgrade;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,7 +55,7 @@ final class UpgradesTest {
     member.log.script.add(
         proposal -> {
           assertThat(proposal.command())
-              .isEqualTo(new Command.Upgrade(NEW, List.of("n1-1", "n2-1", "n3-1")));
+              .isEqualTo(new Upgrade(NEW, List.of("n1-1", "n2-1", "n3-1")));
           return new Result.Refused(StoreError.DISK_SPACE_LOW, "");
         });
 

@@ -9,7 +9,7 @@ import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.clock.ClockComparison;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
-import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Noop;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.Bytes;
 import java.time.Duration;
@@ -60,7 +60,7 @@ final class ResultExpiryTest {
   }
 
   private Proposal noop(int number) {
-    return new Proposal(new RequestId(member.state().revision(), 0, number), new Command.Noop());
+    return new Proposal(new RequestId(member.state().revision(), 0, number), new Noop());
   }
 
   private void runJobsFor(Duration duration) {

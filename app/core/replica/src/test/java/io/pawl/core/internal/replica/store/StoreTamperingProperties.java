@@ -14,7 +14,7 @@ import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.testkit.InMemoryStore;
@@ -48,7 +48,7 @@ class StoreTamperingProperties {
     StoreApplier applier = TestStates.bootstrap(open(disk, KEK));
     TestStates.apply(applier, new KeyChange.ScheduleRotation(EARLIER_PERIOD));
     EARLIER = rows(disk);
-    TestStates.apply(applier, new Command.Upgrade(ClusterVersion.V2, List.of()));
+    TestStates.apply(applier, new Upgrade(ClusterVersion.V2, List.of()));
     TestStates.apply(applier, new KeyChange.ScheduleRotation(0));
     CURRENT = rows(disk);
   }

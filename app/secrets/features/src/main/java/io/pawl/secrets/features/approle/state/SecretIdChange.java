@@ -9,8 +9,11 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
+import io.pawl.domain.machine.Revocation;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Weighted;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -29,7 +32,7 @@ import java.util.Optional;
  * A change to the secret IDs of AppRole roles. Only the log can decide which logins get the last
  * uses of one.
  */
-public sealed interface SecretIdChange extends Command {
+public sealed interface SecretIdChange extends Command, Weighted {
   int OPCODE = 0x11;
 
   /** A change to a secret ID rewrites its row and its index entries. */
@@ -41,7 +44,8 @@ public sealed interface SecretIdChange extends Command {
   }
 
   /** Adds a secret ID to a role. */
-  record Create(long mountId, RoleName role, SecretId secretId) implements SecretIdChange {
+  record Create(long mountId, RoleName role, SecretId secretId)
+      implements SecretIdChange, Prioritized {
 
     @Override
     public StoredResult decide(CommandTransaction tx) {
@@ -76,7 +80,7 @@ public sealed interface SecretIdChange extends Command {
    * Takes one use of a secret ID and adds a token, or does neither. The secret ID must belong to
    * the token's role, and be valid at the time of the token's creation.
    */
-  record Redeem(Bytes digest, Token token) implements SecretIdChange {
+  record Redeem(Bytes digest, Token token) implements SecretIdChange, Prioritized {
     public Redeem {
       Token.requireDigest(digest);
       checkArgument(token.spec().login().isPresent(), "The token must name a role.");
@@ -143,7 +147,7 @@ public sealed interface SecretIdChange extends Command {
   }
 
   /** Removes those of the secret IDs that have expired or lost their role. */
-  record Sweep(long at, List<StorageKey> keys) implements SecretIdChange {
+  record Sweep(long at, List<StorageKey> keys) implements SecretIdChange, Prioritized, Weighted {
     public static final int MAX_KEYS = 500;
 
     public Sweep {

@@ -8,6 +8,7 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Revocation;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;

@@ -10,6 +10,8 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.EnvelopeCarrier;
+import io.pawl.domain.machine.Revocation;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.seal.BoundEnvelope;
@@ -102,7 +104,7 @@ public sealed interface LoginChange extends Command {
    * @param byDelegate whether to mark the method as {@linkplain LoginTable#isDelegated delegated}
    */
   record Configure(long mountId, LoginConfig config, Optional<Bytes> secret, boolean byDelegate)
-      implements LoginChange {
+      implements LoginChange, EnvelopeCarrier {
     public Configure(long mountId, LoginConfig config, Optional<Bytes> secret) {
       this(mountId, config, secret, /* byDelegate= */ false);
     }

@@ -9,7 +9,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.log.Result;
-import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Noop;
 import io.pawl.secrets.features.approle.state.AppRoleBinding;
 import io.pawl.secrets.features.login.state.LoginTable;
 import io.pawl.secrets.features.login.state.Role;
@@ -104,7 +104,7 @@ final class RoleServiceTest {
                 mount, WEB, current -> role("original"), (role, context) -> completedFuture(null)));
     follower.script.add(
         proposal -> {
-          follower.commitElsewhere(new Command.Noop());
+          follower.commitElsewhere(new Noop());
           return follower.commit(proposal);
         });
 

@@ -15,8 +15,10 @@ import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.ExpireResults;
 import io.pawl.domain.machine.Guard;
+import io.pawl.domain.machine.Noop;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.refusal.RefusalCode;
 import io.pawl.domain.registry.Register;
@@ -216,7 +218,7 @@ final class Model {
       keys.rotate(rotate, next);
     } else if (command instanceof KeyChange.ScheduleRotation schedule) {
       keys.schedule(schedule.period());
-    } else if (command instanceof Command.Upgrade upgrade) {
+    } else if (command instanceof Upgrade upgrade) {
       clusterVersion = Math.max(clusterVersion, upgrade.target().value());
     } else if (command instanceof ExpireResults expiry) {
       expiredBefore = Math.max(expiredBefore, Math.min(expiry.refuseBefore(), revision));
@@ -258,7 +260,7 @@ final class Model {
       rulesVersion = next;
     } else if (command instanceof MountChange.Sweep sweep) {
       sweep(sweep, next);
-    } else if (!(command instanceof Command.Noop)) {
+    } else if (!(command instanceof Noop)) {
       throw new AssertionError("Add a rule to the model for " + command.getClass());
     }
     return new Done(next, 0);

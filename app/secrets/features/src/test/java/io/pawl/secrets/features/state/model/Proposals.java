@@ -10,7 +10,9 @@ import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.ExpireResults;
 import io.pawl.domain.machine.Guard;
+import io.pawl.domain.machine.Noop;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.secrets.server.state.access.AccessGuard;
 import java.util.List;
 import java.util.Optional;
@@ -104,9 +106,7 @@ final class Proposals {
             // A real store would refuse any version that this release does not support.
             Tuple.of(
                 1,
-                Arbitraries.of(
-                        new Command.Noop(),
-                        new Command.Upgrade(ClusterVersion.SUPPORTED, List.of("n1-1")))
+                Arbitraries.of(new Noop(), new Upgrade(ClusterVersion.SUPPORTED, List.of("n1-1")))
                     .map(Template::constant)));
     // Most commands need keys, so bootstraps are frequent until one has succeeded.
     return combine(commands, KeyCommands.bootstraps(), Arbitraries.of(false, true))

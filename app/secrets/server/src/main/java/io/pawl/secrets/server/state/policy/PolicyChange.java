@@ -8,7 +8,9 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
+import io.pawl.domain.machine.Revocation;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.secrets.server.state.AccessRefusal;
@@ -26,7 +28,7 @@ import io.pawl.secrets.server.state.Rules;
 public sealed interface PolicyChange extends Command {
 
   /** Creates or replaces a policy, for every token and certificate that names it. */
-  record Put(Policy policy) implements PolicyChange {
+  record Put(Policy policy) implements PolicyChange, Prioritized {
     public static final int OPCODE = 0x0a;
 
     @Override
@@ -54,7 +56,7 @@ public sealed interface PolicyChange extends Command {
   }
 
   /** Removes a policy, if it exists. */
-  record Delete(PolicyName name) implements PolicyChange {
+  record Delete(PolicyName name) implements PolicyChange, Revocation {
     public static final int OPCODE = 0x0b;
 
     public Delete {

@@ -12,8 +12,10 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Slices;
+import io.pawl.domain.machine.Weighted;
 import io.pawl.domain.reencryption.EnvelopeOwner;
 import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.row.Rows;
@@ -40,7 +42,7 @@ import java.util.function.Function;
  *           merge 4   id u64 | id u64 of each kept mount; from cluster version 4
  * </pre>
  */
-public sealed interface RestoreChange extends Command {
+public sealed interface RestoreChange extends Command, Prioritized {
   int OPCODE = 0x1b;
 
   @Override
@@ -166,7 +168,7 @@ public sealed interface RestoreChange extends Command {
   }
 
   /** Moves a restore toward its end. */
-  record Step(long id, Action action) implements RestoreChange {
+  record Step(long id, Action action) implements RestoreChange, Prioritized, Weighted {
     @Override
     public StoredResult decide(CommandTransaction tx) {
       return switch (action) {

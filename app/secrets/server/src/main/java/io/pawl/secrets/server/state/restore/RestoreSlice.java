@@ -11,10 +11,12 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.ExpireResults;
 import io.pawl.domain.machine.Gate;
+import io.pawl.domain.machine.Noop;
 import io.pawl.domain.machine.Restorer;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.reencryption.EnvelopeOwner;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.row.TableSpec;
@@ -62,8 +64,8 @@ public final class RestoreSlice implements Slice, Gate, Restorer, EnvelopeOwner 
     }
     return command instanceof RestoreChange
         || command instanceof KeyChange
-        || command instanceof Command.Upgrade
-        || command instanceof Command.Noop
+        || command instanceof Upgrade
+        || command instanceof Noop
         || command instanceof ExpireResults;
   }
 

@@ -9,6 +9,7 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.ByteReader;
@@ -44,7 +45,7 @@ public sealed interface PersonChange extends Command {
    *
    * @param people empty once none are left, which ends the adoption
    */
-  record Adopt(List<PersonRecord> people) implements PersonChange {
+  record Adopt(List<PersonRecord> people) implements PersonChange, Prioritized {
     private static final int BATCH_BYTES = 256 << 10;
 
     public Adopt {
@@ -96,7 +97,7 @@ public sealed interface PersonChange extends Command {
   }
 
   /** Forgets those of the people who are no operators, and have no token, grant or denial. */
-  record Evict(List<String> principals) implements PersonChange {
+  record Evict(List<String> principals) implements PersonChange, Prioritized {
     public static final int MAX_PEOPLE = 500;
 
     public Evict {

@@ -10,8 +10,11 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
+import io.pawl.domain.machine.Revocation;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Weighted;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -20,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A change to the tokens. A valid token is only ever removed by revoking it. */
-public sealed interface TokenChange extends Command {
+public sealed interface TokenChange extends Command, Weighted {
   int OPCODE = 0x08;
 
   /** A change to a token rewrites its row and its index entries. */
@@ -34,7 +37,7 @@ public sealed interface TokenChange extends Command {
   /**
    * Adds a token, if its parent is valid at the time of its creation, and records a person's login.
    */
-  record Create(Token token) implements TokenChange {
+  record Create(Token token) implements TokenChange, Prioritized {
 
     @Override
     public StoredResult decide(CommandTransaction tx) {
@@ -83,7 +86,7 @@ public sealed interface TokenChange extends Command {
    *
    * @param increment in milliseconds from {@code at}, or 0 for the token's own TTL
    */
-  record Renew(Bytes digest, long at, long increment) implements TokenChange {
+  record Renew(Bytes digest, long at, long increment) implements TokenChange, Prioritized {
     public Renew {
       Token.requireDigest(digest);
       requireTime(at);
@@ -116,7 +119,7 @@ public sealed interface TokenChange extends Command {
   }
 
   /** Takes one of a token's limited uses. */
-  record Use(Bytes digest, long at) implements TokenChange {
+  record Use(Bytes digest, long at) implements TokenChange, Prioritized {
     public Use {
       Token.requireDigest(digest);
       requireTime(at);
@@ -177,7 +180,7 @@ public sealed interface TokenChange extends Command {
    *
    * @param digests children before their parents
    */
-  record Sweep(long at, List<Bytes> digests) implements TokenChange {
+  record Sweep(long at, List<Bytes> digests) implements TokenChange, Prioritized, Weighted {
     public static final int MAX_TOKENS = 500;
 
     public Sweep {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.service.cluster;
 
+import static io.pawl.domain.machine.Prioritized.priorityOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.machine.Command;
@@ -27,15 +28,15 @@ final class CommandPriorityTest {
   void only_commands_that_make_room_or_withdraw_access_outrank_a_restore() {
     Command login = cluster.commandOf(cluster.member.tokens.loginWithCertificate(""));
 
-    assertThat(new PolicyChange.Put(Policy.DEFAULT).priority()).isEqualTo(Priority.ROUTINE);
-    assertThat(login.priority()).isEqualTo(Priority.LOGIN);
-    assertThat(new RestoreChange.Begin().priority()).isEqualTo(Priority.RESTORE);
-    assertThat(new MountChange.Sweep(0, List.of()).priority()).isEqualTo(Priority.SWEEP);
-    assertThat(new TokenChange.Sweep(0, List.of()).priority()).isEqualTo(Priority.SWEEP);
-    assertThat(new MountChange.Remove("secret/").priority()).isEqualTo(Priority.REVOCATION);
-    assertThat(AccessFixtures.revoke("x").priority()).isEqualTo(Priority.REVOCATION);
-    assertThat(AccessFixtures.deny("app").priority()).isEqualTo(Priority.ESSENTIAL);
-    assertThat(new PolicyChange.Delete(PolicyName.ownedBy("app")).priority())
+    assertThat(priorityOf(new PolicyChange.Put(Policy.DEFAULT))).isEqualTo(Priority.ROUTINE);
+    assertThat(priorityOf(login)).isEqualTo(Priority.LOGIN);
+    assertThat(priorityOf(new RestoreChange.Begin())).isEqualTo(Priority.RESTORE);
+    assertThat(priorityOf(new MountChange.Sweep(0, List.of()))).isEqualTo(Priority.SWEEP);
+    assertThat(priorityOf(new TokenChange.Sweep(0, List.of()))).isEqualTo(Priority.SWEEP);
+    assertThat(priorityOf(new MountChange.Remove("secret/"))).isEqualTo(Priority.REVOCATION);
+    assertThat(priorityOf(AccessFixtures.revoke("x"))).isEqualTo(Priority.REVOCATION);
+    assertThat(priorityOf(AccessFixtures.deny("app"))).isEqualTo(Priority.ESSENTIAL);
+    assertThat(priorityOf(new PolicyChange.Delete(PolicyName.ownedBy("app"))))
         .isEqualTo(Priority.ESSENTIAL);
   }
 

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.log.Result;
-import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Noop;
 import io.pawl.secrets.server.InMemoryMember;
 import io.pawl.secrets.server.ScriptedFollower;
 import io.pawl.secrets.server.http.InMemoryApi;
@@ -80,7 +80,7 @@ final class ResultExpiryTest {
     return Operation.write(
         "test",
         Permission.OPERATOR,
-        context -> context.propose(new Command.Noop()).thenApply(Result::orThrow));
+        context -> context.propose(new Noop()).thenApply(Result::orThrow));
   }
 
   private void lagBehindAnExpiry() {
@@ -91,7 +91,7 @@ final class ResultExpiryTest {
   }
 
   private void writeMany() {
-    api.commit(Collections.nCopies(1100, new Command.Noop()));
+    api.commit(Collections.nCopies(1100, new Noop()));
   }
 
   private void runJobsFor(Duration duration) {

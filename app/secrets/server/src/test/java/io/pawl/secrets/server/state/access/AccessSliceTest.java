@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.state.access;
 
+import static io.pawl.domain.machine.Prioritized.priorityOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,6 +15,7 @@ import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.secrets.server.service.access.ReservedPaths;
@@ -52,8 +54,7 @@ final class AccessSliceTest {
 
     assertThatThrownBy(() -> machine.apply(add).orThrow())
         .hasMessageStartingWith("UPGRADE_REQUIRED");
-    machine.apply(
-        new Proposal(new RequestId(0, 0, 2), new Command.Upgrade(ClusterVersion.V2, List.of())));
+    machine.apply(new Proposal(new RequestId(0, 0, 2), new Upgrade(ClusterVersion.V2, List.of())));
     machine.apply(add).orThrow();
 
     assertThat(MountTable.get(machine.state(), "pki/").map(Mount::type)).contains(TYPE);
@@ -104,7 +105,7 @@ final class AccessSliceTest {
   }
 
   private static boolean isRevocation(Command command) {
-    return command.priority().bypassesFullQueue();
+    return priorityOf(command).bypassesFullQueue();
   }
 
   private static Catalog catalogWith(MountType... types) {

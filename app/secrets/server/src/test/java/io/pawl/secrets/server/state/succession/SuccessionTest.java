@@ -12,6 +12,7 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Guard;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.testkit.InMemoryStore;
@@ -39,7 +40,7 @@ final class SuccessionTest {
 
   @BeforeEach
   void upgrade() {
-    apply(new Command.Upgrade(ClusterVersion.V2, List.of()), Guard.NONE).orThrow();
+    apply(new Upgrade(ClusterVersion.V2, List.of()), Guard.NONE).orThrow();
   }
 
   /** Part of cluster version 2. The golden histories cannot contain a command that ends them. */

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ImmutableSortedSet;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
-import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.secrets.server.Server;
 import io.pawl.secrets.server.state.TestState;
 import io.pawl.secrets.server.state.policy.Identity;
@@ -35,7 +35,7 @@ final class PersonLimitTest {
 
   @Test
   void a_person_cannot_take_all_the_room_that_their_role_has_left() {
-    state.execute(new Command.Upgrade(ClusterVersion.V3, List.of()));
+    state.execute(new Upgrade(ClusterVersion.V3, List.of()));
     long used = TokenTable.MAX_BYTES_PER_PRINCIPAL - 2000;
     state.putCounter("!token-bytes|" + ROLE, used);
 
