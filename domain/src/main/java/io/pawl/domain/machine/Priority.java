@@ -2,13 +2,15 @@
 package io.pawl.domain.machine;
 
 /**
- * Why a leader that is short of memory or disk space should still admit a command. As the shortage
- * grows, it refuses them in this order.
+ * Why a leader should still admit a command while a member is short of memory or disk space. As the
+ * shortage grows, the leader refuses commands in this order.
+ *
+ * @see Prioritized
  */
 public enum Priority {
   ROUTINE,
   /** Issues, renews or uses a credential, without which a client cannot even read. */
-  LOGIN,
+  CREDENTIAL,
   /** Prepares or commits an operator's restore, which checks that its rows fit. */
   RESTORE,
   /** May remove a client's data for good, and stores none. */
@@ -20,10 +22,11 @@ public enum Priority {
   /** Only a member or an operator can propose it, and it must always be possible. */
   ESSENTIAL;
 
+  /** Whether a member queues such a command even if its queue of proposals is full. */
   public boolean bypassesFullQueue() {
     return switch (this) {
       case REVOCATION, ESSENTIAL -> true;
-      case ROUTINE, LOGIN, RESTORE, PURGE, SWEEP -> false;
+      case ROUTINE, CREDENTIAL, RESTORE, PURGE, SWEEP -> false;
     };
   }
 }

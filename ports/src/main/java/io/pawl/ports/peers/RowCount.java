@@ -8,8 +8,8 @@ import java.util.Optional;
  *
  * <p>The limit applies to the rows that clients can remove, so that every purge makes room. The
  * heap holds 44% more than that, and all rows share this headroom. As it fills, writes stop first.
- * Logins stop last, so that they work after any restore. The rest is for proposals in flight, and
- * for the results of purges and revocations.
+ * Credentials are issued the longest, so that clients can still authenticate after any restore. The
+ * rest is for proposals in flight, and for the results of purges and revocations.
  *
  * @param count the rows of data and credentials
  * @param limit the count from which the cluster refuses writes
@@ -20,7 +20,7 @@ public record RowCount(long count, long limit, Optional<Long> overhead) {
   // Consecutive shares of the headroom, as percentages of the limit.
   private static final int OVERHEAD_PERCENT = 25;
   private static final int RESTORE_PERCENT = 5;
-  private static final int LOGIN_PERCENT = 5;
+  private static final int CREDENTIAL_PERCENT = 5;
 
   public static RowCount of(long count, long limit, long overhead) {
     return new RowCount(count, limit, Optional.of(overhead));
@@ -39,8 +39,9 @@ public record RowCount(long count, long limit, Optional<Long> overhead) {
     return maxTotal(RESTORE_PERCENT);
   }
 
-  public boolean hasRoomForLogins() {
-    return total() < maxTotal(RESTORE_PERCENT + LOGIN_PERCENT);
+  /** Whether credentials can still be issued and renewed, which continues after writes stop. */
+  public boolean hasRoomForCredentials() {
+    return total() < maxTotal(RESTORE_PERCENT + CREDENTIAL_PERCENT);
   }
 
   private long maxTotal(int extraPercent) {

@@ -92,7 +92,7 @@ final class RowLimitTest {
   @Test
   void logins_stop_at_the_end_of_the_headroom_and_a_full_backup_still_restores() {
     Map<String, String> credential = credential();
-    while (rows().hasRoomForLogins()) {
+    while (rows().hasRoomForCredentials()) {
       post(LOGIN, credential);
     }
     Deadline.await(

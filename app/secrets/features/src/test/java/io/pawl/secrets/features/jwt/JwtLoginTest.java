@@ -91,7 +91,7 @@ class JwtLoginTest {
     login(ISSUER.sign(CLAIMS)).expect(200);
 
     assertThat(priorityOf(requireNonNull(Iterables.getLast(api.proposals())).command()))
-        .isEqualTo(Priority.LOGIN);
+        .isEqualTo(Priority.CREDENTIAL);
   }
 
   @Test

@@ -112,7 +112,7 @@ class KubernetesLoginTest {
     login().expect(200);
 
     assertThat(priorityOf(requireNonNull(Iterables.getLast(api.proposals())).command()))
-        .isEqualTo(Priority.LOGIN);
+        .isEqualTo(Priority.CREDENTIAL);
   }
 
   @Test

@@ -122,7 +122,7 @@ class OidcLoginTest extends ProviderFixture {
     assertThat(requestsTo("/userinfo")).isZero();
     assertThat(priorityOf(requireNonNull(Iterables.getLast(api.proposals())).command()))
         .as("a full store admits the login")
-        .isEqualTo(Priority.LOGIN);
+        .isEqualTo(Priority.CREDENTIAL);
   }
 
   @Test

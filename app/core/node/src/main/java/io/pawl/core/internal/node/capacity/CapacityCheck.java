@@ -31,11 +31,19 @@ import java.util.stream.Stream;
 
 /**
  * The leader's admission control, which keeps clients from filling any member's disk, or its heap
- * with the fingerprints of rows. Every entry takes space, even one that is refused or changes
- * nothing. So while a member is short of either, the leader appends a client's proposal only if it
- * revokes or purges something that no earlier proposal will. A client cannot create such things in
- * the meantime, so it runs out of exemptions. The {@linkplain RowCount row limit} also leaves a
- * bounded headroom for logins and restores. Thread-safe.
+ * with the fingerprints of rows. Thread-safe.
+ *
+ * <p>Every log entry takes space, even one that is refused or changes nothing. While a member is
+ * short of space, the leader therefore refuses proposals by their {@link Priority}, starting with
+ * routine writes.
+ *
+ * <p>Clients must still be able to purge data and to revoke access, but must not be able to fill
+ * the disk by repeating such a request. The leader admits one only if its target exists, and if no
+ * proposal in flight is already removing that target. Clients cannot create new targets while
+ * writes are refused, so the number of these exemptions is bounded.
+ *
+ * <p>The {@linkplain RowCount row limit} also leaves a bounded headroom for credentials and
+ * restores.
  */
 public final class CapacityCheck {
   /** How many missed surveys expire a member's report, so that a dead member cannot stop writes. */
@@ -122,7 +130,8 @@ public final class CapacityCheck {
 
   /**
    * Whether a proposal bypasses the check, because clients cannot cause it repeatedly. That
-   * includes a member's registration under a ring key, but not under keys that clients can add.
+   * includes a member's registration under a key of the key ring, but not under keys that clients
+   * can add.
    */
   private static boolean isAlwaysAdmitted(Proposal proposal, State state) {
     return Prioritized.priorityOf(proposal.command()) == Priority.ESSENTIAL
@@ -148,7 +157,7 @@ public final class CapacityCheck {
       return mayPrecedeRestore(shortage, state) ? retryLater(shortage.describe()) : refusal;
     }
     return switch (priority) {
-      case LOGIN, RESTORE, SWEEP, ESSENTIAL -> Optional.empty();
+      case CREDENTIAL, RESTORE, SWEEP, ESSENTIAL -> Optional.empty();
       case REVOCATION ->
           admitOnce(proposal, expected -> revokesSomething(command, expected), state);
       case PURGE ->

@@ -43,7 +43,7 @@ public record Shortage(StoreError error, String reason, Priority lowestAdmitted)
     return new Shortage(
         StoreError.ROW_LIMIT_REACHED,
         reason,
-        rows.hasRoomForLogins() ? Priority.LOGIN : Priority.RESTORE);
+        rows.hasRoomForCredentials() ? Priority.CREDENTIAL : Priority.RESTORE);
   }
 
   boolean admits(Priority priority) {
@@ -54,7 +54,7 @@ public record Shortage(StoreError error, String reason, Priority lowestAdmitted)
     return "%s, so the cluster accepts only %s%srevocations%s."
         .formatted(
             reason,
-            admits(Priority.LOGIN) ? "logins, renewals, " : "",
+            admits(Priority.CREDENTIAL) ? "new and renewed credentials, " : "",
             admits(Priority.RESTORE) ? "restores, " : "",
             admits(Priority.PURGE) ? ", and purges of existing values" : "");
   }

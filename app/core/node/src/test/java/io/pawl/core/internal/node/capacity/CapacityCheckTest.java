@@ -69,11 +69,11 @@ final class CapacityCheckTest {
   @CsvSource({
     // free, rows, overhead, the lowest priority that is admitted, the refusal of the others
     "100, 99, 25, ROUTINE,",
-    "100, 99, 26, LOGIN, ROW_LIMIT_REACHED",
-    "100, 100, 0, LOGIN, ROW_LIMIT_REACHED",
-    "100, 110, 24, LOGIN, ROW_LIMIT_REACHED",
+    "100, 99, 26, CREDENTIAL, ROW_LIMIT_REACHED",
+    "100, 100, 0, CREDENTIAL, ROW_LIMIT_REACHED",
+    "100, 110, 24, CREDENTIAL, ROW_LIMIT_REACHED",
     "100, 110, 25, RESTORE, ROW_LIMIT_REACHED",
-    "100, 109, , LOGIN, ROW_LIMIT_REACHED", // A member of Pawl 2.0 reports no overhead.
+    "100, 109, , CREDENTIAL, ROW_LIMIT_REACHED", // A member of Pawl 2.0 reports no overhead.
     "100, 110, , RESTORE, ROW_LIMIT_REACHED",
     "50, 99, 0, PURGE, DISK_SPACE_LOW",
     "49, 99, 0, REVOCATION, DISK_SPACE_LOW",

@@ -66,7 +66,7 @@ public sealed interface SecretIdChange extends Command, Weighted {
 
     @Override
     public Priority priority() {
-      return Priority.LOGIN;
+      return Priority.CREDENTIAL;
     }
 
     @Override
@@ -112,7 +112,7 @@ public sealed interface SecretIdChange extends Command, Weighted {
 
     @Override
     public Priority priority() {
-      return Priority.LOGIN;
+      return Priority.CREDENTIAL;
     }
 
     @Override

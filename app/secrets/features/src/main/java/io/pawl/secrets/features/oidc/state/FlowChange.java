@@ -55,7 +55,7 @@ public sealed interface FlowChange extends Command {
 
     @Override
     public Priority priority() {
-      return Priority.LOGIN;
+      return Priority.CREDENTIAL;
     }
 
     @Override

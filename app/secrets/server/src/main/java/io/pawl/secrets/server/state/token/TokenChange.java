@@ -67,7 +67,7 @@ public sealed interface TokenChange extends Command, Weighted {
 
     @Override
     public Priority priority() {
-      return Priority.LOGIN;
+      return Priority.CREDENTIAL;
     }
 
     @Override
@@ -109,7 +109,7 @@ public sealed interface TokenChange extends Command, Weighted {
 
     @Override
     public Priority priority() {
-      return Priority.LOGIN;
+      return Priority.CREDENTIAL;
     }
 
     @Override
@@ -137,7 +137,7 @@ public sealed interface TokenChange extends Command, Weighted {
 
     @Override
     public Priority priority() {
-      return Priority.LOGIN;
+      return Priority.CREDENTIAL;
     }
 
     @Override

@@ -29,7 +29,7 @@ final class CommandPriorityTest {
     Command login = cluster.commandOf(cluster.member.tokens.loginWithCertificate(""));
 
     assertThat(priorityOf(new PolicyChange.Put(Policy.DEFAULT))).isEqualTo(Priority.ROUTINE);
-    assertThat(priorityOf(login)).isEqualTo(Priority.LOGIN);
+    assertThat(priorityOf(login)).isEqualTo(Priority.CREDENTIAL);
     assertThat(priorityOf(new RestoreChange.Begin())).isEqualTo(Priority.RESTORE);
     assertThat(priorityOf(new MountChange.Sweep(0, List.of()))).isEqualTo(Priority.SWEEP);
     assertThat(priorityOf(new TokenChange.Sweep(0, List.of()))).isEqualTo(Priority.SWEEP);
