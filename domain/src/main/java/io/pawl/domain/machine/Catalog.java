@@ -128,7 +128,7 @@ public final class Catalog {
     return new State(rows, slices);
   }
 
-  /** The prefixes of the tables {@linkplain Table#withSecretKeys with secret keys}. */
+  /** The prefixes of the tables {@linkplain TableSpec#withSecretKeys with secret keys}. */
   public List<Bytes> tablesWithSecretKeys() {
     return tables.values().stream()
         .filter(TableSpec::hasSecretKeys)

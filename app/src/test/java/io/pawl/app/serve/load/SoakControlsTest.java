@@ -118,7 +118,7 @@ final class SoakControlsTest {
     Patch bug =
         Patch.of(
             "StoreApplier",
-            "map(Table::isBackedUp)",
+            "map(TableSpec::isBackedUp)",
             "map(it -> it.isBackedUp() && !it.name().equals(\"!value\"))");
     try (TestCluster cluster = start(bug);
         PawlClient operator = cluster.client(0)) {

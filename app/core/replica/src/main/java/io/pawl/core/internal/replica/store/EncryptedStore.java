@@ -292,7 +292,7 @@ public final class EncryptedStore implements WriterRegistryStore {
     return content != TableSpec.Content.DATA && content != TableSpec.Content.CREDENTIALS;
   }
 
-  /** The number of rows of data and credentials, by {@linkplain Table#weightOf weight}. */
+  /** The number of rows of data and credentials, by {@linkplain TableSpec#weightOf weight}. */
   public long dataRows() {
     return index.dataRows();
   }
