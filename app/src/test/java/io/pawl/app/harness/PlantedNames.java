@@ -37,8 +37,6 @@ public record PlantedNames(String allowed, String denied) {
   private static final String ROLE = "role-" + MARKER;
   private static final String GROUP = "group-" + MARKER;
   private static final String DENIED = "denied-" + MARKER;
-
-  /** Pawl 2.0 hides role IDs too, but in its own way. */
   private static final String ROLE_ID = "id-" + MARKER;
 
   public static PlantedNames plant(TestHttpClient operator) {

@@ -74,7 +74,7 @@ public enum CoreError implements Sentinel {
   CLUSTER_TOO_OLD(
       Kind.CONFLICT,
       "The cluster version is too old for this release of Pawl.",
-      "Run Pawl 2.0 on every member, run `pawl upgrade`, and wait until `pawl members list` shows cluster version 3 for each. Then install this release."),
+      "Run Pawl 3.0 on every member, run `pawl upgrade`, and wait until `pawl members list` shows cluster version 4 for each. Then install this release."),
   RESTORE_REQUIRED(
       Kind.CONFLICT,
       "The data is from an application with its own commands, which this release cannot"

@@ -24,14 +24,14 @@ public record ClusterVersion(int value) {
   /** The version of Pawl 2.0. */
   public static final ClusterVersion V3 = new ClusterVersion(3);
 
-  /** The lowest version at which this release runs a cluster. */
-  public static final ClusterVersion MINIMUM = V3;
-
   /** The version of Pawl 3.0. */
   public static final ClusterVersion V4 = new ClusterVersion(4);
 
   /** The version of Pawl 4.0, which adds transactions. */
   public static final ClusterVersion V5 = new ClusterVersion(5);
+
+  /** The lowest version at which this release runs a cluster. */
+  public static final ClusterVersion MINIMUM = V4;
 
   /** The highest version of this release, at which a new cluster starts. */
   public static final ClusterVersion SUPPORTED = V5;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.hash.HashCode;
+import com.google.common.io.MoreFiles;
 import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.adapters.ratis.disk.SyncMark;
 import io.pawl.adapters.ratis.disk.VoteFile;
@@ -22,6 +23,7 @@ import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.core.internal.replica.keys.RaftCipher;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
+import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.seal.Keystore;
@@ -39,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -96,17 +99,33 @@ final class GoldenFilesTest {
     return versions().filter(golden -> golden.clusterVersion() >= ClusterVersion.MINIMUM.value());
   }
 
-  /** A node would hide an incompatibility in these files, by repairing them as if corrupt. */
+  /** A node would hide an incompatibility in the store, by rebuilding it as if corrupt. */
   @ParameterizedTest
   @MethodSource("runnableVersions")
-  void the_store_and_the_files_with_checksums_are_intact(GoldenFiles golden) throws IOException {
+  void the_store_is_intact(GoldenFiles golden) throws IOException {
     TestNode node = nodeWithKekOf(golden);
     TestDirectories.copy(golden.data(), node.data);
 
     try (WriterRegistryStore store = node.openStore(ClusterId.parse(golden.expected().cluster()))) {
       assertThat(GoldenHistories.fingerprint(store)).isEqualTo(golden.expected().fingerprint());
+    }
+  }
+
+  static Stream<GoldenFiles> versionsWithChecksums() {
+    return versions().filter(golden -> golden.clusterVersion() >= ClusterVersion.V3.value());
+  }
+
+  /** A node would hide an incompatibility in these files, by repairing them as if corrupt. */
+  @ParameterizedTest
+  @MethodSource("versionsWithChecksums")
+  void the_files_with_checksums_are_intact(GoldenFiles golden) throws IOException {
+    TestNode node = nodeWithKekOf(golden);
+    TestDirectories.copy(golden.data(), node.data);
+
+    try (Kek kek = new KekLocation.InFile(node.kek).open()) {
       assertThat(new SyncMark(TestDirectories.largestFile(node.data, "sync-mark")).read())
-          .hasValue(Features.CATALOG.state(store).applied().index());
+          .hasValue(
+              SnapshotFile.verify(golden.snapshot(), kek::unwrap).lastApplied().position().index());
     }
     assertThat(new VoteFile(TestDirectories.largestFile(node.data, "raft-meta")).isIntact())
         .isTrue();
@@ -152,7 +171,7 @@ final class GoldenFilesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, false", "2, false", "2, true"})
+  @CsvSource({"1, false", "2, false", "2, true", "3, false"})
   void an_older_data_directory_is_refused_and_left_untouched(int version, boolean isMarkerDamaged)
       throws IOException {
     GoldenFiles golden = GoldenFiles.of(version);
@@ -169,16 +188,17 @@ final class GoldenFilesTest {
     }
   }
 
-  /** The marker never falls, so it is too high once Pawl 2.0 has reused the directory. */
+  /** The marker never falls, so it is too high once an older cluster has reused the directory. */
   @ParameterizedTest
-  @ValueSource(ints = {1, 2})
+  @ValueSource(ints = {1, 2, 3})
   @Tag("faults")
   void a_member_of_an_older_cluster_halts_even_if_its_marker_is_current(int version)
       throws IOException {
     GoldenFiles golden = GoldenFiles.of(version);
     try (TestNode node = nodeWithKekOf(golden)) {
       installAsOriginal(golden, node);
-      Files.writeString(node.data.resolve("pawl.internal/version"), "3");
+      Files.writeString(
+          node.data.resolve("pawl.internal/version"), ClusterVersion.MINIMUM.toString());
 
       node.launch();
 
@@ -186,9 +206,12 @@ final class GoldenFilesTest {
     }
   }
 
-  /** The log still starts with the entries of Pawl 1.x, which a new member has to apply. */
+  /**
+   * Follows the advice of {@code CLUSTER_TOO_OLD}. The log still starts with the old entries, which
+   * a new member has to apply, and so does one that rebuilds its store.
+   */
   @ParameterizedTest
-  @ValueSource(ints = {1, 2})
+  @ValueSource(ints = {1, 2, 3})
   @Tag("upgrade")
   void an_older_cluster_runs_and_can_be_joined_only_once_the_previous_release_has_upgraded_it(
       int version, @TempDir Path other) throws IOException {
@@ -199,6 +222,12 @@ final class GoldenFilesTest {
         PawlClient joined = joiner.http().pawlClient()) {
       installAsOriginal(golden, node);
       node.jvmOptions = PreviousReleaseTest.JVM_OPTIONS;
+      if (version < ClusterVersion.V3.value()) {
+        node.release = Release.oldest();
+        node.start();
+        assertThat(pawl.cluster().upgrade().raised()).isTrue();
+        node.stop();
+      }
       node.release = Release.previous();
       node.start();
       joiner.name = "n2";
@@ -216,7 +245,40 @@ final class GoldenFilesTest {
       assertServes(golden, node, pawl);
       joiner.launch();
       assertServes(golden, joiner, joined);
+
+      node.stop();
+      deleteStore(node);
+      node.launch();
+      assertServes(golden, node, pawl);
     }
+  }
+
+  @Test
+  @Tag("upgrade")
+  void a_store_is_rebuilt_from_a_snapshot_that_precedes_the_minimum_version() throws IOException {
+    GoldenFiles golden = GoldenFiles.of(ClusterVersion.V3.value());
+    try (TestNode node = nodeWithKekOf(golden);
+        PawlClient pawl = node.http().pawlClient()) {
+      installAsOriginal(golden, node);
+      node.jvmOptions = PreviousReleaseTest.JVM_OPTIONS;
+      node.release = Release.previous();
+      node.start();
+      var unused = pawl.cluster().takeSnapshot();
+      assertThat(pawl.cluster().upgrade().raised()).isTrue();
+      node.kill();
+      deleteStore(node);
+
+      node.release = null;
+      node.jvmOptions = null;
+      node.launch();
+
+      assertServes(golden, node, pawl);
+      assertThat(pawl.cluster().status().clusterVersion()).contains(ClusterVersion.MINIMUM.value());
+    }
+  }
+
+  private static void deleteStore(TestNode node) throws IOException {
+    MoreFiles.deleteRecursively(node.memberDirectory().resolve("store-" + node.engine));
   }
 
   private static void installAsOriginal(GoldenFiles golden, TestNode node) throws IOException {

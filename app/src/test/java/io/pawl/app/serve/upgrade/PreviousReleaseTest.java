@@ -29,7 +29,6 @@ import io.pawl.secrets.client.PawlClient;
 import io.pawl.secrets.client.VaultApiClient;
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -113,8 +112,6 @@ final class PreviousReleaseTest {
       assertThatThrownBy(() -> operator.cluster().upgrade())
           .hasMessageContaining("UPGRADE_BLOCKED");
       rollTheRest(previous);
-      killDuringConversion(0);
-      killDuringConversion(1);
 
       rollTheRest(current);
       assertThat(operator.cluster().upgrade())
@@ -128,8 +125,8 @@ final class PreviousReleaseTest {
       cluster.stop(i);
       PlantedNames.assertHidden(cluster.node(i));
       assertThat(cluster.node(i).output())
-          .as("Only the rollback has rebuilt the store")
-          .containsOnlyOnce(PreviousStoreTest.REBUILD);
+          .as("Each release has opened the other's store")
+          .doesNotContain(PreviousStoreTest.REBUILD);
       cluster.start(i);
       cluster.node(i).awaitReady();
     }
@@ -146,7 +143,6 @@ final class PreviousReleaseTest {
         restartOnPreviousRelease(i);
       }
       assertThat(operator.cluster().upgrade().raised()).isTrue();
-      restartOnPreviousRelease(cluster.leader());
 
       useFeatures();
       rollTheRest(current);
@@ -235,19 +231,6 @@ final class PreviousReleaseTest {
         start(i, release);
       }
     }
-  }
-
-  private void killDuringConversion(int member) throws IOException {
-    TestNode node = cluster.node(member);
-    Path copy = node.memberDirectory().resolve("store-" + node.engine + ".pawl-new");
-    node.awaitSettled();
-    cluster.stop(member);
-    node.release = current;
-    cluster.start(member);
-    Deadline.await(() -> node.name + " converts its store", () -> Files.exists(copy));
-    cluster.kill(member);
-    assertThat(copy).exists();
-    start(member, current);
   }
 
   private void start(int member, Release release) {

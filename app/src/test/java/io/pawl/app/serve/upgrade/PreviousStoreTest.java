@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Moves a single node, which has no peer to recover from, between the real Pawl 2.0 and this one.
+ * Moves a single node, which has no peer to recover from, between the previous release and this.
  */
 @Tag("upgrade")
 final class PreviousStoreTest {
@@ -45,7 +45,7 @@ final class PreviousStoreTest {
 
   @ParameterizedTest
   @MethodSource("nodes")
-  void an_upgrade_needs_only_the_store_and_a_rollback_rebuilds_it(String engine, Damaged file)
+  void an_upgrade_and_a_rollback_need_only_the_store(String engine, Damaged file)
       throws IOException {
     try (TestNode node = new TestNode(directory)) {
       node.engine = engine;
@@ -53,14 +53,12 @@ final class PreviousStoreTest {
       node.release = Release.previous();
       PlantedNames names = PlantedNames.plant(node.start().http());
       stopAndDamage(node, file);
-      assertThat(TestDirectories.filesContaining(PlantedNames.MARKER, node.data)).isNotEmpty();
 
       run(node, Release.current(), names);
+      run(node, Release.previous(), names);
+
       PlantedNames.assertHidden(node);
       assertThat(node.output()).doesNotContain(REBUILD);
-
-      run(node, Release.previous(), names);
-      assertThat(node.output()).containsOnlyOnce(REBUILD);
     }
   }
 

@@ -15,8 +15,8 @@ import io.pawl.domain.wire.Bytes;
  * The file that holds a node's durable lifecycle: a {@link MemberIdentity} as one line of JSON, and
  * its CRC-32C in hexadecimal on a second line.
  *
- * <p>Pawl 2.0 adds the checksum shortly after it reaches cluster version 3, so a member that
- * stopped in between has none.
+ * <p>A manifest from below cluster version 3 gets its checksum when the cluster next confirms the
+ * member. The member can catch up to any version before that, so the checksum may be missing.
  */
 final class NodeManifest {
   private NodeManifest() {}

@@ -27,7 +27,7 @@ final class VersionMarkerTest {
   @Test
   void replaying_an_old_log_does_not_mark_the_directory_as_too_old() {
     Path file = directory.resolve("version");
-    open(file).raiseTo(ClusterVersion.V2);
+    open(file).raiseTo(ClusterVersion.V3);
 
     assertThat(open(file).get()).isEqualTo(ClusterVersion.MINIMUM);
   }
@@ -51,13 +51,13 @@ final class VersionMarkerTest {
   @Test
   void a_flipped_bit_never_passes_for_a_newer_version_and_is_repaired() throws IOException {
     Path file = directory.resolve("version");
-    open(file).raiseTo(ClusterVersion.V3);
+    open(file).raiseTo(ClusterVersion.MINIMUM);
     byte[] intact = Files.readAllBytes(file);
 
     for (int bit = 0; bit < intact.length * Byte.SIZE; bit++) {
       byte[] damaged = intact.clone();
       damaged[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
-      open(Files.write(file, damaged)).raiseTo(ClusterVersion.V3);
+      open(Files.write(file, damaged)).raiseTo(ClusterVersion.MINIMUM);
 
       assertThat(file).hasBinaryContent(intact);
     }
