@@ -28,8 +28,8 @@ import java.util.function.Predicate;
  * lookup detect such a row too.
  *
  * <p>Three rows belong to this class, and its scans skip them. Like the rows with {@link
- * SecretKeys}, they sort before every table. The digest authenticates the layout, so a release that
- * knows nothing of layouts finds the store corrupt, instead of missing its secret tables.
+ * SecretKeys}, they sort before every table. The digest authenticates the layout, because a lookup
+ * under a forged one would miss the rows of a secret table.
  *
  * <pre>
  * "!!digest"   u64, the sum of the fingerprints of the state's rows; encrypted for "!!digest" | layout
@@ -91,9 +91,11 @@ public final class EncryptedStore implements WriterRegistryStore {
     return opened;
   }
 
-  /** Returns the layout that a store claims to have, which is empty for one of Pawl 2.0. */
+  /** Returns the layout that a store claims to have. Only its digest authenticates the claim. */
   static Bytes layoutOf(WriterRegistryStore store) {
-    return store.get(LAYOUT).orElse(Bytes.EMPTY);
+    return store
+        .get(LAYOUT)
+        .orElseThrow(() -> StoreError.STORE_CORRUPTED.fault("The store has no layout."));
   }
 
   /** Adds the rows of a store of any layout. If that is corrupt, this one must be discarded. */
@@ -102,8 +104,8 @@ public final class EncryptedStore implements WriterRegistryStore {
     new EncryptedStore(source, sourceCipher, layoutOf(source), scratch)
         .verify(
             (storedKey, storedRow, fingerprint) -> {
-              Map.Entry<Bytes, Bytes> row = sourceCipher.decryptInAnyLayout(storedKey, storedRow);
-              writer.put(row.getKey(), Optional.of(row.getValue()));
+              Bytes key = sourceCipher.decryptKey(storedKey);
+              writer.put(key, Optional.of(sourceCipher.decryptRow(key, storedRow)));
             });
     writer.commit();
   }

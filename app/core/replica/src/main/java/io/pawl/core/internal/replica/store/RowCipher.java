@@ -9,7 +9,6 @@ import com.google.crypto.tink.DeterministicAead;
 import com.google.crypto.tink.subtle.AesSiv;
 import com.google.crypto.tink.subtle.Hkdf;
 import io.pawl.domain.commit.SealedRows;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Slices;
@@ -22,7 +21,6 @@ import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -105,19 +103,6 @@ final class RowCipher {
     return isEncrypted(storedKey)
         ? decrypt(keys, storedKey.suffix(SECRET.length()), SECRET)
         : storedKey;
-  }
-
-  /** Decrypts a key and its row, whichever tables were secret when they were stored. */
-  Map.Entry<Bytes, Bytes> decryptInAnyLayout(Bytes storedKey, Bytes storedRow) {
-    try {
-      Bytes key = decryptKey(storedKey);
-      return Map.entry(key, decryptRow(key, storedRow));
-    } catch (Fault unauthentic) {
-      // Pawl 2.0 does not mark a secret key. It stores: the table's prefix | AES-SIV of the rest.
-      Bytes table = slices.tableOf(storedKey).orElseThrow(() -> unauthentic).prefix();
-      Bytes key = table.concat(decrypt(keys, storedKey.suffix(table.length()), table));
-      return Map.entry(key, decryptRow(key, storedRow));
-    }
   }
 
   /** Returns the prefix of a key's table, if that has secret keys. */

@@ -52,20 +52,12 @@ record StoreDirectory(Path path) {
     finishReplacing();
   }
 
-  /**
-   * Completes an interrupted replacement, unless an earlier release has built a newer store in the
-   * meantime. Call this before opening the store.
-   */
+  /** Completes an interrupted replacement. Call this before opening the store. */
   void finishReplacing() throws IOException {
-    if (Files.exists(original()) && Files.exists(copy()) && isVacant()) {
-      Files.deleteIfExists(path);
+    if (Files.exists(original()) && Files.exists(copy())) {
+      Files.deleteIfExists(path); // The caller may have created an empty directory.
       move(copy(), path);
     }
-  }
-
-  /** A caller creates the directory if it is missing. */
-  private boolean isVacant() throws IOException {
-    return Files.notExists(path) || MoreFiles.listFiles(path).isEmpty();
   }
 
   /** Deletes the directories next to the store. The store must be open, and so locked. */

@@ -114,7 +114,6 @@ final class SecretKeysTest {
             row));
   }
 
-  /** Without its layout, a store is read as Pawl 2.0 reads it, which would miss the secret rows. */
   @Test
   void a_store_cannot_pass_for_one_with_another_layout() {
     Catalog other = TestStates.catalogHiding(Set.of());

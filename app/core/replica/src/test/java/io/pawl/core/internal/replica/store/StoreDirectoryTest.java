@@ -32,13 +32,6 @@ final class StoreDirectoryTest {
     assertThat(restart()).isEqualTo("copy");
   }
 
-  @Test
-  void a_store_that_was_rebuilt_after_a_rollback_is_kept() throws IOException {
-    write("store", "newer");
-
-    assertThat(restart()).isEqualTo("newer");
-  }
-
   private void write(String directory, String rows) throws IOException {
     Files.writeString(Files.createDirectory(home.resolve(directory)).resolve("rows"), rows);
   }
