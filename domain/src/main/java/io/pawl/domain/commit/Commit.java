@@ -30,11 +30,13 @@ import java.util.List;
  * 20 commit     version u8 = 2 | apply_weight u32 | read_count u32 | reads | writes
  * </pre>
  *
+ * @param reads what the transaction has read, in a form that every member can check
+ * @param writes the changes to make, with their values already encrypted
  * @param applyWeight the size of the stored rows that applying this commit loads. It limits how
  *     many commits share a log entry
  */
 public record Commit(List<Read> reads, List<Write> writes, int applyWeight)
-    implements Command, Weighted, Prioritized, EnvelopeCarrier {
+    implements Command, Prioritized, Weighted, EnvelopeCarrier {
   static final int OPCODE = 0x20;
 
   public Commit {
@@ -52,7 +54,22 @@ public record Commit(List<Read> reads, List<Write> writes, int applyWeight)
     return tx.done();
   }
 
-  /** An application must be able to make room in a full store. */
+  @Override
+  public void writeTo(ByteWriter out) {
+    CommandHeader.write(out, OPCODE).u32(applyWeight).u32(reads.size());
+    reads.forEach(read -> read.writeTo(out));
+    writes.forEach(write -> write.writeTo(out));
+  }
+
+  static Commit read(ByteReader in) {
+    int weight = (int) CommandHeader.requireCurrentFormat(in).u32("apply_weight");
+    return new Commit(in.list(in.u32("read_count"), Read::read), in.listToEnd(Write::read), weight);
+  }
+
+  /**
+   * A leader refuses routine commands while a member is short of space. A commit that only removes
+   * rows has a higher priority, so that an application can make room.
+   */
   @Override
   public Priority priority() {
     return writes.stream().allMatch(Write::isRemoval) ? Priority.SWEEP : Priority.ROUTINE;
@@ -66,17 +83,5 @@ public record Commit(List<Read> reads, List<Write> writes, int applyWeight)
   @Override
   public List<BoundEnvelope> envelopes() {
     return writes.stream().flatMap(write -> write.bound().stream()).toList();
-  }
-
-  @Override
-  public void writeTo(ByteWriter out) {
-    CommandHeader.write(out, OPCODE).u32(applyWeight).u32(reads.size());
-    reads.forEach(read -> read.writeTo(out));
-    writes.forEach(write -> write.writeTo(out));
-  }
-
-  static Commit read(ByteReader in) {
-    int weight = (int) CommandHeader.requireCurrentFormat(in).u32("apply_weight");
-    return new Commit(in.list(in.u32("read_count"), Read::read), in.listToEnd(Write::read), weight);
   }
 }

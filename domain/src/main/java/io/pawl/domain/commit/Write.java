@@ -15,13 +15,18 @@ import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 
 /**
- * A change to one of the {@link SealedRows}. It cannot reach any other row, and always keeps the
- * count of envelopes that protects their storage key from retirement.
+ * A change to one of an application's rows, which are the {@link SealedRows}. It cannot reach any
+ * other row, such as one of the writer registry.
+ *
+ * <p>A row holds an {@link Envelope}: a ciphertext, with the id of the <em>storage key</em> that
+ * encrypts it. Every write updates the number of rows under each storage key, so that a key is
+ * never removed from the cluster while a row still needs it.
  *
  * <pre>
  * write         key_len u32 | key | exists u8 | [envelope_len u32 | envelope]
  * </pre>
  *
+ * @param key the key of the row, not an encryption key
  * @param envelope empty to remove the row
  */
 public record Write(Bytes key, Optional<Bytes> envelope) {
@@ -47,7 +52,10 @@ public record Write(Bytes key, Optional<Bytes> envelope) {
     return envelope.map(it -> SealedRows.bind(key, it));
   }
 
-  /** Changes the row. Refuses the whole command if its storage key has been rotated. */
+  /**
+   * Changes the row. Refuses the whole command if the storage key has been rotated since the value
+   * was encrypted, so that the number of rows under an old key can only fall.
+   */
   void applyTo(CommandTransaction tx) {
     tx.get(key).ifPresent(old -> SealedRows.COUNTS.add(tx, storageKeyOf(old), -1));
     if (envelope.isEmpty()) {

@@ -5,7 +5,6 @@ import static com.google.common.base.Preconditions.checkState;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Refusal;
@@ -29,14 +28,20 @@ import java.util.function.Consumer;
  * {@linkplain #pendingWrites pending writes}, which the caller commits atomically. Instances are
  * cheap, and not thread-safe.
  *
- * <p>Each new proposal gets the next revision, and takes effect at most once however often it is
- * retried. Its result is part of the state, so deduplication survives restarts, snapshots and
- * leader changes. A result is retained until the leader {@linkplain ExpireResults expires} the
- * revision in its {@link RequestId}, or a million others have followed that one. A later retry is
- * refused, because it can no longer be told from a first attempt.
+ * <p>A log entry is a batch of {@linkplain Proposal proposals}, each of which is a {@link Command}
+ * with the id of its request. The <em>revision</em> counts the proposals that have been decided.
+ *
+ * <p>A proposal takes effect at most once, however often it is retried, because its result is
+ * stored under its request id. The results are part of the state, so deduplication survives
+ * restarts, snapshots and leader changes.
+ *
+ * <p>Results cannot be kept forever. A {@link RequestId} therefore includes the revision at which
+ * the request began, and its result is retained until the leader {@linkplain ExpireResults expires}
+ * that revision, or a million others have followed it. A later retry is refused, because it can no
+ * longer be told from a first attempt.
  */
 public final class StateMachine {
-
+  /** The number of revisions between two removals of rows that have aged out. */
   private static final int CLEANUP_INTERVAL = 1000;
 
   private final State committed;
@@ -59,16 +64,19 @@ public final class StateMachine {
     return pending.writes();
   }
 
-  /** Applies a log entry that has no lineage. */
+  /** Applies a log entry, and records a lineage of 0, which stands for none. */
   public List<Result> apply(LogPosition position, List<Proposal> entry) {
     return apply(position, 0, entry);
   }
 
   /**
-   * Applies a log entry. Each proposal sees the effects of those before it. One whose writes do not
-   * fit in the same commit as theirs gets {@code ENTRY_FULL}, and is decided when it is retried.
+   * Applies a log entry. Each proposal sees the effects of those before it.
    *
-   * @param lineage is only recorded: see {@link AppliedEntry}
+   * <p>All writes of an entry must fit in one commit of the store. A proposal whose writes no
+   * longer fit gets {@code ENTRY_FULL}, and is decided when it is retried.
+   *
+   * @param lineage a number that the log has attached to the entry. It is stored with the position,
+   *     and affects no decision
    * @return one result per proposal
    */
   public List<Result> apply(LogPosition position, long lineage, List<Proposal> entry) {
@@ -86,34 +94,17 @@ public final class StateMachine {
   }
 
   /**
-   * Turns the state of a backup into the initial state of a new cluster. Clients may have seen
-   * later revisions and epochs than the backup contains, so the revision jumps ahead and new keys
-   * become active. The writes may be too many for one commit.
+   * Returns the result of a proposal that must not be decided now, or empty if it can be. The
+   * reasons are, in this order:
    *
-   * @param adapt activates the new keys, and makes any other changes that must precede serving
-   * @param keepCredentials whether the backup's credentials stay valid, although some may have been
-   *     revoked since it was taken
-   * @see Slice#restore
-   */
-  public void restore(Consumer<CommandTransaction> adapt, boolean keepCredentials) {
-    long revision = state.revision() + CommandTransaction.REVISIONS_SKIPPED_BY_RESTORE;
-    CommandTransaction tx =
-        new CommandTransaction(pending, state.slices(), revision, any -> Optional.empty());
-    slices().forEach(slice -> slice.convertBackup(tx));
-    adapt.accept(tx);
-    state.slices().tables().stream()
-        .filter(table -> table.content() == TableSpec.Content.CREDENTIALS && !keepCredentials)
-        .forEach(table -> tx.removeCommitted(table.prefix()));
-    slices().forEach(slice -> slice.restore(tx));
-    checkState(tx.refusal().isEmpty(), "A restore cannot be refused.");
-    tx.put(State.REVISION, Rows.u64(revision));
-    putApplied(new LogPosition(1, 1), 0);
-  }
-
-  /**
-   * Returns the result of a proposal that must not be decided now: its guard no longer holds, its
-   * command needs a higher cluster version, an earlier attempt was decided, or a {@link Gate} holds
-   * it back. No such refusal is remembered, so the member can propose it again under the same id.
+   * <ol>
+   *   <li>Its {@link Guard}, a precondition that the proposer has attached, no longer holds.
+   *   <li>Its command is newer than the cluster version, so some member may not support it.
+   *   <li>An earlier attempt was decided, and that result is returned again.
+   *   <li>A {@link Gate} has paused such commands for a while.
+   * </ol>
+   *
+   * <p>Nothing is stored in these cases, so a refused proposal can be retried under the same id.
    */
   public static Optional<Result> resultWithoutDeciding(State state, Proposal proposal) {
     return proposal.guard().holdsIn(state)
@@ -121,13 +112,6 @@ public final class StateMachine {
             .or(() -> earlierResult(state, proposal.id()))
             .or(() -> heldBack(state, proposal.command()))
         : Optional.of(new Refused(CoreError.AUTHORIZATION_STALE, ""));
-  }
-
-  private static Optional<Result> heldBack(State state, Command command) {
-    return state.slices().implementing(Gate.class).stream()
-        .flatMap(gate -> gate.refusal(state, command).stream())
-        .findFirst()
-        .map(Refusal::toResult);
   }
 
   /** Refuses a proposal whose command or guard is newer than the cluster version. */
@@ -165,21 +149,49 @@ public final class StateMachine {
     return ResultTable.get(state, id);
   }
 
-  /** Whether a row is usually read only once, so that caching it would just evict others. */
-  public static boolean isReadOnce(Bytes key) {
-    return key.startsWith(ResultTable.RESULTS);
+  private static Optional<Result> heldBack(State state, Command command) {
+    return state.slices().implementing(Gate.class).stream()
+        .flatMap(gate -> gate.refusal(state, command).stream())
+        .findFirst()
+        .map(Refusal::toResult);
   }
 
-  /** The result of a command, and the writes that take effect with it: none if it is refused. */
-  public record Decision(StoredResult result, Map<Bytes, Optional<Bytes>> writes) {}
-
-  /** Decides a command as if it came next, without changing the state. */
-  public static Decision dryRun(State state, Command command) {
-    WriteBuffer effects = new WriteBuffer(state);
-    StoredResult result = run(command, effects, state.slices(), state.revision() + 1);
-    return new Decision(result, effects.writes());
+  /** Runs a new proposal's command, and adds its writes and its result to the pending writes. */
+  private Result decide(Proposal proposal) {
+    long revision = state.revision() + 1;
+    WriteBuffer effects = new WriteBuffer(pending);
+    StoredResult decided = run(proposal.command(), effects, state.slices(), revision);
+    if (decided instanceof Refusal refusal) {
+      refusal.checkDeclaredIn(state.slices().refusals());
+    }
+    Result result = decided.toResult();
+    if (result instanceof Refused refused && refused.sentinel() == CoreError.KEY_REPLACED) {
+      // The command carries a ciphertext under a key that has since been rotated. Do not store this
+      // refusal, because the member encrypts again and retries with the same request id.
+      return result;
+    }
+    CommandTransaction tx =
+        new CommandTransaction(effects, state.slices(), revision, any -> Optional.empty());
+    ResultTable.put(tx, proposal.id(), decided);
+    if (!effects.writes().containsKey(State.REVISION)) {
+      tx.put(State.REVISION, Rows.u64(revision));
+    }
+    if (revision % CLEANUP_INTERVAL == 0) {
+      cleanUpSlices(effects, revision);
+      // The removal scans the store, which lacks the results of the current entry. Its bound must
+      // exclude those results too, so it comes from the committed state.
+      // Removing more results than an interval adds lets the cleanup catch up with a backlog.
+      ResultTable.removeBefore(tx, ResultTable.oldestRetained(committed), 2 * CLEANUP_INTERVAL);
+    }
+    if (!hasRoomFor(effects)) {
+      // Do not store this refusal either, or the outcome would depend on the batching.
+      return new Refused(CoreError.ENTRY_FULL, "");
+    }
+    effects.writes().forEach(pending::put);
+    return result;
   }
 
+  /** Runs a command, and leaves its writes in {@code effects} unless it is refused. */
   private static StoredResult run(
       Command command, WriteBuffer effects, Slices slices, long revision) {
     CommandTransaction tx = new CommandTransaction(effects, slices, revision, WriteBuffer::excess);
@@ -203,38 +215,6 @@ public final class StateMachine {
     }
   }
 
-  private Result decide(Proposal proposal) {
-    long revision = state.revision() + 1;
-    WriteBuffer effects = new WriteBuffer(pending);
-    StoredResult decided = run(proposal.command(), effects, state.slices(), revision);
-    if (decided instanceof Refusal refusal) {
-      refusal.checkDeclaredIn(state.slices().refusals());
-    }
-    Result result = decided.toResult();
-    if (result instanceof Refused refused && refused.sentinel() == CoreError.KEY_REPLACED) {
-      // Do not store this refusal: the member re-encrypts and retries with the same request id.
-      return result;
-    }
-    CommandTransaction tx =
-        new CommandTransaction(effects, state.slices(), revision, any -> Optional.empty());
-    ResultTable.put(tx, proposal.id(), decided);
-    if (!effects.writes().containsKey(State.REVISION)) {
-      tx.put(State.REVISION, Rows.u64(revision));
-    }
-    if (revision % CLEANUP_INTERVAL == 0) {
-      cleanUpSlices(effects, revision);
-      // A scan misses the results of the current entry, so the bound must exclude them too.
-      // Removing more results than an interval adds lets the cleanup catch up with a backlog.
-      ResultTable.removeBefore(tx, ResultTable.oldestRetained(committed), 2 * CLEANUP_INTERVAL);
-    }
-    if (!hasRoomFor(effects)) {
-      // Do not store this refusal either, or the outcome would depend on the batching.
-      return new Refused(CoreError.ENTRY_FULL, "");
-    }
-    effects.writes().forEach(pending::put);
-    return result;
-  }
-
   /** The first proposal of an entry always fits, so a retry can succeed. */
   private boolean hasRoomFor(WriteBuffer effects) {
     return pending.writes().isEmpty()
@@ -242,6 +222,7 @@ public final class StateMachine {
         || !WriteLimits.areEnforcedIn(state);
   }
 
+  /** Lets each {@link Slice}, or group of commands and tables, remove what has aged out. */
   private void cleanUpSlices(WriteBuffer effects, long revision) {
     for (Slice slice : slices()) {
       WriteBuffer cleanup = new WriteBuffer(effects);
@@ -258,7 +239,10 @@ public final class StateMachine {
     }
   }
 
-  /** Records the position and digest. Call it last, so that the digest covers all other writes. */
+  /**
+   * Records the log position, and a running hash of all writes by which members can check that
+   * their states agree. Call it last, so that the hash covers all other writes.
+   */
   private void putApplied(LogPosition position, long lineage) {
     long digest = StateDigest.after(state.digest(), position, pending.writes());
     ByteWriter row = new ByteWriter().u64(position.term()).u64(position.index()).u64(digest);
@@ -266,6 +250,46 @@ public final class StateMachine {
       row.u64(lineage);
     }
     pending.put(State.APPLIED, Optional.of(row.toBytes()));
+  }
+
+  /** The result of a command, and the writes that take effect with it: none if it is refused. */
+  public record Decision(StoredResult result, Map<Bytes, Optional<Bytes>> writes) {}
+
+  /** Decides a command as if it came next, without changing the state. */
+  public static Decision dryRun(State state, Command command) {
+    WriteBuffer effects = new WriteBuffer(state);
+    StoredResult result = run(command, effects, state.slices(), state.revision() + 1);
+    return new Decision(result, effects.writes());
+  }
+
+  /**
+   * Turns the state of a backup into the initial state of a new cluster. Clients may have seen
+   * later revisions and epochs than the backup contains, so the revision jumps ahead and new keys
+   * become active. The writes may be too many for one commit.
+   *
+   * @param adapt activates the new keys, and makes any other changes that must precede serving
+   * @param keepCredentials whether the backup's credentials stay valid, although some may have been
+   *     revoked since it was taken
+   * @see Slice#restore
+   */
+  public void restore(Consumer<CommandTransaction> adapt, boolean keepCredentials) {
+    long revision = state.revision() + CommandTransaction.REVISIONS_SKIPPED_BY_RESTORE;
+    CommandTransaction tx =
+        new CommandTransaction(pending, state.slices(), revision, any -> Optional.empty());
+    slices().forEach(slice -> slice.convertBackup(tx));
+    adapt.accept(tx);
+    state.slices().tables().stream()
+        .filter(table -> table.content() == TableSpec.Content.CREDENTIALS && !keepCredentials)
+        .forEach(table -> tx.removeCommitted(table.prefix()));
+    slices().forEach(slice -> slice.restore(tx));
+    checkState(tx.refusal().isEmpty(), "A restore cannot be refused.");
+    tx.put(State.REVISION, Rows.u64(revision));
+    putApplied(new LogPosition(1, 1), 0);
+  }
+
+  /** Whether a row is usually read only once, so that caching it would just evict others. */
+  public static boolean isReadOnce(Bytes key) {
+    return key.startsWith(ResultTable.RESULTS);
   }
 
   private List<Slice> slices() {

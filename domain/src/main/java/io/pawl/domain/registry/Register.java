@@ -53,7 +53,7 @@ public record Register(Registration registration) implements Command {
     }
   }
 
-  /** The slices that have this registration's key and allow encrypting under it. */
+  /** The parts of the state machine that have this key, and allow encrypting under it. */
   private Stream<KeyOwner> keyOwners(State state) {
     return state.slices().implementing(KeyOwner.class).stream()
         .filter(owner -> owner.acceptsWriters(state, registration.dek()));
@@ -82,7 +82,7 @@ public record Register(Registration registration) implements Command {
   }
 
   static Register read(ByteReader in) {
-    // A truncated registration is malformed regardless of its version.
+    // A truncated registration is malformed regardless of its format version.
     in.require(in.remaining() >= 15, "A registration must be 15 or 31 bytes long.");
     return new Register(RegistrationCodec.read(in, CommandHeader.readVersion(in)));
   }

@@ -18,6 +18,10 @@ import java.util.Optional;
  * <p>A nonce is {@code slot | epoch | counter}. Under one key, a slot never changes owner and each
  * of its epochs is granted to one process, which never repeats a counter. So no nonce is reused.
  *
+ * <p>A registration also carries an <em>incarnation</em>, a random number that the process has
+ * chosen. It tells a process that retries its registration from a clone that requests the same
+ * epoch.
+ *
  * <p>The decision is a pure function, so every member reaches the same outcome.
  */
 public final class WriterRegistry {

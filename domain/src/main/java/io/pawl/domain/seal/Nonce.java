@@ -10,14 +10,20 @@ import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeSlot;
 
 /**
- * The 12 bytes that must never repeat under one DEK. The write count is unsigned.
+ * The 12 bytes that must never repeat under one data encryption key (DEK).
  *
  * <pre>
  * slot u16 | epoch u16 | write_count u64
  * </pre>
  *
- * Constructing a nonce does not allow encrypting with it: a {@link Sealer} only takes nonces from a
- * {@link NonceSequence}.
+ * Constructing a nonce does not allow encrypting with it. A {@link Sealer}, which does the
+ * encryption, only takes nonces from a {@link NonceSequence}, and that requires an epoch which the
+ * writer registry has granted.
+ *
+ * @param slot identifies the writer. It is a hash of the writer's name
+ * @param epoch distinguishes the processes that have used the slot
+ * @param counter counts the messages that the process has encrypted. It is unsigned, and exists
+ *     only in memory
  */
 public record Nonce(NodeSlot slot, LocalEpoch epoch, long counter) {
   public static final int LENGTH = XaesGcm.NONCE_LENGTH;

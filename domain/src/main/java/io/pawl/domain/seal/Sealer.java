@@ -17,8 +17,8 @@ import java.util.Arrays;
 import javax.crypto.Cipher;
 
 /**
- * Encrypts under one key, with nonces from a {@link NonceSequence}. Callers cannot choose a nonce.
- * Thread-safe.
+ * Encrypts under one data encryption key (DEK), with the nonces of one registered epoch. Callers
+ * cannot choose a nonce. Thread-safe.
  *
  * <p>The registry makes nonces unique, unless it has lost data or this process was cloned with its
  * memory. As a second line of defense, each message is encrypted under its own key, derived from
@@ -79,7 +79,8 @@ public final class Sealer {
   }
 
   /**
-   * Encrypts a plaintext and returns its envelope.
+   * Encrypts a plaintext and returns its {@link Envelope}: the ciphertext, with the key's id, the
+   * salt and the nonce that are needed to decrypt it.
    *
    * @param context associated data, which is authenticated but not stored
    * @throws Fault {@code WRITE_COUNT_EXHAUSTED} if the epoch has no nonce left

@@ -30,7 +30,9 @@ import java.util.List;
  */
 public interface Applier extends Snapshots {
   /**
-   * A committed entry. Indexes may have gaps, because the log keeps its own entries to itself.
+   * A committed entry: a batch of proposals, each of which is a command with the id of its request.
+   * Indexes may have gaps, because the log does not deliver its internal entries, such as
+   * membership changes.
    *
    * @param lineage opaque to the applier, which stores it for {@link Applier#lastApplied} to return
    */
@@ -40,13 +42,16 @@ public interface Applier extends Snapshots {
     }
   }
 
-  /** Returns the catalog of the state machine, with which the log decodes entries. */
+  /** Returns the commands and tables of the state machine. The log needs them to decode entries. */
   Catalog catalog();
 
   /** Returns the last applied entry, or {@link AppliedEntry#NONE}. */
   AppliedEntry lastApplied();
 
-  /** Returns the cluster version as of the last applied entry. Does not block. */
+  /**
+   * Returns the cluster version as of the last applied entry, which tells the commands and formats
+   * that all members support. Does not block.
+   */
   ClusterVersion clusterVersion();
 
   /**

@@ -23,7 +23,7 @@ import java.util.function.IntConsumer;
  * <ul>
  *   <li>The registry's rules belong to the domain. Engines only store the outcome, so members that
  *       use different engines cannot decide differently.
- *   <li>One log entry can change the registry, the keys and any slice's tables, and all of those
+ *   <li>One log entry can change the registry, the keys and any other table, and all of those
  *       changes must be committed atomically with the entry's position. Because all of them are
  *       rows in the same map, a single {@link #commit} does that, and a new feature needs no change
  *       to any engine.

@@ -39,7 +39,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Runs the {@link StateMachine} on this member's store. Nothing else writes to the store. */
+/**
+ * Runs the {@link StateMachine} on this member's store. Nothing else writes to the store.
+ *
+ * <p>Start at {@link #apply}. The other methods serve readers on other threads, and copy the whole
+ * state to or from a snapshot file, which is also the format of a backup.
+ */
 public final class StoreApplier implements Applier {
   /** The number of recent digests to keep, which covers a few seconds under full load. */
   private static final int DIGESTS = 1 << 14;
@@ -64,7 +69,10 @@ public final class StoreApplier implements Applier {
   private volatile long revision;
   private volatile ClusterVersion clusterVersion = ClusterVersion.INITIAL;
 
-  /** A ring buffer of recent digests, indexed by log index. */
+  /**
+   * A ring buffer of recent digests, indexed by log index. A digest is a running hash of all
+   * writes, which members compare to detect that their states have diverged.
+   */
   private final AtomicReferenceArray<Digest> digests = new AtomicReferenceArray<>(DIGESTS);
 
   private record Digest(long index, long value) {}
@@ -101,6 +109,56 @@ public final class StoreApplier implements Applier {
     publish(stored);
   }
 
+  @Override
+  public List<Result> apply(Entry entry) {
+    if (!entry.position().isAfter(stored.applied())) {
+      // The log replays entries after a restart.
+      return List.of();
+    }
+    StateMachine machine = new StateMachine(stored);
+    List<Result> results = machine.apply(entry.position(), entry.lineage(), entry.proposals());
+    if (machine.pendingWrites().containsKey(State.CLUSTER_VERSION)) {
+      adopt(machine.state().clusterVersion());
+    }
+    // The writes include the entry's position, so a crash cannot separate the two. Open readers are
+    // told which rows change, because they must not mix two states.
+    readers.change(machine.pendingWrites().keySet(), () -> store.commit(machine.pendingWrites()));
+    publish(machine.state());
+    return results;
+  }
+
+  /** Announces a new state to the threads that wait for one. */
+  private void publish(State state) {
+    long index = state.applied().index();
+    digests.set((int) (index % DIGESTS), new Digest(index, state.digest()));
+    revision = state.revision();
+    requireNonNull(nextCommit.getAndSet(new CompletableFuture<>())).complete(null);
+  }
+
+  /** Records a cluster version. If it is unsupported, throws before the store is changed. */
+  private void adopt(ClusterVersion version) {
+    version.requireSupported("The cluster");
+    if (version.isAfter(clusterVersion)) {
+      beforeUpgrade.accept(version);
+      clusterVersion = version;
+    }
+  }
+
+  @Override
+  public Catalog catalog() {
+    return catalog;
+  }
+
+  @Override
+  public AppliedEntry lastApplied() {
+    return stored.lastApplied();
+  }
+
+  @Override
+  public ClusterVersion clusterVersion() {
+    return clusterVersion;
+  }
+
   /**
    * The state for readers. While a snapshot is being installed, rows are missing from the store, so
    * reads fail with {@code NO_LEADER} instead.
@@ -128,57 +186,11 @@ public final class StoreApplier implements Applier {
     return requireNonNull(nextCommit.get());
   }
 
-  private void publish(State state) {
-    long index = state.applied().index();
-    digests.set((int) (index % DIGESTS), new Digest(index, state.digest()));
-    revision = state.revision();
-    requireNonNull(nextCommit.getAndSet(new CompletableFuture<>())).complete(null);
-  }
-
   /** The state digest after an entry, or empty if it is not among the recent ones. */
   public Optional<Long> digestAt(long index) {
     return Optional.ofNullable(digests.get(Math.floorMod(index, DIGESTS)))
         .filter(digest -> digest.index() == index)
         .map(Digest::value);
-  }
-
-  @Override
-  public Catalog catalog() {
-    return catalog;
-  }
-
-  @Override
-  public AppliedEntry lastApplied() {
-    return stored.lastApplied();
-  }
-
-  @Override
-  public ClusterVersion clusterVersion() {
-    return clusterVersion;
-  }
-
-  /** Records a cluster version. If it is unsupported, throws before the store is changed. */
-  private void adopt(ClusterVersion version) {
-    version.requireSupported("The cluster");
-    if (version.isAfter(clusterVersion)) {
-      beforeUpgrade.accept(version);
-      clusterVersion = version;
-    }
-  }
-
-  @Override
-  public List<Result> apply(Entry entry) {
-    if (!entry.position().isAfter(stored.applied())) {
-      return List.of();
-    }
-    StateMachine machine = new StateMachine(stored);
-    List<Result> results = machine.apply(entry.position(), entry.lineage(), entry.proposals());
-    if (machine.pendingWrites().containsKey(State.CLUSTER_VERSION)) {
-      adopt(machine.state().clusterVersion());
-    }
-    readers.change(machine.pendingWrites().keySet(), () -> store.commit(machine.pendingWrites()));
-    publish(machine.state());
-    return results;
   }
 
   @Override

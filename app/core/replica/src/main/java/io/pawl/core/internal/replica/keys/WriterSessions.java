@@ -34,7 +34,8 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The encryption sessions of this process, one per key. Thread-safe.
+ * The encryption sessions of this process, one per key. A session is a registered epoch and the
+ * {@link Sealer} that encrypts with its nonces. Thread-safe.
  *
  * <p>Each session has an epoch that no other process has used, so nonces never repeat, even if this
  * machine is cloned or restored from a backup. The process persists no epoch itself: it reads the
@@ -57,15 +58,16 @@ public final class WriterSessions {
   private final Entropy entropy;
   private final Map<DekId, CompletableFuture<Sealer>> sealers = new ConcurrentHashMap<>();
 
-  /** The registrations under keys outside the ring that are in progress. */
+  /** The registrations for {@link #sharedNonces} that are in progress. */
   private final Map<DekId, CompletableFuture<?>> registering = new ConcurrentHashMap<>();
 
-  /** Null until this process first registers under a key outside the ring. */
+  /** Null until {@link #sharedNonces} first registers an epoch. */
   private volatile @Nullable SharedCounter sharedCounter;
 
   /** The id that this writer has under a key, and its row unless it has yet to register. */
   private record Slot(NodeId node, Optional<WriterRow> row) {}
 
+  /** A registration that the registry has accepted, and the revision at which it did. */
   private record Receipt(Registration registration, long revision) {}
 
   /**
@@ -94,6 +96,7 @@ public final class WriterSessions {
             key, (id, last) -> last == null || last.isCompletedExceptionally() ? open(key) : last);
   }
 
+  /** Registers an epoch, and exchanges the receipt for its nonces, which works only once. */
   private CompletableFuture<Sealer> open(DekId key) {
     return register(key, revision -> entropy.incarnation(), 0)
         .thenApply(receipt -> receipts.redeem(receipt.registration(), receipt.revision()))
@@ -101,9 +104,100 @@ public final class WriterSessions {
   }
 
   /**
-   * Returns nonces under a key of a {@code KeyOwner}, and registers an epoch if this process has
-   * none. Clients decide how many such keys exist, so the epoch is looked up in the registry rather
-   * than kept in memory. The future fails as that of {@link #sealer} does.
+   * Registers the next epoch. The read barrier first waits until this member has applied every
+   * committed entry, so that it reads the latest row. Another process can still register in
+   * between. The registry then refuses this registration, and the next attempt starts from the new
+   * row.
+   *
+   * @param incarnation receives the current revision. It is called as late as possible, so that a
+   *     clone made before that point gets its own
+   * @param races how many attempts have lost such a race so far
+   */
+  private CompletableFuture<Receipt> register(
+      DekId key, LongFunction<Incarnation> incarnation, int races) {
+    return log.readBarrier()
+        .thenCompose(
+            isCurrent -> {
+              if (!isCurrent) {
+                throw unavailable();
+              }
+
+              long revision = state.revision();
+              Slot slot = slotUnder(key);
+              Registration next =
+                  new Registration(
+                      key, slot.node(), nextEpoch(slot.row()), incarnation.apply(revision));
+              return log.propose(new Proposal(entropy.requestId(revision), new Register(next)))
+                  .thenCompose(
+                      result ->
+                          isLostRace(result) && races < MAX_RACES
+                              ? register(key, incarnation, races + 1)
+                              : CompletableFuture.completedFuture(receipt(next, result)));
+            });
+  }
+
+  /**
+   * Finds this writer's slot. If another writer owns the slot that its name hashes to, it tries a
+   * fixed sequence of fallback names.
+   */
+  private Slot slotUnder(DekId key) {
+    for (int collisions = 0; collisions < NodeName.MAX_NAMES; collisions++) {
+      NodeId node = NodeId.of(writer.afterCollisions(collisions));
+      Optional<WriterRow> row = WriterTable.get(state, new WriterKey(key, node.slot()));
+      if (row.isEmpty() || row.get().owner().equals(node)) {
+        return new Slot(node, row);
+      }
+    }
+    throw CoreError.SLOT_TAKEN.fault(
+        "The slots of %s and all its fallback names are taken.", writer.value());
+  }
+
+  private static LocalEpoch nextEpoch(Optional<WriterRow> row) {
+    int last = row.map(existing -> existing.lastEpoch().value()).orElse(-1);
+    if (last == LocalEpoch.MAX) {
+      throw CoreError.EPOCH_EXHAUSTED.fault(
+          "No epoch is left under this key: %s.", row.orElseThrow());
+    }
+    return new LocalEpoch(last + 1);
+  }
+
+  private static boolean isLostRace(Result result) {
+    return result instanceof Result.Refused refused && LOST_RACES.contains(refused.sentinel());
+  }
+
+  private static Receipt receipt(Registration registration, Result result) {
+    // Report a definite failure, because the write that needs this epoch has not been proposed. Its
+    // retry rereads the row, and takes a later epoch if this one was registered after all.
+    if (result instanceof Result.Unknown) {
+      throw unavailable();
+    }
+    return new Receipt(registration, result.orThrow().revision());
+  }
+
+  private static Fault unavailable() {
+    return LogError.NO_LEADER.fault("This member could not register an epoch.");
+  }
+
+  /** How many messages this process has encrypted with a key's sealer. Opens no session. */
+  public long encryptionsUnder(DekId key) {
+    CompletableFuture<Sealer> session = sealers.get(key);
+    return session == null
+        ? 0
+        : session.thenApply(Sealer::noncesIssued).exceptionally(failure -> 0L).getNow(0L);
+  }
+
+  /** Drops the session of a retired key, with the last key that it derived. */
+  public void forget(DekId key) {
+    var unused = sealers.remove(key);
+  }
+
+  /**
+   * Returns nonces under a key that is not one of the cluster's own, but that another {@code
+   * KeyOwner} manages for its clients. Registers an epoch if this process has none.
+   *
+   * <p>Clients decide how many such keys exist, so a session for each could exhaust the memory.
+   * Instead, all of these keys share one counter, and the epoch is looked up in the registry. The
+   * future fails as that of {@link #sealer} does.
    */
   public CompletableFuture<NonceSequence> sharedNonces(DekId key) {
     return registeredNonces(key)
@@ -141,90 +235,9 @@ public final class WriterSessions {
     return counter.incarnation();
   }
 
-  /** How many messages this process has encrypted under a key of the ring. Opens no session. */
-  public long encryptionsUnder(DekId key) {
-    CompletableFuture<Sealer> session = sealers.get(key);
-    return session == null
-        ? 0
-        : session.thenApply(Sealer::noncesIssued).exceptionally(failure -> 0L).getNow(0L);
-  }
-
   /** How many messages this process has encrypted with {@link #sharedNonces}. */
   public long sharedEncryptions() {
     SharedCounter counter = sharedCounter;
     return counter == null ? 0 : counter.noncesIssued();
-  }
-
-  /** Drops the session of a retired key, with the last key that it derived. */
-  public void forget(DekId key) {
-    var unused = sealers.remove(key);
-  }
-
-  /**
-   * Registers the next epoch.
-   *
-   * @param incarnation receives the current revision. It is called as late as possible, so that a
-   *     clone made before that point gets its own
-   */
-  private CompletableFuture<Receipt> register(
-      DekId key, LongFunction<Incarnation> incarnation, int races) {
-    return log.readBarrier()
-        .thenCompose(
-            isCurrent -> {
-              if (!isCurrent) {
-                throw unavailable();
-              }
-
-              long revision = state.revision();
-              Slot slot = slotUnder(key);
-              Registration next =
-                  new Registration(
-                      key, slot.node(), nextEpoch(slot.row()), incarnation.apply(revision));
-              return log.propose(new Proposal(entropy.requestId(revision), new Register(next)))
-                  .thenCompose(
-                      result ->
-                          isLostRace(result) && races < MAX_RACES
-                              ? register(key, incarnation, races + 1)
-                              : CompletableFuture.completedFuture(receipt(next, result)));
-            });
-  }
-
-  /** Finds the first of this writer's names whose slot no other writer owns. */
-  private Slot slotUnder(DekId key) {
-    for (int collisions = 0; collisions < NodeName.MAX_NAMES; collisions++) {
-      NodeId node = NodeId.of(writer.afterCollisions(collisions));
-      Optional<WriterRow> row = WriterTable.get(state, new WriterKey(key, node.slot()));
-      if (row.isEmpty() || row.get().owner().equals(node)) {
-        return new Slot(node, row);
-      }
-    }
-    throw CoreError.SLOT_TAKEN.fault(
-        "The slots of %s and all its fallback names are taken.", writer.value());
-  }
-
-  private static LocalEpoch nextEpoch(Optional<WriterRow> row) {
-    int last = row.map(existing -> existing.lastEpoch().value()).orElse(-1);
-    if (last == LocalEpoch.MAX) {
-      throw CoreError.EPOCH_EXHAUSTED.fault(
-          "No epoch is left under this key: %s.", row.orElseThrow());
-    }
-    return new LocalEpoch(last + 1);
-  }
-
-  private static boolean isLostRace(Result result) {
-    return result instanceof Result.Refused refused && LOST_RACES.contains(refused.sentinel());
-  }
-
-  private static Receipt receipt(Registration registration, Result result) {
-    // Report a definite failure, because the write that needs this epoch has not been proposed. Its
-    // retry rereads the row, and takes a later epoch if this one was registered after all.
-    if (result instanceof Result.Unknown) {
-      throw unavailable();
-    }
-    return new Receipt(registration, result.orThrow().revision());
-  }
-
-  private static Fault unavailable() {
-    return LogError.NO_LEADER.fault("This member could not register an epoch.");
   }
 }
