@@ -46,8 +46,7 @@ public record ExpireResults(long refuseBefore, long removeBefore)
     long oldest = ResultTable.oldestRetained(state);
     ExpireResults step = new ExpireResults(Math.max(before, oldest), oldest);
     boolean isDue =
-        state.clusterVersion().isAtLeast(step.since())
-            && ResultTable.keysBefore(state, step.refuseBefore(), BATCH_SIZE).size() == BATCH_SIZE;
+        ResultTable.keysBefore(state, step.refuseBefore(), BATCH_SIZE).size() == BATCH_SIZE;
     return isDue ? Optional.of(step) : Optional.empty();
   }
 

@@ -77,15 +77,6 @@ class ExpireResultsProperties {
     assertThat(machine.rows("!result|")).hasSize(1);
   }
 
-  @Example
-  void nothing_is_due_before_the_upgrade() {
-    machine = InMemoryMachine.withRegistry();
-    machine.execute(new Upgrade(ClusterVersion.V3, List.of()));
-    write(1000);
-
-    assertThat(next(revision())).isEmpty();
-  }
-
   private Optional<ExpireResults> next(long before) {
     return ExpireResults.next(machine.view(), before);
   }

@@ -138,8 +138,8 @@ public final class GroupCommands extends Noun {
      * Stores the group and its alias, in an order that is safe to interrupt. It looks up the login
      * method first, so that a wrong one changes nothing. It then deletes any different alias before
      * storing the group, so that the old alias's members never receive the new policies. Operators
-     * have nothing to gain, and keep their alias until it is replaced: at cluster version 3, only
-     * that alias protects their login method.
+     * have nothing to gain, so they keep their alias until it is replaced. The caller may be one of
+     * them.
      */
     private void storeWithAlias(VaultApiClient api, String name) {
       String path = MountPaths.loginMethod(method) + "/";

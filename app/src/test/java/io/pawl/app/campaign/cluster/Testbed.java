@@ -50,7 +50,9 @@ public final class Testbed implements AutoCloseable {
     grow().node().initializeIfNeeded();
   }
 
-  /** Starts the first member, and restores a backup. The cluster has the version of the backup. */
+  /**
+   * Starts the first member, and restores a backup. The cluster has at least the minimum version.
+   */
   public void restore(GoldenFiles golden) throws IOException {
     // Writing to the existing file keeps its permissions private.
     Files.write(kek(), Files.readAllBytes(golden.kek()));

@@ -143,7 +143,6 @@ final class OperatorGroupTest {
   void a_method_that_is_reserved_at_the_upgrade_stays_so_until_it_is_disabled() {
     Company old = new Company(ClusterVersion.V3);
     old.api.putPolicy("principal:mallory", Rule.of(ROLE, Capability.UPDATE));
-    old.api.withCertificate("mallory").post(ROLE).expect(204);
     String rootAlias = old.group("admins", "root");
     old.api.commit(List.of(new Upgrade(ClusterVersion.V4, List.of("n1-1", "n2-1", "n3-1"))));
 

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.secrets.features.SynchronousProviders;
 import io.pawl.secrets.features.login.io.ProviderFixture;
 import io.pawl.secrets.server.http.InMemoryApi;
@@ -114,6 +115,7 @@ class OidcAttackTest extends ProviderFixture {
     enable("oidc", partner, OTHER_PORT);
     api.beforeNextProposal(() -> enable("corporate", corporate, CLI));
     allow("oidc/role/people", CLI, OTHER_PORT).expect(204);
+    api.commit(List.of(new Upgrade(ClusterVersion.V4, List.of("n1-1", "n2-1", "n3-1"))));
     String pending = callback("oidc", partner, CLI);
 
     proxy().get(pending).expect(400, "different providers");

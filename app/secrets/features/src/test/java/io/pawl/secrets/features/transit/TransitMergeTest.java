@@ -10,9 +10,7 @@ import com.google.common.base.Strings;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.keyring.KeyTable;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.transit.state.TransitSlice;
 import io.pawl.secrets.features.transit.state.TransitTable;
@@ -229,14 +227,11 @@ final class TransitMergeTest {
 
   @Test
   void keys_that_span_many_batches_and_pages_are_all_compared_and_kept() {
-    api = new InMemoryApi(List.of(KV, TRANSIT), ClusterVersion.V3);
     mountAndEncrypt();
     createKeys("backed-up", 500);
     InMemoryRestore restore = stage(backUp(api));
     createKeys("later", 102);
 
-    restore.freeze().expect(409, "destroy transit/keys/later", "and 2 versions of other keys");
-    api.commit(List.of(new Upgrade(ClusterVersion.V4, List.of("n1-1", "n2-1", "n3-1"))));
     restore.freeze().expect(200);
     finish(restore.commit());
 
@@ -245,17 +240,14 @@ final class TransitMergeTest {
   }
 
   @Test
-  void cluster_version_3_refuses_to_drop_a_version_and_advises_an_upgrade() {
-    api = new InMemoryApi(List.of(KV, TRANSIT), ClusterVersion.V3);
-    mountAndEncrypt();
-    Bytes undo = restore(backUp(api));
-    String between = encrypt();
-    InMemoryRestore restore = stage(undo);
+  void a_refusal_names_a_hundred_keys_and_counts_the_other_versions() {
+    api.operator.post("sys/mounts/transit", "type", "transit").expect(204);
+    InMemoryRestore restore = stage(backUp(api));
+    unmount("transit");
+    api.operator.post("sys/mounts/transit", "type", "transit").expect(204);
+    createKeys("later", 102);
 
-    restore.freeze().expect(409, "transit/keys/k (version 2)", "pawl upgrade");
-    finish(restore.commitDestroyingKeys());
-
-    decrypt(between).expect(400, "too new");
+    restore.freeze().expect(409, "destroy transit/keys/later", "and 2 versions of other keys");
   }
 
   private void createKeys(String prefix, int count) {

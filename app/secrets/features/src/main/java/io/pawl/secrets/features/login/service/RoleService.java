@@ -98,7 +98,7 @@ public final class RoleService {
 
   /** Whether a write marks its method as {@linkplain LoginTable#isDelegated delegated}. */
   static boolean isByDelegate(Context.Read context) {
-    return !context.permits(Permission.OPERATOR) && LoginTable.recordsWrites(context.state());
+    return !context.permits(Permission.OPERATOR);
   }
 
   private static List<String> warnings(TokenSettings tokens, Mount mount, Context context) {

@@ -70,14 +70,9 @@ public final class LoginTable {
     return state.get(key(CONFIGS, mountId, ""), in -> LoginCodec.readConfig(in, state.slices()));
   }
 
-  /** Whether writes leave a record. If not, an older member may halt on a guard that names one. */
-  public static boolean recordsWrites(State state) {
-    return !ClusterVersion.V4.isAfter(state.clusterVersion());
-  }
-
   /** Whether anyone but an operator is known to have written a role or the configuration. */
   public static boolean isDelegated(State state, long mountId) {
-    return recordsWrites(state) && state.get(key(DELEGATED, mountId, "")).isPresent();
+    return state.get(key(DELEGATED, mountId, "")).isPresent();
   }
 
   static void markDelegated(CommandTransaction tx, long mountId) {
@@ -89,13 +84,11 @@ public final class LoginTable {
    * before scanning them, because a guard covers only the rows that were looked up.
    */
   public static void relyOnAll(State guarded, MountType type) {
-    if (recordsWrites(guarded)) {
-      var unused = guarded.get(writtenKey(type));
-    }
+    var unused = guarded.get(writtenKey(type));
   }
 
   private static void markWritten(CommandTransaction tx, MountType type) {
-    if (recordsWrites(tx)) {
+    if (tx.clusterVersion().isAtLeast(ClusterVersion.V4)) {
       tx.put(writtenKey(type), Rows.u64(tx.newRevision()));
     }
   }

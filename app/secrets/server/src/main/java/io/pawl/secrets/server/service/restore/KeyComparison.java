@@ -7,7 +7,6 @@ import static java.util.stream.Collectors.toMap;
 import com.google.common.collect.Iterators;
 import com.google.common.collect.Maps;
 import com.google.common.collect.PeekingIterator;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.error.AdminError;
@@ -31,7 +30,6 @@ final class KeyComparison {
   private final State state;
   private final StagedRows backup;
   private final List<ClientKeyOwner> owners;
-  private final boolean canMerge;
   private final Map<Long, Mount> liveMounts;
   private final List<Long> compatibleMounts;
 
@@ -39,7 +37,6 @@ final class KeyComparison {
     this.state = state;
     backup = new StagedRows(state);
     owners = state.slices().implementing(ClientKeyOwner.class);
-    canMerge = state.clusterVersion().isAtLeast(ClusterVersion.V4);
     List<Mount> live = MountTable.all(state).stream().filter(this::holdsKeys).toList();
     liveMounts = Maps.uniqueIndex(live, Mount::id);
     compatibleMounts =
@@ -54,11 +51,9 @@ final class KeyComparison {
     return backup.table(prefix).collect(toMap(Row::key, Row::value));
   }
 
-  /** The commit that keeps as much as the cluster version allows. */
+  /** The commit that keeps every live mount that is compatible with the backup. */
   RestoreChange commit(long id) {
-    return canMerge
-        ? new RestoreChange.MergingCommit(id, compatibleMounts)
-        : new RestoreChange.Step(id, RestoreChange.Action.COMMIT);
+    return new RestoreChange.MergingCommit(id, compatibleMounts);
   }
 
   /** Throws a fault that names the versions which the {@link #commit} would destroy, if any. */
@@ -67,11 +62,8 @@ final class KeyComparison {
     owners.forEach(owner -> findLost(owner, lost));
     if (!lost.isEmpty()) {
       throw AdminError.RESTORE_DESTROYS_KEYS.fault(
-          "The restore would destroy %s. %s",
-          lost,
-          canMerge
-              ? "The backup has another key or mount in their place."
-              : "To keep those that do not conflict with the backup, run `pawl upgrade` first.");
+          "The restore would destroy %s. The backup has another key or mount in their place.",
+          lost);
     }
   }
 
@@ -93,7 +85,7 @@ final class KeyComparison {
   }
 
   private boolean survives(KeyVersion live, Optional<KeyVersion> staged) {
-    return compatibleMounts.contains(live.mount()) && staged.map(live::equals).orElse(canMerge);
+    return compatibleMounts.contains(live.mount()) && staged.map(live::equals).orElse(true);
   }
 
   /** Consumes the rows up to a key, and returns the one with that key. */

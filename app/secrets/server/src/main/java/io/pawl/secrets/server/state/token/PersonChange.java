@@ -52,7 +52,12 @@ public sealed interface PersonChange extends Command {
       people = List.copyOf(people);
     }
 
-    /** The next batch, or empty if the adoption is over or has nothing to do. Scans the store. */
+    /**
+     * The next batch, or empty if the adoption is over or has nothing to do. Scans the store.
+     *
+     * <p>A leader that is still replaying entries from before cluster version 4 has not seen all of
+     * the old tokens, so it waits. Otherwise, it could end the adoption too early.
+     */
     public static Optional<Adopt> next(State state) {
       if (!state.clusterVersion().isAtLeast(ClusterVersion.V4)
           || state.get(PersonTable.ADOPTED).isPresent()
