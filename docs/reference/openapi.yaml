@@ -1250,7 +1250,7 @@ components:
         warnings: {type: array, items: {type: string}}
     Changed:
       type: object
-      required: [revision, principal]
+      required: [revision, principal, kind, tokens]
       properties:
         revision: {type: integer, format: int64}
         principal: {type: string, description: What the name in the request meant.}
@@ -1296,7 +1296,7 @@ components:
           description: Any of `create`, `read`, `update`, `patch`, `delete`, `list`, `sudo` and `deny`.
     Explanation:
       type: object
-      required: [principal, policies, denied, matches]
+      required: [principal, kind, policies, denied, matches]
       properties:
         principal: {type: string}
         person: {type: string, description: 'The display name of the principal, if it is a person.'}
@@ -1416,14 +1416,14 @@ components:
     RowCount:
       description: The number of rows in a member's store.
       type: object
-      required: [count, limit]
+      required: [count, limit, overhead]
       properties:
         count: {type: integer, format: int64, description: The rows of data and credentials.}
         limit:
           type: integer
           format: int64
           description: The count from which the cluster refuses writes.
-        overhead: {type: integer, format: int64, description: All other rows. Release 2.0 includes them in `count`.}
+        overhead: {type: integer, format: int64, description: All other rows.}
     Origin:
       description: The cluster that this one was recovered from, and the last entry recovered. Absent if that was forced.
       type: object

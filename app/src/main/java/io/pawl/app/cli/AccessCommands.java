@@ -9,7 +9,6 @@ import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TextTable;
-import io.pawl.domain.fault.CoreError;
 import io.pawl.secrets.api.AccessApi;
 import io.pawl.secrets.client.AccessControl;
 import io.pawl.secrets.client.PawlClient;
@@ -20,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,15 +37,6 @@ final class AccessCommands extends PawlCommand {
       console.warn(
           "Warning: %s is taken literally, as a path of secrets. %s".formatted(path, advice));
     }
-  }
-
-  /** Pawl 2.0 sends no kind. It takes an unknown name literally, so its response proves nothing. */
-  static AccessApi.Kind requireResolved(Optional<AccessApi.Kind> kind, String principal) {
-    return kind.orElseThrow(
-        () ->
-            CoreError.UPGRADE_REQUIRED.fault(
-                "A member that runs Pawl 2.0 has served the request for the literal principal %s, which may be nobody. Retry with the --addr of an upgraded member, or with the CLI of 2.0.",
-                principal));
   }
 
   @Command(
@@ -126,7 +115,7 @@ final class AccessCommands extends PawlCommand {
     private record Explained(String path, AccessApi.Explanation access) {
       @Override
       public String toString() {
-        String who = access.kind().orElseThrow().describe(access.principal(), access.person());
+        String who = access.kind().describe(access.principal(), access.person());
         List<String> lines = new ArrayList<>();
         lines.add(
             "%s has %s."
@@ -198,7 +187,6 @@ final class AccessCommands extends PawlCommand {
       if (!isPolicyPath) {
         warnIfFromPolicy(path, "If it is from a policy, add --policy-path.", console);
       }
-      var unused = requireResolved(access.kind(), access.principal());
       return Stream.of(new Explained(path, access));
     }
   }

@@ -70,15 +70,14 @@ final class PrincipalCommands {
 
     static Stream<? extends Record> report(
         AccessApi.Changed change, String effect, Console console) {
-      AccessApi.Kind kind = AccessCommands.requireResolved(change.kind(), change.principal());
       change.warnings().orElse(List.of()).forEach(console::warn);
       return Stream.of(
           new Changed(
-              kind,
+              change.kind(),
               change.principal(),
               change.person(),
               effect,
-              change.tokens().orElse(0L),
+              change.tokens(),
               change.uncovered().orElse(List.of())));
     }
   }
@@ -158,26 +157,6 @@ final class PrincipalCommands {
         description =
             "Deny a certificate or a person that the cluster does not know yet. Without this option, an unknown name is an error.")
     private boolean isNew;
-
-    // Pawl 2.0 had these two. They are parsed only so that the error can show the new form.
-    @Parameters(index = "1", arity = "0..1", paramLabel = "PREFIX", hidden = true)
-    private @Nullable String prefix;
-
-    @Option(names = "--force", hidden = true)
-    private boolean force;
-
-    @Override
-    protected void checkUsage() {
-      if (prefix != null) {
-        throw usageError(
-            "`pawl deny` takes one principal, and locks it out. To remove a grant, run `pawl disallow %s %s`."
-                .formatted(principal, prefix));
-      }
-      if (force) {
-        throw usageError(
-            "--force no longer exists. Pass --new, and name a certificate as app:NAME, and a person who has never signed in as auth/METHOD/sub:SUBJECT.");
-      }
-    }
 
     @Override
     protected Stream<? extends Record> run(PawlClient pawl, Console console) {

@@ -183,8 +183,7 @@ This describes a certificate with its name.
     assertThat(pawl("access", "list").out())
         .containsPattern(
             "application +app:alice +0 +- +read secret/app/; write secret/app/mail/; policy default\n");
-    assertThat(pawl("deny", "alice", "secret/app/").err())
-        .contains("`pawl disallow alice secret/app/`");
+    assertThat(pawl("deny", "alice", "secret/app/").code()).isEqualTo(2);
     assertThat(pawl("disallow", "alice", "secret/app/").out())
         .contains("no longer has a grant on secret/app/");
     assertThat(pawl("disallow", "alice", "secret/app/").err()).startsWith("RULE_UNKNOWN: ");

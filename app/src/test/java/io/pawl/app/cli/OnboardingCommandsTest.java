@@ -276,7 +276,6 @@ final class OnboardingCommandsTest {
   @Test
   void a_certificate_name_can_be_denied_with_its_qualified_name() {
     assertThat(user("deny ivan").err()).contains("app:NAME");
-    assertThat(user("deny ivan --force").err()).contains("app:NAME");
     assertThat(user("deny app:ivan").err()).contains("PRINCIPAL_UNKNOWN", "`pawl deny --new`");
 
     operator("deny --new app:ivan");

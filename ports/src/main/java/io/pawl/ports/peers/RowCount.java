@@ -13,8 +13,8 @@ import java.util.Optional;
  *
  * @param count the rows of data and credentials
  * @param limit the count from which the cluster refuses writes
- * @param overhead all other rows, mostly the results and changes of recent writes. Empty for Pawl
- *     2.0, which includes them in the count, and has a headroom of only 20%
+ * @param overhead all other rows, mostly the results and changes of recent writes. Empty if the
+ *     member runs a release before 3.0, which a joining node must recognize to refuse it
  */
 public record RowCount(long count, long limit, Optional<Long> overhead) {
   // Consecutive shares of the headroom, as percentages of the limit.
@@ -45,7 +45,6 @@ public record RowCount(long count, long limit, Optional<Long> overhead) {
   }
 
   private long maxTotal(int extraPercent) {
-    int headroomPercent = (overhead.isPresent() ? OVERHEAD_PERCENT : 0) + extraPercent;
-    return limit + limit * headroomPercent / 100;
+    return limit + limit * (OVERHEAD_PERCENT + extraPercent) / 100;
   }
 }

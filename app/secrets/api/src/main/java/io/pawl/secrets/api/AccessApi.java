@@ -111,7 +111,6 @@ public final class AccessApi {
    *
    * @param principal what the name in the request turned out to mean
    * @param person its display name, if it is a person
-   * @param kind empty only from a member that runs Pawl 2.0, which may not have resolved the name
    * @param tokens the number of valid tokens that the change affects
    * @param uncovered after a denial, the credentials that the principal created or that have its
    *     name, and that still work
@@ -120,8 +119,8 @@ public final class AccessApi {
       long revision,
       String principal,
       Optional<String> person,
-      Optional<Kind> kind,
-      Optional<Long> tokens,
+      Kind kind,
+      long tokens,
       Optional<List<String>> uncovered,
       Optional<List<String>> warnings) {}
 
@@ -170,7 +169,7 @@ public final class AccessApi {
   public record Explanation(
       String principal,
       Optional<String> person,
-      Optional<Kind> kind,
+      Kind kind,
       List<String> policies,
       Optional<List<GroupPolicies>> groups,
       boolean denied,

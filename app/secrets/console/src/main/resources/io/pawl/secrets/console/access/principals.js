@@ -87,9 +87,6 @@ function changeButton(api, principal) {
   const who = `${principal.kind} ${nameOf(principal)}`;
   async function submit() {
     const change = await send(api, principal.id);
-    if (!change.kind) {
-      throw new Error("A member that runs Pawl 2.0 has responded. Retry on an upgraded member.");
-    }
     navigate();
     report(`The ${who} is ${outcome}`, change);
   }

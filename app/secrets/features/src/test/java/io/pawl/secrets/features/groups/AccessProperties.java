@@ -325,7 +325,7 @@ final class AccessProperties {
             }
           });
       assertThat(change.tokens())
-          .contains(
+          .isEqualTo(
               credentials.stream()
                   .filter(
                       it ->

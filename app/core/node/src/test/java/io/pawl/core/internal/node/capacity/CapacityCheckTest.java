@@ -73,15 +73,13 @@ final class CapacityCheckTest {
     "100, 100, 0, CREDENTIAL, ROW_LIMIT_REACHED",
     "100, 110, 24, CREDENTIAL, ROW_LIMIT_REACHED",
     "100, 110, 25, RESTORE, ROW_LIMIT_REACHED",
-    "100, 109, , CREDENTIAL, ROW_LIMIT_REACHED", // A member of Pawl 2.0 reports no overhead.
-    "100, 110, , RESTORE, ROW_LIMIT_REACHED",
     "50, 99, 0, PURGE, DISK_SPACE_LOW",
     "49, 99, 0, REVOCATION, DISK_SPACE_LOW",
     "49, 100, 0, REVOCATION, DISK_SPACE_LOW",
   })
   void as_any_member_fills_up_commands_are_refused_in_the_order_of_their_priority(
-      long free, long count, @Nullable Long overhead, Priority lowest, @Nullable String refusal) {
-    observe(new DiskSpace(free, 100), new RowCount(count, 100, Optional.ofNullable(overhead)));
+      long free, long count, long overhead, Priority lowest, @Nullable String refusal) {
+    observe(new DiskSpace(free, 100), RowCount.of(count, 100, overhead));
 
     for (Priority priority : Priority.values()) {
       Proposal proposal = byClient(new Removal(priority));

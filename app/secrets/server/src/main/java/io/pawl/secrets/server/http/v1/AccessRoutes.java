@@ -113,8 +113,8 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
             change.write().revision(),
             change.principal().name(),
             change.principal().person(),
-            Optional.of(change.principal().kind()),
-            Optional.of(change.tokens()),
+            change.principal().kind(),
+            change.tokens(),
             unlessEmpty(change.uncovered()),
             unlessEmpty(change.warnings())));
   }
@@ -172,7 +172,7 @@ public record AccessRoutes(TokenService tokens, AccessService access) {
         new AccessApi.Explanation(
             found.principal().name(),
             found.principal().person(),
-            Optional.of(found.principal().kind()),
+            found.principal().kind(),
             names(found.policies()),
             unlessEmpty(groups),
             found.isDenied(),
