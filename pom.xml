@@ -27,9 +27,10 @@
     <module>adapters-ratis</module>
     <module>app/core/protocol</module>
     <module>app/core/replica</module>
-    <module>app/core/simulation</module>
     <module>app/core/kek</module>
     <module>app/core/node</module>
+    <module>app/core/api</module>
+    <module>app/core/simulation</module>
     <module>app/secrets/api</module>
     <module>app/secrets/server</module>
     <module>app/secrets/features</module>
@@ -233,6 +234,17 @@
       </dependency>
       <dependency>
         <groupId>io.pawl</groupId>
+        <artifactId>pawl-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pawl</groupId>
+        <artifactId>pawl-core</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.pawl</groupId>
         <artifactId>pawl-node</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -305,6 +317,12 @@
         <groupId>io.pawl</groupId>
         <artifactId>pawl-simulation</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pawl</groupId>
+        <artifactId>pawl-simulation</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.pawl</groupId>

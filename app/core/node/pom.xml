@@ -12,7 +12,7 @@
   <artifactId>pawl-node</artifactId>
 
   <name>Pawl :: node</name>
-  <description>Runs an application on the core: the builder, the lifecycle, the data directory, repair and backups.</description>
+  <description>Runs a replica as a process: the lifecycle, the data directory, joining, repair and backups.</description>
 
   <properties>
     <pawl.module>io.pawl.core.internal.node</pawl.module>
@@ -57,11 +57,6 @@
     <dependency>
       <groupId>io.pawl</groupId>
       <artifactId>pawl-adapters-rocksdb</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.pawl</groupId>
-      <artifactId>pawl-kek</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

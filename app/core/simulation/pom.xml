@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>io.pawl</groupId>
-      <artifactId>pawl-replica</artifactId>
+      <artifactId>pawl-core</artifactId>
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
@@ -45,8 +45,31 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <!-- Lets the secret store's tests run it in the simulation. -->
+          <execution>
+            <id>fixtures</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>**/SimulationInternals*.class</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
-    <!-- A build without test sources has no test jars, so it must not resolve this dependency. -->
+    <!-- A build without test sources has no test jars, so it must not resolve these dependencies. -->
     <profile>
       <id>test-dependencies</id>
       <activation>
@@ -56,6 +79,12 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>io.pawl</groupId>
+          <artifactId>pawl-core</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>io.pawl</groupId>
           <artifactId>pawl-replica</artifactId>

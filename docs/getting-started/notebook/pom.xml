@@ -15,28 +15,21 @@
   <dependencies>
     <dependency>
       <groupId>io.pawl</groupId>
-      <artifactId>pawl-node</artifactId>
+      <artifactId>pawl-core</artifactId>
       <version>${pawl.version}</version>
     </dependency>
-    <dependency>
-      <groupId>io.pawl</groupId>
-      <artifactId>pawl-kek</artifactId>
-      <version>${pawl.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.pawl</groupId>
-      <artifactId>pawl-adapters-ratis</artifactId>
-      <version>${pawl.version}</version>
-    </dependency>
+    <!-- One storage engine is enough. The tutorial shows both. -->
     <dependency>
       <groupId>io.pawl</groupId>
       <artifactId>pawl-adapters-rocksdb</artifactId>
       <version>${pawl.version}</version>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
       <artifactId>pawl-adapters-mvstore</artifactId>
       <version>${pawl.version}</version>
+      <scope>runtime</scope>
     </dependency>
     <!-- Brings JUnit, jqwik and AssertJ. -->
     <dependency>

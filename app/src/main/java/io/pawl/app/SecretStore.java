@@ -3,11 +3,14 @@ package io.pawl.app;
 
 import static java.util.Objects.requireNonNull;
 
+import io.pawl.adapters.ratis.RatisEngine;
 import io.pawl.core.internal.kek.KekLocation;
-import io.pawl.core.internal.node.Node;
-import io.pawl.core.internal.node.NodeBuilder;
+import io.pawl.core.internal.node.Build;
+import io.pawl.core.internal.node.RunningNode;
 import io.pawl.core.internal.node.frontend.Frontend;
+import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.wire.Sentinels;
 import io.pawl.ports.kek.Kek;
@@ -15,52 +18,74 @@ import io.pawl.secrets.api.Problems;
 import io.pawl.secrets.server.audit.file.AuditDestination;
 import io.pawl.secrets.server.metrics.PrometheusMetrics;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The secret store, as an application on a {@link Node}.
+ * The secret store, on a {@link RunningNode} with its own commands and its own frontend.
  *
  * @param auditLog null to disable auditing
  */
 public record SecretStore(KekLocation kek, Security security, @Nullable AuditDestination auditLog) {
-  /** Completes a builder from {@link Release#node}, and starts the node. */
-  public Node start(NodeBuilder node) {
+  /**
+   * Starts a node.
+   *
+   * @param settings gets its TLS files from {@link #security}
+   * @param onHalt receives the reason if the node cannot continue
+   */
+  public RunningNode start(NodeSettings settings, InstantSource wallClock, Consumer<Fault> onHalt) {
     PrometheusMetrics metrics = new PrometheusMetrics();
+    Build build =
+        new Build(
+            Release.version(),
+            Features.CATALOG,
+            new RatisEngine(),
+            () -> metrics.meter(openKek()),
+            frontend(metrics),
+            wallClock);
+    return RunningNode.start(build, withTls(settings), onHalt);
+  }
+
+  private NodeSettings withTls(NodeSettings settings) {
     TlsFiles tls = security.tls();
-    if (tls != null) {
-      node.tls(tls.certificate(), tls.key(), requireNonNull(security.membersCa()));
+    if (tls == null) {
+      return settings;
     }
-    Frontend.Factory frontend =
-        new Frontend.Factory() {
-          @Override
-          public Frontend create(Frontend.Context context) {
-            return new SecretStoreFrontend(SecretStore.this, context, metrics);
-          }
+    List<Path> membersCa = List.of(requireNonNull(security.membersCa()));
+    return settings.withTls(new TlsFiles(tls.certificate(), tls.key(), membersCa));
+  }
 
-          @Override
-          public List<Path> clientAuthorities() {
-            return requireNonNull(tls).authorities();
-          }
+  private Frontend.Factory frontend(PrometheusMetrics metrics) {
+    return new Frontend.Factory() {
+      @Override
+      public Frontend create(Frontend.Context context) {
+        return new SecretStoreFrontend(SecretStore.this, context, metrics);
+      }
 
-          @Override
-          public Optional<TlsFiles> publicCertificate() {
-            return Optional.ofNullable(security.publicPort())
-                .map(port -> new TlsFiles(port.certificate(), port.key(), List.of()));
-          }
+      @Override
+      public List<Path> clientAuthorities() {
+        return requireNonNull(security.tls()).authorities();
+      }
 
-          @Override
-          public boolean isInsecure() {
-            return security.insecure();
-          }
+      @Override
+      public Optional<TlsFiles> publicCertificate() {
+        return Optional.ofNullable(security.publicPort())
+            .map(port -> new TlsFiles(port.certificate(), port.key(), List.of()));
+      }
 
-          @Override
-          public Sentinels sentinels() {
-            return Problems.SENTINELS;
-          }
-        };
-    return node.kek(() -> metrics.meter(openKek())).frontend(frontend).start();
+      @Override
+      public boolean isInsecure() {
+        return security.insecure();
+      }
+
+      @Override
+      public Sentinels sentinels() {
+        return Problems.SENTINELS;
+      }
+    };
   }
 
   private Kek openKek() {

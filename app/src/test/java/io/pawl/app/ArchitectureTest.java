@@ -338,7 +338,8 @@ class ArchitectureTest {
 
   private static boolean proposesDirectly(AccessTarget target) {
     JavaClass owner = target.getOwner();
-    return owner.getPackageName().equals("io.pawl.core.internal.replica.database")
+    return owner.getPackageName().equals("io.pawl.core")
+        || owner.getPackageName().equals("io.pawl.core.internal.replica.database")
         || (target.getName().equals("propose")
             && (owner.isAssignableTo(ReplicatedLog.class) || owner.isEquivalentTo(Replica.class)));
   }

@@ -11,6 +11,8 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.pawl.core.KekSource;
+import io.pawl.core.NodeBuilder;
 import io.pawl.ports.testkit.StoreContract;
 import io.pawl.secrets.server.spi.Feature;
 import java.util.ServiceLoader;
@@ -71,6 +73,8 @@ final class ModuleRules {
           .definedBy("io.pawl.secrets.console..")
           .optionalLayer("node")
           .definedBy("io.pawl.core.internal.node..")
+          .optionalLayer("core API")
+          .definedBy("io.pawl.core")
           .optionalLayer("simulation")
           .definedBy(SIMULATION)
           .optionalLayer("app")
@@ -101,8 +105,12 @@ final class ModuleRules {
           .mayOnlyAccessLayers("domain", "protocol", "api", "server")
           .whereLayer("node")
           .mayOnlyAccessLayers("domain", "ports", "support", "protocol", "replica")
+          .whereLayer("core API")
+          .mayOnlyAccessLayers("domain", "ports", "adapters", "protocol", "kek", "replica", "node")
+          .whereLayer("core API")
+          .mayOnlyBeAccessedByLayers("simulation")
           .whereLayer("simulation")
-          .mayOnlyAccessLayers("domain", "ports", "support", "replica")
+          .mayOnlyAccessLayers("domain", "ports", "support", "replica", "core API")
           .whereLayer("simulation")
           .mayNotBeAccessedByAnyLayer()
           .ignoreDependency(
@@ -125,6 +133,8 @@ final class ModuleRules {
       noClasses()
           .that()
           .resideOutsideOfPackages("io.pawl.adapters..", "io.pawl.app", "io.pawl.app.cli..")
+          .and()
+          .doNotBelongToAnyOf(NodeBuilder.class)
           .should()
           .dependOnClassesThat()
           .resideInAPackage("io.pawl.adapters..");
@@ -210,12 +220,14 @@ final class ModuleRules {
           .whereLayer("io")
           .mayNotBeAccessedByAnyLayer();
 
-  /** Members may have different storage engines, but with different features they would diverge. */
+  /** Members may have different adapters, but with different features they would diverge. */
   @ArchTest
-  static final ArchRule only_storage_engines_are_discovered =
+  static final ArchRule only_storage_engines_and_kek_providers_are_discovered =
       noClasses()
           .that()
           .doNotHaveFullyQualifiedName("io.pawl.core.internal.node.directory.Engines")
+          .and()
+          .doNotBelongToAnyOf(KekSource.class)
           .should()
           .dependOnClassesThat()
           .belongToAnyOf(ServiceLoader.class);

@@ -6,7 +6,7 @@ import io.pawl.app.cli.command.ExitCode;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.demo.LocalCluster;
 import io.pawl.app.logging.ServerLog;
-import io.pawl.core.internal.node.Node;
+import io.pawl.core.internal.node.RunningNode;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.secrets.client.PawlClient;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 
 /** The {@code dev} command, and the process lifecycle that {@code serve} shares. */
 final class NodeCommands {
-  private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+  private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);
 
   private NodeCommands() {}
 

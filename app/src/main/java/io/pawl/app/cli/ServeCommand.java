@@ -6,7 +6,6 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.google.common.base.Ascii;
 import com.google.common.net.HostAndPort;
-import io.pawl.app.Release;
 import io.pawl.app.SecretStore;
 import io.pawl.app.Security;
 import io.pawl.app.cli.command.ConfigFile;
@@ -15,8 +14,7 @@ import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TimeArguments;
 import io.pawl.app.cli.command.TlsOptions;
-import io.pawl.core.internal.node.Node;
-import io.pawl.core.internal.node.NodeBuilder;
+import io.pawl.core.internal.node.RunningNode;
 import io.pawl.core.internal.node.backup.BackupSchedule;
 import io.pawl.core.internal.node.directory.Engines;
 import io.pawl.core.internal.node.settings.Address;
@@ -24,9 +22,11 @@ import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.node.settings.NodeSettings.Limits;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.writer.NodeName;
 import io.pawl.secrets.server.audit.file.AuditDestination;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -39,9 +39,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/**
- * {@code pawl serve}: turns options into a {@link NodeBuilder}, and runs the secret store on it.
- */
+/** {@code pawl serve}: turns options into {@link NodeSettings}, and runs the secret store. */
 @Command(
     sortOptions = false,
     description = {
@@ -250,15 +248,14 @@ final class ServeCommand extends PawlCommand {
   @Override
   protected Stream<Listening> run(Console console) {
     SecretStore secrets = parseArgument(this::secretStore);
-    NodeBuilder builder = parseArgument(this::builder);
-    NodeSettings settings = parseArgument(builder::settings);
+    NodeSettings settings = parseArgument(this::settings);
     AuditDestination audit = secrets.auditLog();
     Console messages =
         audit != null && audit.isStandardOutput()
             ? new Console(console.in(), /* out= */ console.err(), console.err())
             : console;
     NodeCommands.openLog(isJson());
-    Node running = secrets.start(builder.onHalt(NodeCommands::halt));
+    RunningNode running = secrets.start(settings, InstantSource.system(), NodeCommands::halt);
     NodeCommands.runUntilStopped(
         () -> running.stop(shutdownDelay),
         () ->
@@ -268,18 +265,18 @@ final class ServeCommand extends PawlCommand {
     return Stream.empty();
   }
 
-  NodeBuilder builder() {
+  NodeSettings settings() {
     Address members = new Address(listen, requireNonNullElse(advertiseListen, listen));
-    return Release.node()
-        .name(node)
-        .data(data)
-        .store(Engines.named(store))
-        .listen(
-            members,
-            advertiseHttp == null ? members.sibling(http) : new Address(http, advertiseHttp))
-        .peers(join.stream().map(HostAndPort::toString).toArray(String[]::new))
-        .limits(new Limits(snapshotEvery, reserve).scrubbingEvery(scrubInterval))
-        .backups(backups());
+    return new NodeSettings(
+        new NodeName(node),
+        data,
+        Engines.named(store),
+        members,
+        advertiseHttp == null ? members.sibling(http) : new Address(http, advertiseHttp),
+        join,
+        /* tls= */ null,
+        new Limits(snapshotEvery, reserve).scrubbingEvery(scrubInterval),
+        backups());
   }
 
   SecretStore secretStore() {

@@ -9,16 +9,17 @@ import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.net.HostAndPort;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.app.Release;
 import io.pawl.app.SecretStore;
 import io.pawl.app.Security;
 import io.pawl.core.internal.kek.KekLocation;
-import io.pawl.core.internal.node.Node;
-import io.pawl.core.internal.node.NodeBuilder;
+import io.pawl.core.internal.node.RunningNode;
 import io.pawl.core.internal.node.directory.Engines;
 import io.pawl.core.internal.node.settings.Address;
+import io.pawl.core.internal.node.settings.NodeSettings;
+import io.pawl.core.internal.node.settings.NodeSettings.Limits;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -54,7 +56,7 @@ public final class LocalCluster implements AutoCloseable {
   private final Map<String, String> engines;
   private final HostAndPort first;
   private final Map<String, Addresses> nodes = new LinkedHashMap<>();
-  private final Map<String, Node> running = new ConcurrentHashMap<>();
+  private final Map<String, RunningNode> running = new ConcurrentHashMap<>();
 
   private record Addresses(HostAndPort listen, HostAndPort http) {}
 
@@ -140,17 +142,20 @@ public final class LocalCluster implements AutoCloseable {
   public synchronized void start(String name) {
     checkState(Files.exists(home), "The cluster has been closed.");
     Addresses addresses = Objects.requireNonNull(nodes.get(name));
-    NodeBuilder node =
-        Release.node()
-            .name(name)
-            .data(home.resolve(name))
-            .store(Engines.named(Objects.requireNonNull(engines.get(name))))
-            .listen(Address.of(addresses.listen()), Address.of(addresses.http()))
-            .peers(first.toString())
-            .onHalt(halt);
+    NodeSettings settings =
+        new NodeSettings(
+            new NodeName(name),
+            home.resolve(name),
+            Engines.named(Objects.requireNonNull(engines.get(name))),
+            Address.of(addresses.listen()),
+            Address.of(addresses.http()),
+            List.of(first),
+            /* tls= */ null,
+            Limits.DEFAULT,
+            /* backups= */ null);
     SecretStore secrets =
         new SecretStore(new KekLocation.InFile(kek()), Security.LOCAL, /* auditLog= */ null);
-    running.put(name, secrets.start(node));
+    running.put(name, secrets.start(settings, InstantSource.system(), halt));
   }
 
   /** Starts a node on another storage engine, which rebuilds its store from the log. */
@@ -165,7 +170,7 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Stops all nodes in parallel, because each waits for its open connections. */
   synchronized void stop() {
-    running.values().parallelStream().forEach(Node::close);
+    running.values().parallelStream().forEach(RunningNode::close);
     running.clear();
   }
 

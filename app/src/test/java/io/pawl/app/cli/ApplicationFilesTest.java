@@ -4,12 +4,10 @@ package io.pawl.app.cli;
 import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.adapters.ratis.RatisEngine;
 import io.pawl.app.harness.TestNode;
-import io.pawl.core.internal.kek.KekLocation;
-import io.pawl.core.internal.node.Node;
-import io.pawl.core.internal.node.directory.Engines;
-import io.pawl.core.internal.replica.Ledger;
+import io.pawl.core.KekSource;
+import io.pawl.core.Ledger;
+import io.pawl.core.Node;
 import io.pawl.core.internal.replica.PortRange;
 import io.pawl.ports.testkit.Deadline;
 import java.nio.file.Path;
@@ -37,9 +35,8 @@ final class ApplicationFilesTest {
         Node.builder()
             .name("n1")
             .data(data)
-            .kek(new KekLocation.InFile(kek)::open)
-            .store(Engines.named("mvstore"))
-            .log(new RatisEngine())
+            .kek(KekSource.file(kek))
+            .store("mvstore")
             .listen("127.0.0.1:" + PortRange.OF_THIS_JVM.next(), http)
             .peers(http)
             .start()) {

@@ -39,7 +39,7 @@ final class ServeCommandTest {
 
   private static Settings settings(CommandLine pawl, String... arguments) {
     ServeCommand command = pawl.parseArgs(arguments).asCommandLineList().get(1).getCommand();
-    return new Settings(command.builder().settings(), command.secretStore());
+    return new Settings(command.settings(), command.secretStore());
   }
 
   private static Settings settings(String... arguments) {

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.harness;
 
+import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.RatisEngine;
 import io.pawl.core.internal.node.directory.DataDirectory;
 import io.pawl.core.internal.node.directory.Engines;
+import io.pawl.core.internal.node.settings.Address;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.writer.NodeName;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Opens the data directory of a node named n1, without starting that node. */
 public final class DataDirectories {
@@ -14,13 +18,16 @@ public final class DataDirectories {
 
   public static DataDirectory open(Path data) {
     NodeSettings settings =
-        io.pawl.app.Release.node()
-            .name("n1")
-            .data(data)
-            .store(Engines.named("mvstore"))
-            .listen("127.0.0.1:7001", "127.0.0.1:8001")
-            .peers()
-            .settings();
+        new NodeSettings(
+            new NodeName("n1"),
+            data,
+            Engines.named("mvstore"),
+            Address.of(HostAndPort.fromString("127.0.0.1:7001")),
+            Address.of(HostAndPort.fromString("127.0.0.1:8001")),
+            List.of(),
+            /* tls= */ null,
+            NodeSettings.Limits.DEFAULT,
+            /* backups= */ null);
     return DataDirectory.open(settings, new RatisEngine(), ClusterVersion.MINIMUM);
   }
 }

@@ -10,15 +10,16 @@ import io.pawl.app.Features;
 import io.pawl.app.SecretStore;
 import io.pawl.app.Security;
 import io.pawl.core.internal.kek.KekLocation;
-import io.pawl.core.internal.node.Node;
-import io.pawl.core.internal.node.NodeBuilder;
+import io.pawl.core.internal.node.RunningNode;
 import io.pawl.core.internal.node.backup.BackupSchedule;
 import io.pawl.core.internal.node.directory.Engines;
 import io.pawl.core.internal.node.settings.Address;
+import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.node.settings.NodeSettings.Limits;
 import io.pawl.core.internal.replica.store.EncryptedEngine;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.SystemEntropy;
@@ -112,7 +113,7 @@ public final class TestNode implements AutoCloseable {
   private Function<List<String>, ProcessBuilder> program =
       options -> PawlServe.command(this, options);
   private final Queue<Fault> halts = new ConcurrentLinkedQueue<>();
-  private @Nullable Node running;
+  private @Nullable RunningNode running;
   private volatile @Nullable Process process;
 
   public TestNode(Path directory) {
@@ -208,24 +209,23 @@ public final class TestNode implements AutoCloseable {
       process = startProcess(jvmOptions);
       return;
     }
-    NodeBuilder node =
-        io.pawl.app.Release.node()
-            .name(name)
-            .data(data)
-            .store(Engines.named(engine))
-            .listen(
-                new Address(bound(listen), listen), new Address(bound(httpAddress), httpAddress))
-            .peers(join.stream().map(HostAndPort::toString).toArray(String[]::new))
-            .limits(limits)
-            .backups(backups)
-            .onHalt(halts::add)
-            .wallClock(() -> Instant.now().plus(clockError));
+    NodeSettings settings =
+        new NodeSettings(
+            new NodeName(name),
+            data,
+            Engines.named(engine),
+            new Address(bound(listen), listen),
+            new Address(bound(httpAddress), httpAddress),
+            join,
+            /* tls= */ null,
+            limits,
+            backups);
     running =
         new SecretStore(
                 kekSource == null ? kekFiles() : kekSource,
                 security,
                 auditLog == null ? null : new AuditDestination(auditLog, auditLogSize))
-            .start(node);
+            .start(settings, () -> Instant.now().plus(clockError), halts::add);
   }
 
   /** Returns the child process, which may have exited by itself. */

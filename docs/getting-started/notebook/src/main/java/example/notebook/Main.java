@@ -1,22 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package example.notebook;
 
-import io.pawl.adapters.mvstore.MvEngine;
-import io.pawl.adapters.ratis.RatisEngine;
-import io.pawl.adapters.rocksdb.RocksEngine;
-import io.pawl.core.internal.kek.KekLocation;
-import io.pawl.core.internal.node.Node;
+import io.pawl.core.KekSource;
+import io.pawl.core.Node;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.key.Purpose;
-import io.pawl.domain.writer.Incarnation;
-import io.pawl.domain.writer.LocalEpoch;
-import io.pawl.domain.writer.NodeId;
-import io.pawl.domain.writer.NodeName;
-import io.pawl.domain.writer.Registration;
-import io.pawl.ports.store.WriterRegistryStore.Engine;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 
 /** Starts three members, replicates a note, provokes every outcome of the registry, and crashes. */
 public final class Main {
@@ -29,10 +20,10 @@ public final class Main {
 
   public static void main(String[] args) {
     Path directory = Path.of(args[0]);
-    new KekLocation.InFile(directory.resolve("kek")).generate();
-    try (Node n1 = start(1, new RocksEngine(), directory);
-        Node n2 = start(2, new MvEngine(), directory);
-        Node n3 = start(3, new RocksEngine(), directory)) {
+    KekSource.generate(directory.resolve("kek"));
+    try (Node n1 = start(1, "rocksdb", directory);
+        Node n2 = start(2, "mvstore", directory);
+        Node n3 = start(3, "rocksdb", directory)) {
       List.of(n1, n2, n3).forEach(node -> node.initialize(Duration.ofMinutes(2)));
 
       new Notebook(n2.database()).write("spare key", "under the third flowerpot").join();
@@ -53,18 +44,17 @@ public final class Main {
     }
   }
 
-  static Node start(int number, Engine engine, Path directory) {
+  static Node start(int number, String engine, Path directory) {
     Node node =
         Node.builder()
             .name("n" + number)
             .data(directory.resolve("n" + number))
-            .kek(new KekLocation.InFile(directory.resolve("kek"))::open)
+            .kek(KekSource.file(directory.resolve("kek")))
             .store(engine)
-            .log(new RatisEngine())
             .listen("127.0.0.1:720" + number, "127.0.0.1:721" + number)
             .peers("127.0.0.1:7211", "127.0.0.1:7212", "127.0.0.1:7213")
             .start();
-    System.out.printf("n%s started on %s%n", number, engine.name());
+    System.out.printf("n%s started on %s%n", number, engine);
     return node;
   }
 
@@ -76,16 +66,11 @@ public final class Main {
 
   /** Real writers generate random incarnations. Small numbers are easier to follow. */
   static String tryToRegister(Node member, String writer, int epoch, int incarnation) {
-    Registration registration =
-        new Registration(
-            member.database().keys().active(Purpose.STORAGE).join(),
-            NodeId.of(new NodeName(writer)),
-            new LocalEpoch(epoch),
-            new Incarnation.Present(0, incarnation));
     return member
         .database()
-        .registerWriter(registration)
-        .thenApply(accepted -> accepted.effect().name())
+        .keys()
+        .registerWriter(writer, epoch, new UUID(0, incarnation))
+        .thenApply(accepted -> accepted.name())
         .exceptionally(refusal -> ((Fault) refusal.getCause()).sentinel().name())
         .join();
   }

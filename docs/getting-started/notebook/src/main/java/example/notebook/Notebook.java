@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package example.notebook;
 
-import io.pawl.core.internal.replica.database.Codec;
-import io.pawl.core.internal.replica.database.Database;
-import io.pawl.core.internal.replica.database.Table;
+import io.pawl.core.Codec;
+import io.pawl.core.Database;
+import io.pawl.core.Table;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 

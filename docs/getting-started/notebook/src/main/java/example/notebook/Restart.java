@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package example.notebook;
 
-import io.pawl.adapters.mvstore.MvEngine;
-import io.pawl.adapters.rocksdb.RocksEngine;
-import io.pawl.core.internal.node.Node;
-import io.pawl.core.internal.replica.database.Keys;
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.key.Purpose;
+import io.pawl.core.DataKey.Purpose;
+import io.pawl.core.Keys;
+import io.pawl.core.Node;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,9 +14,9 @@ public final class Restart {
 
   public static void main(String[] args) {
     Path directory = Path.of(args[0]);
-    try (Node n1 = Main.start(1, new RocksEngine(), directory);
-        Node n2 = Main.start(2, new MvEngine(), directory);
-        Node n3 = Main.start(3, new MvEngine(), directory)) {
+    try (Node n1 = Main.start(1, "rocksdb", directory);
+        Node n2 = Main.start(2, "mvstore", directory);
+        Node n3 = Main.start(3, "mvstore", directory)) {
       List.of(n1, n2, n3).forEach(node -> node.initialize(Duration.ofMinutes(2)));
       System.out.println("n3 read the note: " + spareKey(n3));
 
@@ -28,9 +25,9 @@ public final class Restart {
       System.out.println("a request for its old epoch: " + Main.tryToRegister(n1, "n2", 0, 1));
 
       Keys keys = n1.database().keys();
-      DekId old = keys.active(Purpose.STORAGE).join();
+      long old = keys.active(Purpose.STORAGE).join();
       System.out.println("notes under the first key: " + notesUnder(old, keys));
-      DekId active = keys.rotate(Purpose.STORAGE).join().id();
+      long active = keys.rotate(Purpose.STORAGE).join();
       keys.retire(old).join();
       System.out.println("retired it; notes under the second key: " + notesUnder(active, keys));
       System.out.println("n1 read the note: " + spareKey(n1));
@@ -41,11 +38,11 @@ public final class Restart {
     return new Notebook(member.database()).read("spare key").join().orElseThrow();
   }
 
-  private static long notesUnder(DekId key, Keys keys) {
-    return keys.list().join().keys().stream()
-        .filter(usage -> usage.key().id().equals(key))
+  private static long notesUnder(long id, Keys keys) {
+    return keys.list().join().stream()
+        .filter(key -> key.id() == id)
         .findFirst()
         .orElseThrow()
-        .ciphertexts();
+        .rows();
   }
 }

@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package example.notebook;
 
-import io.pawl.adapters.ratis.RatisEngine;
-import io.pawl.core.internal.kek.KekLocation;
-import io.pawl.core.internal.node.Node;
-import io.pawl.core.internal.node.directory.Engines;
-import io.pawl.core.internal.replica.database.Keys;
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.key.Purpose;
+import io.pawl.core.DataKey.Purpose;
+import io.pawl.core.KekSource;
+import io.pawl.core.Keys;
+import io.pawl.core.Node;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Scanner;
@@ -24,9 +21,8 @@ public final class Shell {
         Node.builder()
             .name(args[0])
             .data(Path.of(args[0]))
-            .kek(KekLocation.parse("kek")::open)
-            .store(Engines.named(args[1]))
-            .log(new RatisEngine())
+            .kek(KekSource.file(Path.of("kek")))
+            .store(args[1])
             .listen(args[2], args[3])
             .peers(args[4].split(","))
             .tls(Path.of(args[5]), Path.of(args[6]), Path.of(args[7]))
@@ -55,7 +51,7 @@ public final class Shell {
   }
 
   private static String replace(Keys keys, Purpose purpose) {
-    DekId old = keys.active(purpose).join();
+    long old = keys.active(purpose).join();
     keys.rotate(purpose).join();
     keys.retire(old).join();
     return "retired key " + old;

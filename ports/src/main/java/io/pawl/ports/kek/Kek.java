@@ -19,6 +19,23 @@ import java.util.Optional;
  */
 public interface Kek extends AutoCloseable {
 
+  /**
+   * Opens KEKs of a kind that Pawl does not know, for applications on the core. It is discovered
+   * through {@link java.util.ServiceLoader}.
+   */
+  interface Provider {
+    /** Returns what this provider's locators have before their first colon, such as {@code hsm}. */
+    String scheme();
+
+    /**
+     * Opens a KEK, which the caller closes.
+     *
+     * @param locator includes the scheme
+     * @throws Fault if the KEK is missing, unavailable, malformed or insecure
+     */
+    Kek open(String locator);
+  }
+
   /** Returns the provider type, such as {@code file}, {@code pkcs11} or {@code transit}. */
   String kind();
 

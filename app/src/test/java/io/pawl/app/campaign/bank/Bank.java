@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.campaign.bank;
 
+import io.pawl.core.Codec;
+import io.pawl.core.Database;
+import io.pawl.core.KeyRange;
+import io.pawl.core.Page;
+import io.pawl.core.Pair;
+import io.pawl.core.Table;
+import io.pawl.core.Transaction;
 import io.pawl.core.internal.protocol.json.Json;
-import io.pawl.core.internal.replica.database.Codec;
-import io.pawl.core.internal.replica.database.Database;
-import io.pawl.core.internal.replica.database.KeyRange;
-import io.pawl.core.internal.replica.database.Page;
-import io.pawl.core.internal.replica.database.Pair;
-import io.pawl.core.internal.replica.database.Table;
-import io.pawl.core.internal.replica.database.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,20 +3,14 @@ package io.pawl.app.campaign.bank;
 
 import static java.util.Objects.requireNonNull;
 
-import com.google.common.net.HostAndPort;
-import io.pawl.adapters.ratis.RatisEngine;
 import io.pawl.app.campaign.cluster.Machine;
 import io.pawl.app.cli.command.ExitCode;
 import io.pawl.app.harness.TestNode;
 import io.pawl.app.logging.ServerLog;
-import io.pawl.core.internal.kek.KekLocation;
-import io.pawl.core.internal.node.Node;
-import io.pawl.core.internal.node.NodeBuilder;
-import io.pawl.core.internal.node.backup.BackupSchedule;
-import io.pawl.core.internal.node.directory.Engines;
+import io.pawl.core.KekSource;
+import io.pawl.core.Node;
+import io.pawl.core.NodeBuilder;
 import io.pawl.core.internal.node.peers.HttpPeers;
-import io.pawl.core.internal.node.settings.Address;
-import io.pawl.core.internal.node.settings.NodeSettings.Limits;
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.protocol.tls.Credentials;
@@ -65,16 +59,13 @@ public final class BankProcess {
               .map(files -> Tls.of(files, requireNonNull(node.security.membersCa()))));
     }
 
-    Address address(int port) {
-      return new Address(
-          HostAndPort.fromParts("127.0.0.1", port), HostAndPort.fromParts(name, port));
+    String advertised(int port) {
+      return name + ":" + port;
     }
 
-    KekLocation kekSource() {
-      KekLocation current = KekLocation.parse(kek);
-      return oldKek.isEmpty()
-          ? current
-          : new KekLocation.Replacing(current, KekLocation.parse(oldKek.get()));
+    KekSource kekSource() {
+      KekSource current = KekSource.parse(kek);
+      return oldKek.map(KekSource::parse).map(current::replacing).orElse(current);
     }
   }
 
@@ -115,7 +106,7 @@ public final class BankProcess {
         new HttpPeers(
             settings.tls().map(it -> Credentials.of(it.files()).context()).orElse(null),
             Problem.NODE_SENTINELS);
-    new BankRoutes(node, peers, settings.address(settings.peerPort()).advertised())
+    new BankRoutes(node, peers, settings.advertised(settings.peerPort()))
         .listen(settings.clientPort());
     node.initialize(Duration.ofDays(1));
   }
@@ -125,17 +116,16 @@ public final class BankProcess {
         Node.builder()
             .name(settings.name())
             .data(Path.of(settings.data()))
-            .kek(settings.kekSource()::open)
-            .store(Engines.named(settings.engine()))
-            .log(new RatisEngine())
-            .listen(settings.address(settings.raftPort()), settings.address(settings.peerPort()))
+            .kek(settings.kekSource())
+            .store(settings.engine())
+            .listen("127.0.0.1:" + settings.raftPort(), "127.0.0.1:" + settings.peerPort())
+            .advertise(
+                settings.advertised(settings.raftPort()), settings.advertised(settings.peerPort()))
             .peers(settings.peers().toArray(String[]::new))
-            .limits(
-                new Limits(settings.snapshotEvery(), Machine.RESERVE_BYTES)
-                    .scrubbingEvery(Machine.SCRUB_INTERVAL))
-            .backups(
-                new BackupSchedule(
-                    Path.of(settings.backups()), Machine.BACKUP_INTERVAL, Machine.BACKUPS_KEPT))
+            .snapshotEvery(settings.snapshotEvery())
+            .diskReserve(Machine.RESERVE_BYTES)
+            .scrubInterval(Machine.SCRUB_INTERVAL)
+            .backups(Path.of(settings.backups()), Machine.BACKUP_INTERVAL, Machine.BACKUPS_KEPT)
             .onHalt(BankProcess::halt);
     return settings
         .tls()

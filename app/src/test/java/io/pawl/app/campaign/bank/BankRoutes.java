@@ -3,38 +3,28 @@ package io.pawl.app.campaign.bank;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.common.net.HostAndPort;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.pawl.core.internal.node.Node;
+import io.pawl.core.Codec;
+import io.pawl.core.DataKey;
+import io.pawl.core.Database;
+import io.pawl.core.Keys;
+import io.pawl.core.Node;
+import io.pawl.core.Table;
 import io.pawl.core.internal.node.peers.HttpPeers;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
-import io.pawl.core.internal.replica.database.Codec;
-import io.pawl.core.internal.replica.database.Database;
-import io.pawl.core.internal.replica.database.Keys;
-import io.pawl.core.internal.replica.database.Table;
 import io.pawl.core.internal.replica.jobs.Failures;
-import io.pawl.core.internal.replica.keys.KeyLifecycle;
-import io.pawl.domain.fault.ClusterError;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.key.KeyState;
-import io.pawl.domain.key.RingKey;
-import io.pawl.domain.log.Result.Done;
-import io.pawl.ports.peers.Report;
 import io.pawl.secrets.api.KeyApi;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
@@ -50,20 +40,16 @@ public final class BankRoutes {
   private final Database database;
   private final Bank bank;
   private final HttpPeers peers;
-  private final HostAndPort peerAddress;
+  private final String peerAddress;
 
   /** The ids of the keys that are in the key ring, but no longer active. */
   public record OldKeys(List<Long> ids) {
-    static OldKeys of(KeyLifecycle.Listing listing) {
-      return new OldKeys(
-          listing.keys().stream()
-              .filter(it -> it.state() != KeyState.ACTIVE)
-              .map(it -> it.key().id().value())
-              .toList());
+    static OldKeys of(List<DataKey> keys) {
+      return new OldKeys(keys.stream().filter(it -> !it.isActive()).map(DataKey::id).toList());
     }
   }
 
-  BankRoutes(Node node, HttpPeers peers, HostAndPort peerAddress) {
+  BankRoutes(Node node, HttpPeers peers, String peerAddress) {
     this.node = node;
     this.database = node.database();
     this.bank = new Bank(database);
@@ -105,8 +91,7 @@ public final class BankRoutes {
       case "POST /customers" -> bank.save(Json.read(body, Bank.Customer.class));
       case "GET /customers" -> bank.customers();
       case "GET /keys/old" -> keys.list().thenApply(OldKeys::of);
-      case "POST /keys/retire" ->
-          keys.retire(new DekId(Long.parseLong(body))).thenApply(Done::revision);
+      case "POST /keys/retire" -> keys.retire(Long.parseLong(body));
       case "POST /backup" -> inThisThread(() -> node.backUp(Path.of(body)));
 
       case "GET /readyz" -> inThisThread(() -> node.awaitReady(Duration.ZERO));
@@ -114,10 +99,11 @@ public final class BankRoutes {
       case "PUT " + VALUES_PATH -> database.run(tx -> tx.put(VALUES, path, body));
       case "DELETE " + VALUES_PATH -> database.run(tx -> tx.remove(VALUES, path));
       case "POST /v1/keys" ->
-          keys.rotate(Json.read(body, KeyApi.RotateRequest.class).purpose())
-              .thenApply(RingKey::revision);
+          keys.rotate(
+              DataKey.Purpose.valueOf(
+                  Json.read(body, KeyApi.RotateRequest.class).purpose().name()));
       case "POST /v1/keys/rewrap" -> keys.rewrap();
-      case "POST /v1/compaction" -> database.members().thenAccept(this::compact);
+      case "POST /v1/compaction" -> database.compact();
       default -> throw new IllegalArgumentException("Unknown route %s %s.".formatted(method, path));
     };
   }
@@ -125,7 +111,7 @@ public final class BankRoutes {
   /** Asks this node as a peer would, because {@link Database#members} needs a leader. */
   private CompletableFuture<MemberApi.Member> status() {
     return peers
-        .statuses(List.of(peerAddress.toString()))
+        .statuses(List.of(peerAddress))
         .thenApply(
             found ->
                 found.stream()
@@ -133,21 +119,6 @@ public final class BankRoutes {
                     .findFirst()
                     .orElseThrow(
                         () -> LogError.NO_LEADER.fault("This node has reported no status.")));
-  }
-
-  /** An application has no call that only compacts, so this sends the request that a peer would. */
-  private void compact(List<Report> members) {
-    List<String> failures = new ArrayList<>();
-    for (Report report : members) {
-      try {
-        peers.compact(report.member()).join();
-      } catch (CompletionException e) {
-        failures.add(report.member().node() + " is unreachable.");
-      }
-    }
-    if (!failures.isEmpty()) {
-      throw new Fault(ClusterError.COMPACTION_INCOMPLETE, String.join(" ", failures));
-    }
   }
 
   private static CompletableFuture<Void> inThisThread(Runnable action) {

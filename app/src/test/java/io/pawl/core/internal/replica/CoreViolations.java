@@ -2,7 +2,7 @@
 package io.pawl.core.internal.replica;
 
 import io.pawl.app.cli.command.CliError;
-import io.pawl.core.internal.node.Node;
+import io.pawl.core.internal.node.RunningNode;
 import io.pawl.domain.machine.Slice;
 import io.pawl.secrets.client.PawlClient;
 import io.pawl.secrets.features.kv.KvFeature;
@@ -20,7 +20,7 @@ public interface CoreViolations {
 
   Server server();
 
-  Node node();
+  RunningNode node();
 
   KvFeature feature();
 

@@ -5,11 +5,11 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
-import io.pawl.core.internal.replica.database.Keys;
+import io.pawl.core.DataKey.Purpose;
+import io.pawl.core.Keys;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.keys.StorageCipher;
 import io.pawl.core.simulation.Incident.Kind;
-import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Member;

@@ -3,16 +3,16 @@ package io.pawl.core.simulation;
 
 import com.google.common.base.Throwables;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.core.DataKey;
+import io.pawl.core.DataKey.Purpose;
+import io.pawl.core.Database;
 import io.pawl.core.internal.replica.Replica;
-import io.pawl.core.internal.replica.database.Database;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.key.KeyState;
-import io.pawl.domain.key.Purpose;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.testkit.LossyStore;
@@ -74,7 +74,7 @@ public final class SimulatedCluster {
   /** Makes a call on a random node, and throws its {@link Fault} if it fails. */
   public <T> T call(Function<Database, CompletableFuture<T>> call) {
     try {
-      return await(call.apply(anyNode().database()));
+      return await(call.apply(database()));
     } catch (CompletionException e) {
       Throwables.throwIfUnchecked(Threads.causeOf(e));
       throw e;
@@ -138,10 +138,15 @@ public final class SimulatedCluster {
   }
 
   /**
-   * A random running process, which may be a clone or still joining. If none runs, one that is
-   * down.
+   * The database of a random running node, which may be a clone or still joining. Its calls fail
+   * once that node has crashed.
    */
-  public SimulatedNode anyNode() {
+  public Database database() {
+    return anyNode().database();
+  }
+
+  /** A random running process. If none runs, one that is down. */
+  SimulatedNode anyNode() {
     List<SimulatedNode> running =
         Stream.concat(nodes.all().stream(), incidents.clones().stream())
             .filter(SimulatedNode::isRunning)
@@ -149,8 +154,17 @@ public final class SimulatedCluster {
     return running.isEmpty() ? nodes.all().get(0) : running.get(random().nextInt(running.size()));
   }
 
-  /** The true time since the start of the run, which no member knows. */
-  public VirtualTime time() {
+  /** The virtual time since the start of the run. */
+  public Duration now() {
+    return Duration.ofNanos(time().nanos());
+  }
+
+  /** Returns a future that completes once this much virtual time has passed. */
+  public CompletableFuture<Void> after(Duration delay) {
+    return time().after(delay);
+  }
+
+  VirtualTime time() {
     return world.time();
   }
 
@@ -185,9 +199,9 @@ public final class SimulatedCluster {
   }
 
   private void retireOldestKey(Purpose purpose) {
-    call(db -> db.keys().list()).keys().stream()
-        .filter(it -> it.key().purpose() == purpose && it.state() != KeyState.ACTIVE)
-        .map(it -> it.key().id())
+    call(db -> db.keys().list()).stream()
+        .filter(it -> it.purpose() == purpose && !it.isActive())
+        .map(DataKey::id)
         .findFirst()
         .ifPresent(
             key -> {

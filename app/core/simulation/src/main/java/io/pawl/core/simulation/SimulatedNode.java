@@ -2,11 +2,11 @@
 package io.pawl.core.simulation;
 
 import com.google.common.annotations.VisibleForTesting;
+import io.pawl.core.Database;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.cluster.ClockMonitor;
 import io.pawl.core.internal.replica.database.Calls;
-import io.pawl.core.internal.replica.database.Database;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.ClusterId;
@@ -22,6 +22,7 @@ import io.pawl.ports.testkit.InMemoryCluster;
 import io.pawl.ports.testkit.InMemoryKek;
 import io.pawl.ports.testkit.InMemoryLog;
 import io.pawl.ports.testkit.LossyStore;
+import java.lang.reflect.Constructor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -33,7 +34,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** One process of a member, from its start to its exit. Only its store and its log outlive it. */
-public final class SimulatedNode {
+final class SimulatedNode {
   private static final ClusterId CLUSTER = new ClusterId(1, 2);
   private static final Duration SURVEY_INTERVAL = Duration.ofSeconds(1);
   private static final int KEK_SEED = 1;
@@ -95,7 +96,7 @@ public final class SimulatedNode {
             system,
             system::executeEvenAfterExit,
             system::executeEvenAfterExit);
-    database = new Database(calls);
+    database = newDatabase(calls);
 
     ClockMonitor clocks = new ClockMonitor(self, clock, system, replica.cluster());
     repeat(new Task(ClockMonitor.STARTUP_INTERVAL, clocks::surveyIfUnchecked));
@@ -104,6 +105,20 @@ public final class SimulatedNode {
             SURVEY_INTERVAL, () -> replica.cluster().memberStatuses().thenAccept(clocks::observe)));
     repeat(new Task(Replica.KEY_CHECK_INTERVAL, replica::maintainKeys));
     replica.jobs().forEach(this::repeat);
+  }
+
+  /**
+   * Uses reflection, because a public constructor would put an internal type into the API of
+   * applications.
+   */
+  private static Database newDatabase(Calls calls) {
+    try {
+      Constructor<Database> constructor = Database.class.getDeclaredConstructor(Calls.class);
+      constructor.setAccessible(true);
+      return constructor.newInstance(calls);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("Use the same version of pawl-simulation and pawl-core.", e);
+    }
   }
 
   /** Throws in a task of its own, because the job's future would swallow the exception. */
@@ -115,27 +130,27 @@ public final class SimulatedNode {
   }
 
   /** What {@code Node.database()} returns. Once this process has exited, its calls fail. */
-  public Database database() {
+  Database database() {
     return database;
   }
 
   /** For a server that is attached below the database, as Pawl's secret store is. */
-  public Replica replica() {
+  Replica replica() {
     return replica;
   }
 
   /** Runs a task periodically, until this process exits. */
-  public void repeat(Task task) {
+  void repeat(Task task) {
     system.repeat(task);
   }
 
   /** Runs a task shortly, unless this process exits first. */
-  public void execute(Runnable task) {
+  void execute(Runnable task) {
     system.execute(task);
   }
 
   /** Reports each proposal of this process, whether or not it is ever appended. */
-  public void onProposal(BiConsumer<Proposal, CompletableFuture<Result>> listener) {
+  void onProposal(BiConsumer<Proposal, CompletableFuture<Result>> listener) {
     this.listener = listener;
   }
 
@@ -154,11 +169,11 @@ public final class SimulatedNode {
   }
 
   /** Completes when this process crashes or is stopped. */
-  public CompletableFuture<Void> exit() {
+  CompletableFuture<Void> exit() {
     return system.exit().copy();
   }
 
-  public boolean isRunning() {
+  boolean isRunning() {
     return !system.exit().isDone();
   }
 

@@ -5,7 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.annotations.VisibleForTesting;
 import com.google.common.base.Throwables;
-import io.pawl.core.internal.replica.database.Database;
+import io.pawl.core.Database;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.ports.peers.Peers;
@@ -89,7 +89,7 @@ public final class Simulation {
   public Simulation setUp(Function<Database, CompletableFuture<?>> call) {
     return new Simulation(
         setup,
-        prepare.andThen(cluster -> cluster.await(call.apply(cluster.anyNode().database()))),
+        prepare.andThen(cluster -> cluster.await(call.apply(cluster.database()))),
         isExpected);
   }
 
@@ -102,12 +102,14 @@ public final class Simulation {
   }
 
   /** For Pawl's own secret store, which replaces transactions with its commands. */
-  public Simulation withCatalog(Catalog catalog) {
+  @VisibleForTesting
+  Simulation withCatalog(Catalog catalog) {
     return with(new Nodes.Setup(catalog, setup.members(), setup.onStart(), setup.peers()));
   }
 
   /** Attaches something to each process as it starts, such as a server or a periodic task. */
-  public Simulation onStart(Consumer<SimulatedNode> attach) {
+  @VisibleForTesting
+  Simulation onStart(Consumer<SimulatedNode> attach) {
     return with(
         new Nodes.Setup(
             setup.catalog(), setup.members(), setup.onStart().andThen(attach), setup.peers()));
@@ -148,18 +150,14 @@ public final class Simulation {
       SimulatedCluster cluster,
       A action,
       BiFunction<Database, A, CompletableFuture<? extends V>> call) {
-    Duration start = now(cluster);
+    Duration start = cluster.now();
     AtomicReference<V> value = new AtomicReference<>();
     return cluster
         .start(db -> call.apply(db, action).thenAccept(value::set))
         .thenApply(
             outcome ->
                 new Attempt<>(
-                    action, outcome, Optional.ofNullable(value.get()), start, now(cluster)));
-  }
-
-  private static Duration now(SimulatedCluster cluster) {
-    return Duration.ofNanos(cluster.time().nanos());
+                    action, outcome, Optional.ofNullable(value.get()), start, cluster.now()));
   }
 
   /** Like {@link #drive(Scenario, BiConsumer, Consumer)}, with only the simulation's own checks. */

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.simulation;
 
-import static io.pawl.core.internal.replica.Ledger.ENTRIES;
+import static io.pawl.core.Ledger.ENTRIES;
 import static io.pawl.core.simulation.SimulatedCluster.Outcome.REFUSED;
 import static io.pawl.core.simulation.SimulatedCluster.Outcome.SUCCEEDED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.pawl.core.internal.replica.Ledger;
-import io.pawl.core.internal.replica.database.Transaction;
+import io.pawl.core.Ledger;
+import io.pawl.core.Transaction;
 import io.pawl.core.simulation.Simulation.Attempt;
 import java.util.List;
 import java.util.NoSuchElementException;

@@ -3,16 +3,12 @@ package io.pawl.core.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.Iterables;
+import io.pawl.core.DataKey.Purpose;
 import io.pawl.core.simulation.SimulatedCluster.Outcome;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.key.Purpose;
-import io.pawl.domain.writer.Registration;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -56,44 +52,42 @@ final class CoreProperties {
         .drive(
             new Scenario<>(seed, List.of(new Scenario.Step<>(List.of(), "retire"))),
             (cluster, action) -> {
-              DekId old = cluster.call(db -> db.keys().active(Purpose.STORAGE));
+              long old = cluster.call(db -> db.keys().active(Purpose.STORAGE));
               cluster.call(db -> db.keys().rotate(Purpose.STORAGE));
               CompletableFuture<Outcome> retirement = cluster.start(db -> db.keys().retire(old));
-              cluster.await(cluster.time().after(Duration.ofMillis(delayMillis)));
+              cluster.await(cluster.after(Duration.ofMillis(delayMillis)));
               cluster.await(
                   cluster.inject(new Incident(Incident.Kind.CRASH, 1, Duration.ofSeconds(1))));
 
               Outcome outcome = cluster.await(retirement);
-              if (cluster.call(db -> db.keys().list()).keys().stream()
-                  .noneMatch(it -> it.key().id().equals(old))) {
+              if (cluster.call(db -> db.keys().list()).stream().noneMatch(it -> it.id() == old)) {
                 assertThat(outcome).isIn(Outcome.SUCCEEDED, Outcome.IN_DOUBT);
               }
             });
   }
 
   @Example
-  void generated_registrations_provoke_every_outcome() {
-    Set<String> outcomes = new HashSet<>();
-
+  void registrations_provoke_every_outcome_of_the_registry() {
     Simulation.of(1)
         .drive(
             new Scenario<>(0, List.of(new Scenario.Step<>(List.of(), "registrations"))),
             (cluster, action) -> {
-              DekId key = cluster.call(db -> db.keys().active(Purpose.STORAGE));
-              List<Registration> all =
-                  CoreArbitraries.registrations(key).allValues().orElseThrow().toList();
-              // In the second round, each one is a retry or too late.
-              Iterables.concat(all, all).forEach(it -> outcomes.add(register(cluster, it)));
+              assertThat(register(cluster, "alpha", 0, 1)).isEqualTo("INSERTED");
+              assertThat(register(cluster, "alpha", 1, 2)).isEqualTo("ADVANCED");
+              assertThat(register(cluster, "alpha", 1, 2)).isEqualTo("REPLAYED");
+              assertThat(register(cluster, "alpha", 1, 3)).isEqualTo("WRITER_CLONED");
+              assertThat(register(cluster, "alpha", 0, 4)).isEqualTo("EPOCH_ROLLBACK");
+              // This name hashes to the same slot.
+              assertThat(register(cluster, "beta-40308", 0, 5)).isEqualTo("SLOT_TAKEN");
             });
-
-    assertThat(outcomes)
-        .containsExactlyInAnyOrder(
-            "INSERTED", "ADVANCED", "REPLAYED", "SLOT_TAKEN", "EPOCH_ROLLBACK", "WRITER_CLONED");
   }
 
-  private static String register(SimulatedCluster cluster, Registration registration) {
+  private static String register(
+      SimulatedCluster cluster, String writer, int epoch, int incarnation) {
     try {
-      return cluster.call(db -> db.registerWriter(registration)).effect().name();
+      return cluster
+          .call(db -> db.keys().registerWriter(writer, epoch, new UUID(0, incarnation)))
+          .name();
     } catch (Fault refusal) {
       return refusal.sentinel().name();
     }

@@ -9,13 +9,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 
 import com.google.common.reflect.Reflection;
-import io.pawl.core.internal.replica.Ledger;
-import io.pawl.core.internal.replica.database.Codec;
-import io.pawl.core.internal.replica.database.Database;
-import io.pawl.core.internal.replica.database.Table;
-import io.pawl.core.internal.replica.database.Transaction;
+import io.pawl.core.Codec;
+import io.pawl.core.DataKey.Purpose;
+import io.pawl.core.Database;
+import io.pawl.core.Ledger;
+import io.pawl.core.Table;
+import io.pawl.core.Transaction;
 import io.pawl.core.internal.replica.jobs.Job;
-import io.pawl.domain.key.Purpose;
 import io.pawl.ports.peers.Peers;
 import java.time.Duration;
 import java.util.List;
@@ -170,7 +170,7 @@ final class PlantedBugsProperties {
 
   @Example
   void a_test_that_joins_a_future() {
-    assertFinds("Use cluster.await", cluster -> cluster.anyNode().database().members().join());
+    assertFinds("Use cluster.await", cluster -> cluster.database().members().join());
   }
 
   @Example

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.simulation;
 
-import io.pawl.core.internal.replica.database.Codec;
-import io.pawl.core.internal.replica.database.KeyRange;
-import io.pawl.core.internal.replica.database.Row;
-import io.pawl.core.internal.replica.database.Table;
-import io.pawl.core.internal.replica.database.Transaction;
+import io.pawl.core.Codec;
+import io.pawl.core.KeyRange;
+import io.pawl.core.Row;
+import io.pawl.core.Table;
+import io.pawl.core.Transaction;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.core.internal.replica.Ledger;
-import io.pawl.core.internal.replica.database.Codec;
-import io.pawl.core.internal.replica.database.Table;
-import io.pawl.core.internal.replica.database.Transaction;
+import io.pawl.core.Codec;
+import io.pawl.core.Ledger;
+import io.pawl.core.Table;
+import io.pawl.core.Transaction;
 import io.pawl.core.simulation.SimulatedCluster.Outcome;
 import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.SealedRows;

@@ -4,11 +4,11 @@ package io.pawl.core.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.core.internal.replica.database.Codec;
-import io.pawl.core.internal.replica.database.KeyRange;
-import io.pawl.core.internal.replica.database.Pair;
-import io.pawl.core.internal.replica.database.Table;
-import io.pawl.core.internal.replica.database.Transaction;
+import io.pawl.core.Codec;
+import io.pawl.core.KeyRange;
+import io.pawl.core.Pair;
+import io.pawl.core.Table;
+import io.pawl.core.Transaction;
 import io.pawl.core.simulation.Shop.Customer;
 import java.util.List;
 import java.util.Optional;
@@ -90,6 +90,6 @@ final class ShopTest {
     Simulation.of(1)
         .drive(
             new Scenario<>(0, List.of(new Scenario.Step<>(List.of(), "the test"))),
-            (cluster, action) -> test.accept(cluster, new Shop(cluster.anyNode().database())));
+            (cluster, action) -> test.accept(cluster, new Shop(cluster.database())));
   }
 }

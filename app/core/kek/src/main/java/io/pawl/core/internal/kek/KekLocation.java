@@ -13,6 +13,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The location of a KEK. Nothing is read until {@link #open} is called. */
 public sealed interface KekLocation {
@@ -178,9 +179,14 @@ public sealed interface KekLocation {
   record Replacing(KekLocation current, KekLocation old) implements KekLocation {
     @Override
     public Kek open() {
-      Kek opened = current.open();
+      return openBoth(current::open, old::open);
+    }
+
+    /** Opens both KEKs, or neither. */
+    public static Kek openBoth(Supplier<Kek> current, Supplier<Kek> old) {
+      Kek opened = current.get();
       try {
-        return new KekReplacement(opened, old.open());
+        return new KekReplacement(opened, old.get());
       } catch (RuntimeException | Error e) {
         opened.close();
         throw e;

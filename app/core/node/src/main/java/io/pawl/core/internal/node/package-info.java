@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Runs an application on the core. Start with {@link io.pawl.core.internal.node.Node}. */
+/**
+ * Runs a replica as a process with real files and connections. Start at {@link
+ * io.pawl.core.internal.node.RunningNode}.
+ */
 @NullMarked
 package io.pawl.core.internal.node;
 

@@ -73,7 +73,7 @@ final class KeyMaintenanceTest {
   @Test
   void a_member_that_cannot_unwrap_a_key_is_not_ready_to_lead_but_still_reads() {
     bootstrap();
-    member.await(Ledger.put(member.database, "key", "value"));
+    member.await(RawLedger.put(member.calls, "key", "value"));
     Kek foreign = new InMemoryKek(2);
     UnwrappedKeys others = new UnwrappedKeys(foreign, new Keystore(TestStates.CLUSTER));
     member.commit(
@@ -83,9 +83,9 @@ final class KeyMaintenanceTest {
     member.replica.maintainKeys();
 
     assertThat(member.context().notReadyReason().get()).get().asString().startsWith("KEK_MISMATCH");
-    assertThatThrownBy(() -> member.await(Ledger.put(member.database, "key", "new")))
+    assertThatThrownBy(() -> member.await(RawLedger.put(member.calls, "key", "new")))
         .hasMessageContaining("KEK_MISMATCH");
-    assertThat(member.await(Ledger.get(member.database, "key"))).contains("value");
+    assertThat(member.await(RawLedger.get(member.calls, "key"))).contains("value");
   }
 
   @Test

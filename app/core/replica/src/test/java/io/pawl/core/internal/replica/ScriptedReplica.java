@@ -7,7 +7,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.pawl.core.internal.replica.clock.ClockComparison;
 import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.database.Calls;
-import io.pawl.core.internal.replica.database.Database;
+import io.pawl.core.internal.replica.database.KeyCalls;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
@@ -52,7 +52,7 @@ public final class ScriptedReplica {
           TestStates.ENTROPY,
           task -> time.schedule(Duration.ZERO, task),
           task -> time.schedule(Duration.ZERO, task));
-  public final Database database = new Database(calls);
+  public final KeyCalls keys = new KeyCalls(calls);
 
   private final Catalog catalog;
   private Replica.@Nullable LogContext context;

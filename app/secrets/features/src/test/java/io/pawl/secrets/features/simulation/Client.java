@@ -4,7 +4,7 @@ package io.pawl.secrets.features.simulation;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.pawl.core.simulation.SimulatedNode;
+import io.pawl.core.simulation.SimulationInternals.NodeProcess;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.LogError;
@@ -26,7 +26,7 @@ import java.util.function.Function;
  * Sends each attempt to a random process, and retries under the same idempotency key while the
  * outcome is unknown. It often times out early, so that attempts race on different members.
  */
-record Client(World world, Map<SimulatedNode, InMemoryMember> servers) {
+record Client(World world, Map<NodeProcess, InMemoryMember> servers) {
   private static final Duration RECONNECTION_TIME = Duration.ofMillis(10);
   private static final Duration MAX_SHORT_TIMEOUT = Duration.ofMillis(300);
 
@@ -119,7 +119,7 @@ record Client(World world, Map<SimulatedNode, InMemoryMember> servers) {
       String key,
       Function<InMemoryMember, Operation<T>> operation,
       boolean isRetry) {
-    SimulatedNode process = world.cluster().anyNode();
+    NodeProcess process = world.anyProcess();
     InMemoryMember member = requireNonNull(servers.get(process));
     Request request =
         new Request(caller, "TEST /", Optional.of(key), 0, process::execute, member.lease(caller));

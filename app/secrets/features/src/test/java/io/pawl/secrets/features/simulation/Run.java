@@ -9,8 +9,9 @@ import com.google.common.collect.Multiset;
 import io.pawl.core.simulation.Incident;
 import io.pawl.core.simulation.Scenario;
 import io.pawl.core.simulation.SimulatedCluster;
-import io.pawl.core.simulation.SimulatedNode;
 import io.pawl.core.simulation.Simulation;
+import io.pawl.core.simulation.SimulationInternals;
+import io.pawl.core.simulation.SimulationInternals.NodeProcess;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
@@ -66,7 +67,7 @@ final class Run {
 
   final Multiset<Event> events = EnumMultiset.create(Event.class);
 
-  private final Map<SimulatedNode, InMemoryMember> servers = new HashMap<>();
+  private final Map<NodeProcess, InMemoryMember> servers = new HashMap<>();
   private @Nullable SimulatedCluster cluster;
   private @Nullable Workload workload;
   private long acknowledgedRevision;
@@ -79,9 +80,7 @@ final class Run {
   static Run of(long seed) {
     Run run = new Run();
     try {
-      Simulation.of(MEMBERS)
-          .withCatalog(Server.catalogOf(FEATURES))
-          .onStart(run::attachServer)
+      SimulationInternals.simulate(MEMBERS, Server.catalogOf(FEATURES), run::attachServer)
           .drive(
               new Scenario<>(seed, List.of(new Scenario.Step<>(List.of(), "the workload"))),
               (cluster, action) -> run.perform(new World(cluster, run.events)),
@@ -98,7 +97,7 @@ final class Run {
     return cluster == null ? List.of() : cluster.timeline();
   }
 
-  private void attachServer(SimulatedNode node) {
+  private void attachServer(NodeProcess node) {
     InMemoryMember member = new InMemoryMember(FEATURES, node.replica());
     member.server.jobs().forEach(node::repeat);
     node.onProposal((proposal, response) -> observe(response));
@@ -136,7 +135,7 @@ final class Run {
 
   private static CompletableFuture<?> inject(World world, Incident.Kind kind) {
     Duration duration = world.upTo(world.oneIn(4) ? MAX_LONG_INCIDENT : MAX_SHORT_INCIDENT);
-    int running = Integer.parseInt(world.cluster().anyNode().toString().substring(1));
+    int running = Integer.parseInt(world.anyProcess().toString().substring(1));
     return world.cluster().inject(new Incident(kind, running, duration));
   }
 

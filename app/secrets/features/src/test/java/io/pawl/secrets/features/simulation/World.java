@@ -3,6 +3,8 @@ package io.pawl.secrets.features.simulation;
 
 import com.google.common.collect.Multiset;
 import io.pawl.core.simulation.SimulatedCluster;
+import io.pawl.core.simulation.SimulationInternals;
+import io.pawl.core.simulation.SimulationInternals.NodeProcess;
 import io.pawl.ports.testkit.VirtualTime;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +16,11 @@ import java.util.random.RandomGenerator;
 /** A simulated cluster as the clients, the operator and the fault injector of one run see it. */
 record World(SimulatedCluster cluster, Multiset<Event> events) {
   VirtualTime time() {
-    return cluster.time();
+    return SimulationInternals.timeOf(cluster);
+  }
+
+  NodeProcess anyProcess() {
+    return SimulationInternals.anyProcess(cluster);
   }
 
   RandomGenerator random() {
@@ -23,7 +29,7 @@ record World(SimulatedCluster cluster, Multiset<Event> events) {
 
   /** The true time, which no member knows. */
   Duration now() {
-    return Duration.ofNanos(time().nanos());
+    return cluster.now();
   }
 
   <T> T pick(List<T> choices) {

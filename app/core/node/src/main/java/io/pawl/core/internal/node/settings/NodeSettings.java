@@ -67,6 +67,14 @@ public record NodeSettings(
       return new Limits(snapshotEvery, reserve, probation, interval, maxRows);
     }
 
+    public Limits snapshottingEvery(long entries) {
+      return new Limits(entries, reserve, probation, scrubInterval, maxRows);
+    }
+
+    public Limits withReserve(long bytes) {
+      return new Limits(snapshotEvery, bytes, probation, scrubInterval, maxRows);
+    }
+
     public Limits withMaxRows(long rows) {
       return new Limits(snapshotEvery, reserve, probation, scrubInterval, rows);
     }
@@ -76,6 +84,11 @@ public record NodeSettings(
     join = List.copyOf(join);
     requireUrlHost(http.advertised());
     join.forEach(NodeSettings::requireUrlHost);
+  }
+
+  /** Returns these settings with a certificate, a key and the CA of members. */
+  public NodeSettings withTls(TlsFiles files) {
+    return new NodeSettings(name, data, engine, listen, http, join, files, limits, backups);
   }
 
   private static void requireUrlHost(HostAndPort address) {

@@ -4,12 +4,15 @@ package io.pawl.core.internal.node.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
+import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.RatisEngine;
-import io.pawl.core.internal.node.Node;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
+import io.pawl.core.internal.node.settings.Address;
+import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -179,13 +182,16 @@ final class DataDirectoryTest {
 
   private DataDirectory open(Engine engine) {
     return DataDirectory.open(
-        Node.builder()
-            .name("n1")
-            .data(data)
-            .store(engine)
-            .listen("127.0.0.1:7001", "127.0.0.1:8001")
-            .peers()
-            .settings(),
+        new NodeSettings(
+            new NodeName("n1"),
+            data,
+            engine,
+            Address.of(HostAndPort.fromString("127.0.0.1:7001")),
+            Address.of(HostAndPort.fromString("127.0.0.1:8001")),
+            List.of(),
+            /* tls= */ null,
+            NodeSettings.Limits.DEFAULT,
+            /* backups= */ null),
         new RatisEngine(),
         ClusterVersion.MINIMUM);
   }

@@ -3,6 +3,7 @@ package io.pawl.core.internal.replica.database;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import com.google.common.collect.Comparators;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -22,11 +23,15 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Runs the calls of a node's {@link Database}, and keeps the application's code off Pawl's threads.
- * This class is for the wiring. Thread-safe.
+ * Runs an application's calls on one node, and keeps the application's code off Pawl's threads.
+ * Thread-safe.
  */
 public final class Calls {
-  static final Duration TIMEOUT = Duration.ofSeconds(30);
+  /** How long a call is retried, unless its caller chooses otherwise. */
+  public static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  /** Timers count nanoseconds, which a much longer timeout would overflow. */
+  private static final Duration MAX_TIMEOUT = Duration.ofDays(36_500);
 
   private final Supplier<Replica> serving;
   private final Scheduler scheduler;
@@ -59,12 +64,15 @@ public final class Calls {
     this.callbackThreads = callbackThreads;
   }
 
-  <T> CompletableFuture<T> transact(Duration timeout, Transaction.Function<T> function) {
+  /** Runs a function until one of its runs commits, or the timeout passes. */
+  public <T> CompletableFuture<T> transact(Duration timeout, Run.Function<T> function) {
+    Run.requireNoneOnThisThread();
+    StackReserve.require(); // This thread starts a read barrier, which other calls share.
     Call.Policy policy =
         new Call.Policy(
             // A key may be rotated and retired while this member prepares to encrypt under it.
             Set.of(CoreError.TRANSACTION_CONFLICT, CoreError.KEY_UNKNOWN),
-            timeout,
+            Comparators.min(timeout, MAX_TIMEOUT),
             Duration.ZERO,
             CoreError.TRANSACTION_TIMED_OUT);
     TransactionAttempts<T> attempts =

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * What one run of a transaction's function has read and written, by stored key. It enforces the
- * limits of a {@link Transaction}, which keep a commit within one log entry and bound the work of
- * applying it. A method that throws has changed nothing that is committed. Not thread-safe.
+ * {@link TransactionLimits}. A method that throws has changed nothing that is committed. Not
+ * thread-safe.
  */
 final class ReadWriteSet {
   private final Map<Bytes, Read> lookups = new TreeMap<>();
@@ -81,7 +81,7 @@ final class ReadWriteSet {
   /** Reserves the memory for a value that may be written next. */
   void expect(Bytes plaintext) {
     reservation.growTo(
-        Math.min(commitBytes + plaintext.length(), Transaction.MAX_COMMIT_BYTES), readBytes);
+        Math.min(commitBytes + plaintext.length(), TransactionLimits.MAX_COMMIT_BYTES), readBytes);
   }
 
   void addWrite(Bytes key, Optional<Bytes> plaintext) {
@@ -114,15 +114,15 @@ final class ReadWriteSet {
   }
 
   private void grow(long moreCommitBytes, long moreReadBytes) {
-    if (commitBytes + moreCommitBytes > Transaction.MAX_COMMIT_BYTES) {
+    if (commitBytes + moreCommitBytes > TransactionLimits.MAX_COMMIT_BYTES) {
       throw CoreError.TRANSACTION_TOO_LARGE.fault(
           "The rows that the transaction writes and the keys that it reads exceed %s bytes.",
-          Transaction.MAX_COMMIT_BYTES);
+          TransactionLimits.MAX_COMMIT_BYTES);
     }
-    if (readBytes + moreReadBytes > Transaction.MAX_READ_BYTES) {
+    if (readBytes + moreReadBytes > TransactionLimits.MAX_READ_BYTES) {
       throw CoreError.TRANSACTION_TOO_LARGE.fault(
           "The rows that the transaction reads, replaces or removes exceed %s bytes.",
-          Transaction.MAX_READ_BYTES);
+          TransactionLimits.MAX_READ_BYTES);
     }
     reservation.growTo(commitBytes + (int) moreCommitBytes, readBytes + (int) moreReadBytes);
     commitBytes += (int) moreCommitBytes;
@@ -130,6 +130,6 @@ final class ReadWriteSet {
   }
 
   private static long sizeOf(Bytes key, Bytes content) {
-    return (long) Transaction.OVERHEAD_BYTES + key.length() + content.length();
+    return (long) TransactionLimits.OVERHEAD_BYTES + key.length() + content.length();
   }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.database;
 
-import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
@@ -14,10 +13,8 @@ import io.pawl.domain.commit.SealedRows;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.row.Rows;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
-import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -31,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * One run of a transaction's function. It reads this member's store, and only records its writes.
  * Thread-safe, because a function may hand its transaction to a parallel stream.
  */
-final class Run implements Transaction {
+public final class Run {
   private static final ThreadLocal<Run> ON_THIS_THREAD = new ThreadLocal<>();
 
   private final Readers.Reader reader;
@@ -47,6 +44,11 @@ final class Run implements Transaction {
    * the function has made of the exception.
    */
   private @Nullable RuntimeException failure;
+
+  /** The function of a transaction. */
+  public interface Function<T> {
+    T apply(Run run) throws Exception;
+  }
 
   /**
    * A run that has seen a consistent state.
@@ -73,7 +75,7 @@ final class Run implements Transaction {
    * @throws Fault if a read has failed, memory is short, or the run is already known to conflict
    */
   static <T> Finished<T> of(
-      Transaction.Function<T> function,
+      Function<T> function,
       Replica member,
       TransactionMemory.Share memory,
       BooleanSupplier hasCallEnded) {
@@ -91,7 +93,7 @@ final class Run implements Transaction {
         "Transactions cannot be nested. Pass the current one to the inner code, or start the second after the first has completed.");
   }
 
-  private <T> CompletableFuture<T> apply(Transaction.Function<T> function) {
+  private <T> CompletableFuture<T> apply(Function<T> function) {
     ON_THIS_THREAD.set(this);
     try {
       return completedFuture(function.apply(this));
@@ -130,66 +132,51 @@ final class Run implements Transaction {
     return new Finished<>(result, Optional.of(recorded));
   }
 
-  @Override
-  public synchronized <K, V> Optional<V> get(Table<K, V> table, K key) {
+  /** Returns the plaintext of a row. */
+  public synchronized Optional<Bytes> get(Bytes key) {
     requireActive();
-    Bytes storedKey = table.encodeKey(key);
-    Optional<Bytes> written = recorded.writes().get(storedKey);
-    Optional<Bytes> plaintext =
-        written == null ? lookUp(storedKey).map(it -> decrypt(storedKey, it)) : written;
-    return plaintext.map(table::decodeValue);
+    Optional<Bytes> written = recorded.writes().get(key);
+    return written == null ? lookUp(key).map(it -> decrypt(key, it)) : written;
   }
 
-  @Override
-  public synchronized <K, V> void put(Table<K, V> table, K key, V value) {
+  /**
+   * Adds or replaces a row.
+   *
+   * @param check runs once the memory for the row is reserved, and throws to reject the row
+   */
+  public synchronized void put(Bytes key, Bytes plaintext, Runnable check) {
     requireActive();
-    Bytes storedKey = table.encodeKey(key);
-    if (!recorded.hasTouched(storedKey)) {
+    if (!recorded.hasTouched(key)) {
       // Only the size of the old row matters, so a change to it is no conflict.
-      read(() -> reader.lengthOf(storedKey))
-          .ifPresent(it -> voidOnFailure(() -> recorded.addLoaded(storedKey, it)));
+      read(() -> reader.lengthOf(key))
+          .ifPresent(it -> voidOnFailure(() -> recorded.addLoaded(key, it)));
     }
-    Bytes plaintext = table.encodeValue(value);
     recorded.expect(plaintext);
-    // A row that its own codecs reject must not replace a readable one.
-    var unused = table.decode(storedKey, plaintext);
-    recorded.addWrite(storedKey, Optional.of(plaintext));
+    check.run();
+    recorded.addWrite(key, Optional.of(plaintext));
   }
 
-  @Override
-  public synchronized <K, V> boolean remove(Table<K, V> table, K key) {
+  /** Removes a row, and returns whether it existed. */
+  public synchronized boolean remove(Bytes key) {
     requireActive();
-    Bytes storedKey = table.encodeKey(key);
-    Optional<Bytes> written = recorded.writes().get(storedKey);
-    boolean exists = (written == null ? lookUp(storedKey) : written).isPresent();
+    Optional<Bytes> written = recorded.writes().get(key);
+    boolean exists = (written == null ? lookUp(key) : written).isPresent();
     if (exists) {
-      recorded.addWrite(storedKey, Optional.empty());
+      recorded.addWrite(key, Optional.empty());
     }
     return exists;
   }
 
-  @Override
-  public synchronized <K, V> Page<K, V> scan(Table<K, V> table, KeyRange<K> range, int limit) {
+  /**
+   * Returns the plaintexts of the first rows from {@code start} up to, but excluding, {@code end}.
+   * Reads one chunk at a time, and overlays each with this transaction's own writes.
+   */
+  public synchronized SortedMap<Bytes, Bytes> scan(Bytes start, Bytes end, int limit) {
     requireActive();
-    checkArgument(limit > 0, "The limit of a scan must be at least 1, not %s.", limit);
-    KeyRange.Bounds bounds = table.boundsOf(range);
-    SortedMap<Bytes, Bytes> plaintexts = firstRows(bounds, limit);
-
-    List<Row<K, V>> rows =
-        plaintexts.entrySet().stream().map(it -> table.decode(it.getKey(), it.getValue())).toList();
-    if (rows.size() < limit) {
-      return new Page<>(rows, Optional.empty());
-    }
-    KeyRange.Bounds rest = bounds.notBefore(Rows.successor(plaintexts.lastKey()));
-    return new Page<>(rows, Optional.of(table.rangeOf(rest)));
-  }
-
-  /** Reads a range one chunk at a time, and overlays each with this transaction's own writes. */
-  private SortedMap<Bytes, Bytes> firstRows(KeyRange.Bounds bounds, int limit) {
     NavigableMap<Bytes, Bytes> rows = new TreeMap<>();
-    Bytes from = bounds.from();
-    while (rows.size() < limit && from.compareTo(bounds.to()) < 0) {
-      Readers.Chunk chunk = readChunk(from, bounds.to(), limit - rows.size());
+    Bytes from = start;
+    while (rows.size() < limit && from.compareTo(end) < 0) {
+      Readers.Chunk chunk = readChunk(from, end, limit - rows.size());
       chunk.rows().forEach((key, envelope) -> rows.put(key, decrypt(key, envelope)));
       recorded
           .writes()

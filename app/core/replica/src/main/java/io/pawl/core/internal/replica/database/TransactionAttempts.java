@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * the same request id, so the caller gets the value of the run that has committed.
  */
 final class TransactionAttempts<T> implements Call.Body<T> {
-  private final Transaction.Function<T> function;
+  private final Run.Function<T> function;
   private final Executor applicationThreads;
   private final TransactionMemory.Share memory;
 
@@ -51,9 +51,7 @@ final class TransactionAttempts<T> implements Call.Body<T> {
   }
 
   TransactionAttempts(
-      Transaction.Function<T> function,
-      Executor applicationThreads,
-      TransactionMemory.Share memory) {
+      Run.Function<T> function, Executor applicationThreads, TransactionMemory.Share memory) {
     this.function = function;
     this.applicationThreads = applicationThreads;
     this.memory = memory;

@@ -14,12 +14,12 @@ final class TransactionMemory {
   private static final int FREE_BYTES = 64 << 10;
 
   private static final int LARGEST_RUN =
-      footprint(Transaction.MAX_COMMIT_BYTES, Transaction.MAX_READ_BYTES);
+      footprint(TransactionLimits.MAX_COMMIT_BYTES, TransactionLimits.MAX_READ_BYTES);
 
   private final Semaphore runBytes = new Semaphore(2 * LARGEST_RUN);
 
   /** Also limits the small runs, because any number of them can wait for the log. */
-  private final Semaphore pendingBytes = new Semaphore(4 * Transaction.MAX_COMMIT_BYTES);
+  private final Semaphore pendingBytes = new Semaphore(4 * TransactionLimits.MAX_COMMIT_BYTES);
 
   /** A write is held both as plaintext and as ciphertext. */
   private static int footprint(int commitBytes, int readBytes) {

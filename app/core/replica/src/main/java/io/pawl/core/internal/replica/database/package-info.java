@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What an application calls: {@link io.pawl.core.internal.replica.database.Database}. */
+/**
+ * Runs an application's calls on a replica, and retries them. Keys and values are bytes here: the
+ * API above adds tables and codecs. Start at {@link io.pawl.core.internal.replica.database.Calls}.
+ */
 @NullMarked
 package io.pawl.core.internal.replica.database;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.TestStates;
+import io.pawl.core.internal.replica.database.ClusterCalls;
 import io.pawl.domain.commit.Commit;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.keyring.KeyChange;
@@ -77,6 +78,6 @@ final class UpgradesTest {
   }
 
   private Upgrades.Upgraded upgrade() {
-    return member.await(member.database.upgrade());
+    return member.await(new ClusterCalls(member.calls).upgrade());
   }
 }

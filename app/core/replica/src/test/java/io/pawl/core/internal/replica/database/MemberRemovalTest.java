@@ -52,6 +52,6 @@ final class MemberRemovalTest {
   }
 
   private void remove(String id) {
-    member.await(member.database.removeMember(id));
+    member.await(new ClusterCalls(member.calls).removeMember(id));
   }
 }

@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.database;
 
-import static io.pawl.core.internal.replica.Ledger.ENTRIES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.core.internal.replica.RawLedger;
 import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.wire.Bytes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,11 @@ import org.junit.jupiter.api.Test;
 
 final class TransactionMemoryTest {
   private static final int MODEST_BYTES = 100_000;
+  private static final Run.Function<Boolean> PUT =
+      run -> {
+        run.put(RawLedger.storedKey("key"), Bytes.utf8("value"), () -> {});
+        return true;
+      };
 
   private final ScriptedReplica member = ScriptedReplica.bootstrapped(CommitSlice.CATALOG);
 
@@ -28,7 +34,8 @@ final class TransactionMemoryTest {
     TransactionMemory memory = new TransactionMemory();
     List<TransactionMemory.Share> spike = Stream.generate(memory::newShare).limit(2).toList();
     List<TransactionMemory.Share> modest = Stream.generate(memory::newShare).limit(50).toList();
-    spike.forEach(it -> it.growTo(Transaction.MAX_COMMIT_BYTES, Transaction.MAX_READ_BYTES));
+    spike.forEach(
+        it -> it.growTo(TransactionLimits.MAX_COMMIT_BYTES, TransactionLimits.MAX_READ_BYTES));
     for (TransactionMemory.Share share : modest) {
       assertThatThrownBy(() -> share.growTo(0, MODEST_BYTES)).hasMessageStartingWith("OVERLOADED");
       assertThatThrownBy(share::startRun).hasMessageStartingWith("OVERLOADED");
@@ -45,23 +52,18 @@ final class TransactionMemoryTest {
     TransactionMemory memory = new TransactionMemory();
     Call.Policy policy =
         new Call.Policy(Set.of(), Calls.TIMEOUT, Duration.ZERO, CoreError.TRANSACTION_TIMED_OUT);
-    Transaction.Function<Boolean> function =
-        tx -> {
-          tx.put(ENTRIES, "key", "value");
-          return true;
-        };
     new Call<>(
             () -> member.replica,
             member.time,
             TestStates.ENTROPY,
             policy,
-            new TransactionAttempts<>(function, functions::add, memory.newShare()))
+            new TransactionAttempts<>(PUT, functions::add, memory.newShare()))
         .start();
     member.time.runUntil(() -> !functions.isEmpty());
 
     functions.get(0).run();
 
-    assertThatThrownBy(() -> memory.newShare().startCommit(4 * Transaction.MAX_COMMIT_BYTES))
+    assertThatThrownBy(() -> memory.newShare().startCommit(4 * TransactionLimits.MAX_COMMIT_BYTES))
         .hasMessageStartingWith("OVERLOADED");
   }
 
@@ -73,8 +75,7 @@ final class TransactionMemoryTest {
           return member.log.commit(registration);
         });
 
-    CompletableFuture<Void> call =
-        member.database.run(Duration.ofSeconds(1), tx -> tx.put(ENTRIES, "key", "value"));
+    CompletableFuture<Boolean> call = member.calls.transact(Duration.ofSeconds(1), PUT);
 
     assertThatThrownBy(() -> member.await(call)).hasMessageContaining("TRANSACTION_TIMED_OUT");
     member.advance(Duration.ofSeconds(1));

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.pawl.core.internal.replica.Ledger;
+import io.pawl.core.internal.replica.RawLedger;
 import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.clock.ClockComparison;
-import io.pawl.core.internal.replica.database.Keys;
+import io.pawl.core.internal.replica.database.KeyCalls;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
@@ -29,11 +29,11 @@ final class KeyLifecycleTest {
   private static final Kek NEW = new InMemoryKek(2);
 
   private final ScriptedReplica member = ScriptedReplica.bootstrapped(CommitSlice.CATALOG);
-  private final Keys keys = member.database.keys();
+  private final KeyCalls keys = member.keys;
 
   @Test
   void the_listing_shows_what_depends_on_each_key() {
-    member.await(Ledger.put(member.database, "key", "value"));
+    member.await(RawLedger.put(member.calls, "key", "value"));
     DekId old = member.rotate(Purpose.STORAGE);
     member.await(keys.scheduleRotation(Duration.ofDays(1)));
 
@@ -73,7 +73,7 @@ final class KeyLifecycleTest {
 
   @Test
   void after_a_rewrap_the_new_kek_alone_decrypts_the_data() {
-    member.await(Ledger.put(member.database, "key", "value"));
+    member.await(RawLedger.put(member.calls, "key", "value"));
     installNewKek();
     AtomicInteger compactions = new AtomicInteger();
     member.peers.n2.onCompaction = compactions::incrementAndGet;
@@ -84,7 +84,7 @@ final class KeyLifecycleTest {
 
     assertThatThrownBy(() -> member.restart(OLD)).hasMessageStartingWith("KEK_MISMATCH");
     member.restart(NEW);
-    assertThat(member.await(Ledger.get(member.database, "key"))).contains("value");
+    assertThat(member.await(RawLedger.get(member.calls, "key"))).contains("value");
   }
 
   @Test

@@ -4,7 +4,7 @@ package io.pawl.core.internal.replica.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.core.internal.replica.Ledger;
+import io.pawl.core.internal.replica.RawLedger;
 import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.jobs.Job;
@@ -34,12 +34,12 @@ final class ReencryptionTest {
     put("b");
     DekId second = member.rotate(Purpose.STORAGE);
     put("c");
-    Optional<Bytes> current = member.state().get(Ledger.storedKey("c"));
+    Optional<Bytes> current = member.state().get(RawLedger.storedKey("c"));
 
     member.runJobs();
 
     assertThat(List.of(first, second)).map(this::ciphertextsUnder).containsOnly(0L);
-    assertThat(member.state().get(Ledger.storedKey("c"))).isEqualTo(current);
+    assertThat(member.state().get(RawLedger.storedKey("c"))).isEqualTo(current);
     assertThat(List.of("a", "b", "c")).allSatisfy(name -> assertThat(get(name)).contains(name));
   }
 
@@ -91,11 +91,11 @@ final class ReencryptionTest {
   }
 
   private void put(String name) {
-    member.await(Ledger.put(member.database, name, name));
+    member.await(RawLedger.put(member.calls, name, name));
   }
 
   private Optional<String> get(String name) {
-    return member.await(Ledger.get(member.database, name));
+    return member.await(RawLedger.get(member.calls, name));
   }
 
   private long ciphertextsUnder(DekId key) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.core.internal.replica.Ledger;
+import io.pawl.core.internal.replica.RawLedger;
 import io.pawl.core.internal.replica.ScriptedPeers;
 import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.domain.commit.CommitSlice;
@@ -92,15 +92,15 @@ final class RetirementTest {
   @Test
   void a_retirement_waits_for_as_long_as_the_ciphertexts_under_the_key_become_fewer() {
     List<String> names = List.of("a", "b", "c");
-    names.forEach(name -> member.await(Ledger.put(member.database, name, "old")));
+    names.forEach(name -> member.await(RawLedger.put(member.calls, name, "old")));
     DekId old = member.rotate(Purpose.STORAGE);
     assertThatThrownBy(() -> retire(old)).hasMessageContaining("KEY_IN_USE");
 
-    CompletableFuture<Result.Done> retirement = member.database.keys().retire(old);
+    CompletableFuture<Result.Done> retirement = member.keys.retire(old);
     for (String name : names) {
       member.advance(Duration.ofSeconds(20));
       assertThat(retirement).isNotDone();
-      member.await(Ledger.put(member.database, name, "new"));
+      member.await(RawLedger.put(member.calls, name, "new"));
     }
 
     member.await(retirement);
@@ -124,7 +124,7 @@ final class RetirementTest {
   }
 
   private void retire(DekId key) {
-    assertThat(member.await(member.database.keys().retire(key)).revision())
+    assertThat(member.await(member.keys.retire(key)).revision())
         .isEqualTo(member.state().revision());
   }
 

@@ -89,7 +89,7 @@ final class RingRotationTest {
   }
 
   private void schedule(Duration period) {
-    member.await(member.database.keys().scheduleRotation(period));
+    member.await(member.keys.scheduleRotation(period));
   }
 
   private void register(DekId key, int epoch) {

@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import io.pawl.core.internal.replica.database.KeyCalls;
+import io.pawl.core.internal.replica.keys.KeyLifecycle.KeyUsage;
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyState;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.writer.Incarnation;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.writer.RegistrationOutcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Manages the cluster's data encryption keys. Calls behave like those of the {@link Database}.
+ * Thread-safe.
+ *
+ * <pre>{@code
+ * long old = keys.active(DataKey.Purpose.STORAGE).join();
+ * keys.rotate(DataKey.Purpose.STORAGE).join();
+ * keys.retire(old).join();
+ * }</pre>
+ */
+public final class Keys {
+  private final KeyCalls calls;
+
+  /** How the writer registry has accepted a {@linkplain #registerWriter registration}. */
+  public enum Registered {
+    /** The writer had not used the key before. */
+    INSERTED,
+    /** The epoch is higher than the writer's previous one. */
+    ADVANCED,
+    /** The same incarnation has already registered this epoch. */
+    REPLAYED
+  }
+
+  Keys(KeyCalls calls) {
+    this.calls = calls;
+  }
+
+  /** Lists the keys that have not been retired. */
+  public CompletableFuture<List<DataKey>> list() {
+    return Results.map(calls.list(), ring -> ring.keys().stream().map(Keys::describe).toList());
+  }
+
+  /** Returns the id of the key that encrypts new data. */
+  public CompletableFuture<Long> active(DataKey.Purpose purpose) {
+    return Results.map(calls.active(toDomain(purpose)), DekId::value);
+  }
+
+  /**
+   * Activates a new key, and returns its id. The leader then re-encrypts the stored rows in the
+   * background.
+   */
+  public CompletableFuture<Long> rotate(DataKey.Purpose purpose) {
+    return Results.map(calls.rotate(toDomain(purpose)), key -> key.id().value());
+  }
+
+  /** Sets the age at which the leader rotates both keys: at least an hour, or zero for never. */
+  public CompletableFuture<Void> scheduleRotation(Duration period) {
+    return Results.withoutValue(calls.scheduleRotation(period));
+  }
+
+  /** Returns what {@link #scheduleRotation} has set, which is zero in a new cluster. */
+  public CompletableFuture<Duration> rotationPeriod() {
+    return Results.map(calls.list(), ring -> ring.rotationPeriod());
+  }
+
+  /**
+   * Destroys a key that is no longer active, once nothing needs it. This waits for re-encryption
+   * while that makes progress, and has every member compact its log, so all must be running.
+   * Earlier backups still contain the key. Idempotent.
+   */
+  public CompletableFuture<Void> retire(long id) {
+    return Results.withoutValue(calls.retire(new DekId(id)));
+  }
+
+  /**
+   * Wraps all keys with the new KEK, once every node runs with {@linkplain KekSource#replacing both
+   * KEKs}. After this has succeeded, only earlier backups need the old KEK. Idempotent.
+   */
+  public CompletableFuture<Void> rewrap() {
+    return Results.withoutValue(calls.rewrap());
+  }
+
+  /**
+   * Asks the writer registry for an epoch under the active storage key, as a member does before it
+   * encrypts. This is for studying the registry. Members register their own epochs, and the caller
+   * gains no key and no nonce.
+   *
+   * <p>Fails with {@code SLOT_TAKEN}, {@code EPOCH_ROLLBACK} or {@code WRITER_CLONED} if the
+   * registry refuses the epoch.
+   *
+   * @param writer a name like that of a node
+   * @param epoch from 0 to 65,535
+   * @param incarnation identifies the writer's process, and so tells a retry from a clone
+   */
+  public CompletableFuture<Registered> registerWriter(String writer, int epoch, UUID incarnation) {
+    return Results.map(
+        calls.registerWriter(
+            NodeId.of(new NodeName(writer)),
+            new LocalEpoch(epoch),
+            new Incarnation.Present(
+                incarnation.getMostSignificantBits(), incarnation.getLeastSignificantBits())),
+        Keys::describe);
+  }
+
+  private static Registered describe(RegistrationOutcome.Accepted outcome) {
+    return switch (outcome.effect()) {
+      case INSERTED -> Registered.INSERTED;
+      case ADVANCED -> Registered.ADVANCED;
+      case REPLAYED -> Registered.REPLAYED;
+    };
+  }
+
+  private static DataKey describe(KeyUsage usage) {
+    RingKey key = usage.key();
+    return new DataKey(
+        key.id().value(),
+        switch (key.purpose()) {
+          case STORAGE -> DataKey.Purpose.STORAGE;
+          case RAFT -> DataKey.Purpose.RAFT;
+        },
+        usage.state() == KeyState.ACTIVE,
+        key.createdAt() instanceof CreatedAt.Recorded time
+            ? Optional.of(Instant.ofEpochMilli(time.unixMillis()))
+            : Optional.empty(),
+        usage.ciphertexts());
+  }
+
+  private static Purpose toDomain(DataKey.Purpose purpose) {
+    return switch (purpose) {
+      case STORAGE -> Purpose.STORAGE;
+      case RAFT -> Purpose.RAFT;
+    };
+  }
+}

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Report;
+import java.util.Optional;
+
+/**
+ * A member of the cluster.
+ *
+ * @param id the node's name with a random suffix. A node that loses its data gets a new id
+ * @param name the node's name
+ * @param address the node's advertised HTTP address, as in {@link NodeBuilder#peers}
+ * @param status empty if the member is unreachable
+ */
+public record Member(String id, String name, String address, Optional<Status> status) {
+
+  /**
+   * What a member reports about itself.
+   *
+   * @param isLeader whether it believes that it leads the cluster
+   * @param release what it has passed to {@link NodeBuilder#release}
+   * @param clusterVersion the version that it has applied. See {@link Database#upgrade}
+   * @param revision counts the changes that it has applied. It lags if another member's is higher
+   * @param problem why it is not ready, or empty if it is
+   */
+  public record Status(
+      boolean isLeader,
+      String release,
+      int clusterVersion,
+      long revision,
+      Optional<String> problem) {}
+
+  static Member of(Report report) {
+    return new Member(
+        report.member().id(),
+        report.member().node(),
+        report.member().clientAddress(),
+        report.status().map(Member::statusOf));
+  }
+
+  private static Status statusOf(MemberStatus status) {
+    return new Status(
+        status.log().role() == MemberRole.LEADER,
+        status.versions().release(),
+        status.versions().cluster().value(),
+        status.revision(),
+        status.notReadyReason());
+  }
+}

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import io.pawl.core.internal.node.RunningNode;
+import io.pawl.domain.fault.Fault;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * One process of an encrypted, replicated application. A node joins its peers, repairs and scrubs
+ * its files, and rotates and re-encrypts in the background. Thread-safe.
+ *
+ * <pre>{@code
+ * try (Node node =
+ *     Node.builder()
+ *         .name("n1")
+ *         .data(Path.of("n1"))
+ *         .kek(KekSource.file(Path.of("kek")))
+ *         .listen("127.0.0.1:7001", "127.0.0.1:8001")
+ *         .peers("127.0.0.1:8001", "127.0.0.1:8002", "127.0.0.1:8003")
+ *         .start()) {
+ *   node.initialize(Duration.ofMinutes(1));
+ *   node.database().run(tx -> tx.put(NOTES, title, text)).join();
+ * }
+ * }</pre>
+ *
+ * <p>The methods of this class block, and throw a {@link Fault} that says what to do.
+ */
+public final class Node implements AutoCloseable {
+  private final RunningNode node;
+  private final Database database;
+
+  Node(RunningNode node) {
+    this.node = node;
+    this.database = new Database(node.calls());
+  }
+
+  /** Starts to configure a node. */
+  public static NodeBuilder builder() {
+    return new NodeBuilder();
+  }
+
+  /** The replicated state. It stays usable while this node repairs itself or rejoins. */
+  public Database database() {
+    return database;
+  }
+
+  /**
+   * Waits until this node is ready and, if it has peers, is not the only member. Starts an empty
+   * cluster if there is none. It is safe to call on every node at every start: only the peer whose
+   * address sorts first starts a cluster, and only once all others have responded that they have
+   * none. A node that has lost its data therefore rejoins.
+   */
+  public void initialize(Duration timeout) {
+    node.initialize(timeout);
+  }
+
+  /** Waits until this node is ready, and never starts a cluster. */
+  public void awaitReady(Duration timeout) {
+    node.awaitReady(timeout);
+  }
+
+  /** Why this node cannot serve at the moment. Empty if a quorum has just confirmed that it can. */
+  public List<String> problems() {
+    return node.problems();
+  }
+
+  /**
+   * Writes an encrypted backup with every acknowledged write to a new file, which appears once it
+   * is verified.
+   */
+  public void backUp(Path file) {
+    node.backUp(file);
+  }
+
+  /**
+   * Starts a cluster from a backup. Call this before {@link #initialize} on the peer whose address
+   * sorts first, once all peers are running with empty data directories. The others then join.
+   */
+  public void restore(Path backup) {
+    node.restore(backup);
+  }
+
+  /**
+   * Starts a new cluster from this node's data, after a majority has been lost for good. The other
+   * nodes then join. Refused while the old cluster can elect a leader.
+   *
+   * @param force whether to proceed even if unreachable or damaged members may have later writes.
+   *     Those members must never run again
+   */
+  public void recover(boolean force) {
+    node.recover(force);
+  }
+
+  /** Like {@link #close}, but first keeps serving while unready, so that load balancers notice. */
+  public void stop(Duration delay) {
+    node.stop(delay);
+  }
+
+  /** Transfers leadership, and stops the node. It remains a member of its cluster. */
+  @Override
+  public void close() {
+    node.close();
+  }
+}

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.Objects.requireNonNull;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * Ends the first part with a terminator that sorts before any content, which keeps the order of the
+ * pairs.
+ *
+ * <pre>
+ * pair          first, with each 00 replaced by 00 ff | 00 00 | second
+ * </pre>
+ */
+final class PairCodec<A, B> extends Codec<Pair<A, B>> {
+  private static final byte ESCAPED_ZERO = (byte) 0xff;
+
+  final Codec<B> second;
+  private final Codec<A> first;
+
+  PairCodec(Codec<A> first, Codec<B> second) {
+    super(
+        pair -> join(first.encode(pair.first()), second.encode(pair.second())),
+        bytes -> split(bytes, first, second));
+    this.first = requireNonNull(first);
+    this.second = requireNonNull(second);
+  }
+
+  /** Returns the bytes with which exactly the pairs with this first part start. */
+  byte[] prefixOf(A part) throws Exception {
+    return join(first.encode(part), new byte[0]);
+  }
+
+  private static byte[] join(byte[] first, byte[] second) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    for (byte next : first) {
+      out.write(next);
+      if (next == 0) {
+        out.write(ESCAPED_ZERO);
+      }
+    }
+    out.write(0);
+    out.write(0);
+    out.writeBytes(second);
+    return out.toByteArray();
+  }
+
+  private static <A, B> Pair<A, B> split(byte[] bytes, Codec<A> first, Codec<B> second)
+      throws Exception {
+    ByteBuffer in = ByteBuffer.wrap(bytes);
+    A firstPart = first.decode(readFirst(in));
+    return Pair.of(
+        firstPart, second.decode(Arrays.copyOfRange(bytes, in.position(), bytes.length)));
+  }
+
+  private static byte[] readFirst(ByteBuffer in) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    while (true) {
+      byte next = in.get();
+      if (next == 0) {
+        byte marker = in.get();
+        if (marker == 0) {
+          return out.toByteArray();
+        }
+        checkArgument(marker == ESCAPED_ZERO, "Not a pair.");
+      }
+      out.write(next);
+    }
+  }
+}

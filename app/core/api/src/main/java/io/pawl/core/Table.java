@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import static java.util.Objects.requireNonNull;
+
+import io.pawl.domain.commit.SealedRows;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.wire.Bytes;
+import java.util.concurrent.Callable;
+
+/**
+ * A name, with codecs for its keys and values. A table needs no declaration, and is empty until a
+ * transaction puts a row in it. Its name, keys and values are always encrypted on disk. Immutable.
+ *
+ * <pre>{@code
+ * static final Table<String, Long> BALANCES = Table.of("balance", Codec.UTF_8, Codec.LONG);
+ * }</pre>
+ */
+public final class Table<K, V> {
+  /** The length of the longest encoded key. */
+  public static final int MAX_KEY_BYTES = 512;
+
+  /** The length of the longest encoded value. */
+  public static final int MAX_VALUE_BYTES = 1 << 20;
+
+  private final String name;
+  private final Bytes prefix;
+  private final Codec<K> keys;
+  private final Codec<V> values;
+
+  private Table(String name, Codec<K> keys, Codec<V> values) {
+    this.name = name;
+    this.prefix = SealedRows.prefixOf(name);
+    this.keys = requireNonNull(keys);
+    this.values = requireNonNull(values);
+  }
+
+  /**
+   * Returns a table. Tables with the same name have the same rows.
+   *
+   * @param name 1 to 32 lowercase letters, digits and hyphens
+   */
+  public static <K, V> Table<K, V> of(String name, Codec<K> keys, Codec<V> values) {
+    return new Table<>(name, keys, values);
+  }
+
+  public String name() {
+    return name;
+  }
+
+  /** Returns the key under which a row is stored. */
+  Bytes encodeKey(K key) {
+    requireNonNull(key, "A key must not be null.");
+    return prefix.concat(encode("key", keys, key, MAX_KEY_BYTES));
+  }
+
+  Bytes encodeValue(V value) {
+    requireNonNull(value, "A value must not be null. Remove the row instead.");
+    return encode("value", values, value, MAX_VALUE_BYTES);
+  }
+
+  private <T> Bytes encode(String part, Codec<T> codec, T input, int limit) {
+    byte[] bytes = convert("encode a " + part, () -> codec.encode(input));
+    if (bytes.length > limit) {
+      throw CoreError.TRANSACTION_TOO_LARGE.fault(
+          "A %s for table %s is %s bytes long. The limit is %s.", part, name, bytes.length, limit);
+    }
+    return Bytes.copyOf(bytes);
+  }
+
+  V decodeValue(Bytes plaintext) {
+    return convert("decode a value", () -> values.decode(plaintext.toArray()));
+  }
+
+  Row<K, V> decode(Bytes storedKey, Bytes plaintext) {
+    K key = convert("decode a key", () -> keys.decode(storedKey.suffix(prefix.length()).toArray()));
+    return new Row<>(key, decodeValue(plaintext));
+  }
+
+  KeyRange.Bounds boundsOf(KeyRange<K> range) {
+    return convert("encode a range", () -> range.resolve(prefix, keys));
+  }
+
+  KeyRange<K> rangeOf(KeyRange.Bounds rest) {
+    return KeyRange.rest(prefix, rest);
+  }
+
+  /** Reports where a codec has failed, but not its message: parsers quote their input. */
+  private <T> T convert(String action, Callable<T> conversion) {
+    try {
+      return conversion.call();
+    } catch (KeyRange.PairCodecRequiredException e) {
+      throw e;
+    } catch (Exception e) {
+      Fault fault =
+          CoreError.CODEC_FAILED.fault(
+              "Table %s cannot %s: its codec threw %s.", name, action, e.getClass().getName());
+      fault.setStackTrace(e.getStackTrace());
+      throw fault;
+    }
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}

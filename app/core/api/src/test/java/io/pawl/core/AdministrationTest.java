@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import static io.pawl.core.DataKey.Purpose.RAFT;
+import static io.pawl.core.DataKey.Purpose.STORAGE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.pawl.core.internal.replica.ScriptedReplica;
+import io.pawl.domain.commit.CommitSlice;
+import io.pawl.ports.log.MemberRole;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/** What an application learns about its keys and members. In virtual time. */
+final class AdministrationTest {
+  private final ScriptedReplica member = ScriptedReplica.bootstrapped(CommitSlice.CATALOG);
+  private final Database database = new Database(member.calls);
+  private final Keys keys = database.keys();
+
+  @Test
+  void the_listing_describes_each_key() {
+    member.await(Ledger.put(database, "key", "value"));
+    long raft = member.await(keys.active(RAFT));
+    long old = member.await(keys.active(STORAGE));
+    Instant start = Instant.ofEpochMilli(member.time.millis());
+    member.advance(Duration.ofSeconds(1));
+    long active = member.await(keys.rotate(STORAGE));
+
+    assertThat(member.await(keys.list()))
+        .containsExactlyInAnyOrder(
+            new DataKey(raft, RAFT, true, Optional.of(start), 0),
+            new DataKey(old, STORAGE, false, Optional.of(start), 1),
+            new DataKey(active, STORAGE, true, Optional.of(start.plusSeconds(1)), 0));
+  }
+
+  @Test
+  void the_rotation_period_is_zero_until_it_is_set() {
+    assertThat(member.await(keys.rotationPeriod())).isZero();
+
+    member.await(keys.scheduleRotation(Duration.ofDays(1)));
+
+    assertThat(member.await(keys.rotationPeriod())).hasDays(1);
+  }
+
+  @Test
+  void a_mistyped_key_is_not_reported_as_retired() {
+    assertThatThrownBy(() -> member.await(keys.retire(12_345))).hasMessageContaining("KEY_UNKNOWN");
+  }
+
+  @Test
+  void a_canceled_rotation_is_not_retried() {
+    member.log.hasQuorum = false;
+    CompletableFuture<Long> rotation = keys.rotate(STORAGE);
+    member.advance(Duration.ofSeconds(1));
+
+    rotation.cancel(false);
+    member.log.hasQuorum = true;
+    member.advance(Duration.ofSeconds(1));
+
+    assertThat(member.ring().keys()).hasSize(2);
+  }
+
+  @Test
+  void the_members_show_who_leads_and_who_is_unreachable() {
+    member.peers.n2.role = MemberRole.LEADER;
+    member.peers.n3.isUp = false;
+
+    assertThat(member.await(database.members()))
+        .map(it -> tuple(it.id(), it.name(), it.status().map(Member.Status::isLeader)))
+        .containsExactly(
+            tuple("n1-1", "n1", Optional.of(false)),
+            tuple("n2-1", "n2", Optional.of(true)),
+            tuple("n3-1", "n3", Optional.empty()));
+  }
+
+  @Test
+  void a_compaction_succeeds_only_once_every_member_has_compacted() {
+    AtomicInteger compactions = new AtomicInteger();
+    member.peers.n3.onCompaction = compactions::incrementAndGet;
+    member.peers.n3.isUp = false;
+    assertThatThrownBy(() -> member.await(database.compact()))
+        .hasMessageContainingAll("COMPACTION_INCOMPLETE", "n3 is unreachable");
+
+    member.peers.n3.isUp = true;
+    member.await(database.compact());
+
+    assertThat(compactions).hasValue(1);
+  }
+}

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import static io.pawl.ports.testkit.Deadline.join;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.pawl.core.internal.node.settings.NodeSettings.Limits;
+import io.pawl.ports.testkit.Deadline;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** An application can make room in a store that refuses its writes. */
+@Tag("faults")
+@Execution(ExecutionMode.CONCURRENT)
+final class FullStoreTest {
+  private static final Table<Integer, String> JOBS = Table.of("job", Codec.INTEGER, Codec.UTF_8);
+  private static final int ROWS = 100;
+  private static final int CALLERS = 8;
+
+  @TempDir Path home;
+
+  @Test
+  void rows_can_be_removed_at_the_row_limit_until_writes_resume() {
+    try (Nodes nodes = new Nodes(home, 2)) {
+      fillAndRestart(nodes, Limits.DEFAULT.withMaxRows(4 * ROWS)); // A row counts five times.
+
+      assertOnlyRemovalsWork(nodes, "ROW_LIMIT_REACHED");
+
+      Database database = nodes.database(0);
+      join(database.run(tx -> IntStream.range(0, ROWS).forEach(id -> tx.remove(JOBS, id))));
+      Deadline.await(
+          () -> catchThrowable(() -> join(Ledger.put(database, "key", "value"))) == null);
+    }
+  }
+
+  @Test
+  void rows_can_be_removed_within_the_disk_reserve() {
+    long reserve = home.toFile().getUsableSpace() * 3 / 2;
+    try (Nodes nodes = new Nodes(home, 2)) {
+      fillAndRestart(nodes, new Limits(Limits.DEFAULT_SNAPSHOT_EVERY, reserve));
+
+      assertOnlyRemovalsWork(nodes, "DISK_SPACE_LOW");
+    }
+  }
+
+  /** After the restart, the members must also register new epochs in the full store. */
+  private static void fillAndRestart(Nodes nodes, Limits limits) {
+    nodes.startAll();
+    join(nodes.database(0).run(tx -> IntStream.range(0, ROWS).forEach(id -> tx.put(JOBS, id, ""))));
+    nodes.startAll(node -> nodes.builder(node).limits(limits));
+  }
+
+  private static void assertOnlyRemovalsWork(Nodes nodes, String refusal) {
+    // All callers first choose the same row, so all but one of them meet a conflict.
+    CountDownLatch haveChosen = new CountDownLatch(CALLERS);
+    Transaction.Function<Integer> takeFirst =
+        tx -> {
+          int id = tx.scan(JOBS, KeyRange.all(), 1).rows().get(0).key();
+          tx.remove(JOBS, id);
+          haveChosen.countDown();
+          haveChosen.await();
+          return id;
+        };
+    List<CompletableFuture<Integer>> calls =
+        IntStream.range(0, CALLERS)
+            .mapToObj(it -> nodes.database(it % 2).transact(takeFirst))
+            .toList();
+
+    assertThat(calls.stream().map(Deadline::join)).doesNotHaveDuplicates();
+    assertThatThrownBy(
+            () -> join(nodes.database(1).run(tx -> tx.put(JOBS, -takeFirst.apply(tx), ""))))
+        .hasMessageContaining(refusal);
+    List<Row<Integer, String>> left =
+        join(nodes.database(0).transact(tx -> tx.scan(JOBS, KeyRange.all())));
+    assertThat(left).hasSize(ROWS - CALLERS);
+  }
+}

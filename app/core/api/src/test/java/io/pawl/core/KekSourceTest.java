@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.testkit.InMemoryKek;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The providers here are listed in this module's {@code META-INF/services}. */
+public final class KekSourceTest {
+  @TempDir Path directory;
+
+  /** Opens {@code seeded:NUMBER}. */
+  public static class Seeded implements Kek.Provider {
+    @Override
+    public String scheme() {
+      return "seeded";
+    }
+
+    @Override
+    public Kek open(String locator) {
+      return new InMemoryKek(Integer.parseInt(locator.substring(scheme().length() + 1)));
+    }
+  }
+
+  /** Shares its scheme with {@link SecondTwin}. */
+  public static class FirstTwin extends Seeded {
+    @Override
+    public String scheme() {
+      return "twin";
+    }
+  }
+
+  public static final class SecondTwin extends FirstTwin {}
+
+  @Test
+  void a_generated_kek_is_found_by_its_path_and_is_never_overwritten() {
+    Path file = directory.resolve("kek");
+    List<String> generated = idsOf(KekSource.generate(file));
+
+    assertThatThrownBy(() -> KekSource.generate(file)).hasMessageStartingWith("KEK_EXISTS");
+
+    assertThat(idsOf(KekSource.file(file))).isEqualTo(generated);
+    assertThat(idsOf(KekSource.parse(file.toString()))).isEqualTo(generated);
+  }
+
+  @Test
+  void a_provider_opens_the_locators_with_exactly_its_scheme() {
+    assertThat(idsOf(KekSource.parse("seeded:7"))).containsExactly(new InMemoryKek(7).id());
+    assertThatThrownBy(() -> idsOf(KekSource.parse("seeded7")))
+        .hasMessageStartingWith("KEK_UNAVAILABLE");
+  }
+
+  @Test
+  void two_providers_with_one_scheme_are_refused() {
+    assertThatThrownBy(() -> KekSource.parse("twin:7"))
+        .hasMessageContainingAll("FirstTwin", "SecondTwin", "Remove all but one");
+  }
+
+  @Test
+  void a_replacement_has_the_new_kek_first() {
+    KekSource both = KekSource.parse("seeded:2").replacing(KekSource.parse("seeded:1"));
+
+    assertThat(idsOf(both)).containsExactly(new InMemoryKek(2).id(), new InMemoryKek(1).id());
+  }
+
+  private static List<String> idsOf(KekSource source) {
+    try (Kek kek = source.open()) {
+      return kek.all().stream().map(Kek::id).toList();
+    }
+  }
+}

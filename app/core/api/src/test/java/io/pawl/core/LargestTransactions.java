@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import static io.pawl.ports.testkit.Deadline.join;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.pawl.core.internal.node.directory.Engines;
+import io.pawl.core.internal.node.settings.NodeSettings.Limits;
+import io.pawl.domain.commit.SealedRows;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.store.WriterRegistryStore;
+import io.pawl.ports.testkit.Deadline;
+import java.lang.ref.Reference;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/** The process of {@link HeapTest}: a node that runs many transactions at their limits at once. */
+final class LargestTransactions {
+  private static final Table<Integer, byte[]> LARGE = Table.of("l", Codec.INTEGER, Codec.BYTES);
+  private static final Table<byte[], byte[]> EMPTY = Table.of("e", Codec.BYTES, Codec.BYTES);
+  private static final int PREFIX_BYTES = SealedRows.prefixOf(EMPTY.name()).length();
+
+  private static final int WRITTEN_PER_CALL = Transaction.MAX_COMMIT_BYTES / Table.MAX_VALUE_BYTES;
+  private static final int READ_PER_CALL = Transaction.MAX_READ_BYTES / Table.MAX_VALUE_BYTES;
+
+  /** More than an engine's cache holds, in whole transactions. */
+  private static final int LARGE_ROWS = 4 * WRITTEN_PER_CALL * READ_PER_CALL;
+
+  /** Any one of the transactions with empty rows reaches this limit. */
+  private static final int ROW_LIMIT = 100_000;
+
+  private static final int CALLERS = 32;
+
+  /** Stands in for the keys and the index of a store that is at its real row limit. */
+  private static final int BALLAST_BYTES = 128 << 20;
+
+  private final Node node;
+  private final PausingEngine engine;
+
+  private LargestTransactions(Node node, PausingEngine engine) {
+    this.node = node;
+    this.engine = engine;
+  }
+
+  public static void main(String[] args) {
+    PausingEngine engine = new PausingEngine(Engines.named(args[0]));
+    byte[] ballast = new byte[BALLAST_BYTES];
+    Path home = Path.of(args[1]);
+    try (Nodes nodes = new Nodes(home, 1)) {
+      nodes.startAll(
+          it -> nodes.builder(it).store(engine).limits(Limits.DEFAULT.withMaxRows(ROW_LIMIT)));
+      LargestTransactions steps = new LargestTransactions(nodes.get(0), engine);
+      steps.writeLargestValues();
+      steps.readLargestValues();
+      steps.removeLargestValuesDuringBackup(home.resolve("backup"));
+      steps.overrunRowLimit(Table.MAX_KEY_BYTES);
+      steps.removeEmptyRows(Table.MAX_KEY_BYTES);
+      steps.overrunRowLimit(Integer.BYTES);
+    } finally {
+      Reference.reachabilityFence(ballast);
+    }
+  }
+
+  private void writeLargestValues() {
+    byte[] value = new byte[Table.MAX_VALUE_BYTES];
+    runAtOnce(
+        "Writing",
+        LARGE_ROWS / WRITTEN_PER_CALL,
+        call -> tx -> idsOf(call, WRITTEN_PER_CALL).forEach(id -> tx.put(LARGE, id, value)));
+  }
+
+  private void readLargestValues() {
+    runAtOnce(
+        "Reading",
+        CALLERS,
+        call ->
+            tx ->
+                assertThat(tx.scan(LARGE, KeyRange.between(call, call + READ_PER_CALL)))
+                    .hasSize(READ_PER_CALL));
+  }
+
+  private void removeLargestValuesDuringBackup(Path backup) {
+    engine.duringNextScanOfThisThread(
+        () ->
+            runAtOnce(
+                "Removing",
+                LARGE_ROWS / READ_PER_CALL,
+                call -> tx -> idsOf(call, READ_PER_CALL).forEach(id -> tx.remove(LARGE, id))));
+    node.backUp(backup);
+
+    assertThat(storedRows()).isZero();
+    assertThat(backup.toFile().length()).isGreaterThan((long) LARGE_ROWS * Table.MAX_VALUE_BYTES);
+  }
+
+  /** The leader admits the transactions that are under way when the store fills up. */
+  private void overrunRowLimit(int keyBytes) {
+    int rows = mostRows(keyBytes);
+    IntFunction<byte[]> key = id -> ByteBuffer.allocate(keyBytes).putInt(id).array();
+    Deadline.await(
+        () -> catchThrowable(() -> join(Ledger.put(node.database(), "has", "room"))) == null);
+
+    assertThatThrownBy(
+            () ->
+                runAtOnce(
+                    "Filling",
+                    CALLERS / 4,
+                    call ->
+                        tx ->
+                            idsOf(call, rows)
+                                .forEach(id -> tx.put(EMPTY, key.apply(id), new byte[0]))))
+        .hasMessageContaining("ROW_LIMIT_REACHED");
+    assertThat(storedRows() / rows).as("committed transactions").isBetween(1L, 4L);
+  }
+
+  private void removeEmptyRows(int keyBytes) {
+    // A removal counts as both a lookup and a write.
+    int rows = mostRows(keyBytes) * 49 / 100;
+    while (storedRows() > 1) {
+      runAtOnce(
+          "Emptying",
+          1,
+          call ->
+              tx ->
+                  tx.scan(EMPTY, KeyRange.all(), rows)
+                      .rows()
+                      .forEach(row -> tx.remove(EMPTY, row.key())));
+    }
+  }
+
+  private static int mostRows(int keyBytes) {
+    return Transaction.MAX_COMMIT_BYTES / (Transaction.OVERHEAD_BYTES + PREFIX_BYTES + keyBytes);
+  }
+
+  private static IntStream idsOf(int call, int rowsPerCall) {
+    return IntStream.range(call * rowsPerCall, (call + 1) * rowsPerCall);
+  }
+
+  /** Waits for all calls, and reports their progress to the test, which detects a hang. */
+  private void runAtOnce(String step, int calls, IntFunction<Transaction.Action> actions) {
+    CompletableFuture.allOf(
+            IntStream.range(0, calls)
+                .mapToObj(call -> node.database().run(Duration.ofHours(1), actions.apply(call)))
+                .map(call -> call.whenComplete((done, thrown) -> System.out.println(step)))
+                .toArray(CompletableFuture<?>[]::new))
+        .join();
+  }
+
+  private long storedRows() {
+    return join(node.database().keys().list()).stream().mapToLong(it -> it.rows()).sum();
+  }
+
+  /** A real engine, whose complete scans can be held up after their first row. */
+  private record PausingEngine(WriterRegistryStore.Engine engine, Map<Thread, Runnable> pauses)
+      implements WriterRegistryStore.Engine {
+    PausingEngine(WriterRegistryStore.Engine engine) {
+      this(engine, new ConcurrentHashMap<>());
+    }
+
+    void duringNextScanOfThisThread(Runnable pause) {
+      pauses.put(Thread.currentThread(), pause);
+    }
+
+    @Override
+    public String name() {
+      return engine.name();
+    }
+
+    @Override
+    public WriterRegistryStore open(Path directory) {
+      return new PausingStore(engine.open(directory), pauses);
+    }
+  }
+
+  private record PausingStore(WriterRegistryStore store, Map<Thread, Runnable> pauses)
+      implements WriterRegistryStore {
+    @Override
+    public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+      store.scan(
+          from,
+          (key, row) -> {
+            boolean wantsMore = visitor.test(key, row);
+            if (from.isEmpty()) {
+              Optional.ofNullable(pauses.remove(Thread.currentThread())).ifPresent(Runnable::run);
+            }
+            return wantsMore;
+          });
+    }
+
+    @Override
+    public Optional<Bytes> get(Bytes key) {
+      return store.get(key);
+    }
+
+    @Override
+    public void commit(Map<Bytes, Optional<Bytes>> changes) {
+      store.commit(changes);
+    }
+
+    @Override
+    public void sync() {
+      store.sync();
+    }
+
+    @Override
+    public void close() {
+      store.close();
+    }
+  }
+}

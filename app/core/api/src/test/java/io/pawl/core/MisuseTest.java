@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import static io.pawl.core.Ledger.ENTRIES;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import com.google.common.base.Throwables;
+import io.pawl.core.internal.replica.ScriptedReplica;
+import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.ports.log.ReplicatedLog;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A mistake in a function fails its own call with advice, and changes nothing. */
+final class MisuseTest {
+  private static final String SECRET = "4111-1111";
+  private static final String LARGEST = "x".repeat(Table.MAX_VALUE_BYTES);
+
+  /** The same rows, as a release with the wrong codec sees them. */
+  private static final Table<String, Integer> NUMBERS =
+      Table.of(ENTRIES.name(), Codec.UTF_8, Codec.UTF_8.map(Object::toString, Integer::parseInt));
+
+  private final ScriptedReplica member = ScriptedReplica.bootstrapped(CommitSlice.CATALOG);
+  private final Database database = new Database(member.calls);
+
+  @BeforeEach
+  void storeOneEntry() {
+    run(tx -> tx.put(ENTRIES, "key", SECRET));
+  }
+
+  @Test
+  void a_key_or_a_value_beyond_its_limit() {
+    String longest = "k".repeat(Table.MAX_KEY_BYTES);
+    run(tx -> tx.put(ENTRIES, longest, LARGEST));
+
+    assertRejected(
+        tx -> tx.put(ENTRIES, longest + "k", ""),
+        "A key for table entry is 513 bytes long. The limit is 512.");
+    assertRejected(tx -> tx.get(ENTRIES, longest + "k"), "TRANSACTION_TOO_LARGE");
+    assertRejected(
+        tx -> tx.put(ENTRIES, "key", LARGEST + "x"),
+        "A value for table entry is 1048577 bytes long.");
+  }
+
+  @Test
+  void an_exception_whose_message_cannot_be_built() {
+    final class BrokenException extends Exception {
+      private static final long serialVersionUID = 1;
+
+      @Override
+      public String getMessage() {
+        throw new NullPointerException();
+      }
+    }
+
+    assertRejected(
+        tx -> {
+          throw new BrokenException();
+        },
+        "BrokenException");
+  }
+
+  @Test
+  void a_transaction_that_touches_too_many_stored_bytes() {
+    List<String> keys = IntStream.range(0, 8).mapToObj(Integer::toString).toList();
+    keys.forEach(key -> run(tx -> tx.put(ENTRIES, key, LARGEST)));
+    String advice = "reads, replaces or removes exceed 8000000 bytes";
+
+    assertRejected(tx -> keys.forEach(key -> tx.get(ENTRIES, key)), advice);
+    assertRejected(tx -> keys.forEach(key -> tx.put(ENTRIES, key, "")), advice);
+    assertRejected(tx -> keys.forEach(key -> tx.remove(ENTRIES, key)), advice);
+    assertRejected(tx -> tx.scan(ENTRIES, KeyRange.all()), advice);
+    // The fault tells the function that rows exist, which the commit rule could not check.
+    assertRejected(tx -> assertThatThrownBy(() -> tx.scan(ENTRIES, KeyRange.all())), advice);
+    run(
+        tx ->
+            tx.scan(ENTRIES, KeyRange.all(), 7)
+                .rows()
+                .forEach(row -> tx.remove(ENTRIES, row.key())));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 100_000})
+  void the_largest_legal_transaction_fits_in_a_proposal(int valueLength) {
+    Transaction.Action endless =
+        tx ->
+            IntStream.iterate(0, n -> n + 1)
+                .forEach(n -> tx.put(ENTRIES, "k" + n, "x".repeat(valueLength)));
+    assertRejected(endless, "exceed 4000000 bytes");
+    member.log.script.add(
+        proposal -> {
+          assertThat(Proposal.encode(List.of(proposal)).length())
+              .isBetween(1 << 20, ReplicatedLog.MAX_PROPOSAL_BYTES);
+          return member.log.commit(proposal);
+        });
+
+    run(tx -> assertThatThrownBy(() -> endless.run(tx)).isInstanceOf(Fault.class));
+
+    assertThat(member.log.script).isEmpty();
+  }
+
+  @Test
+  void a_row_that_its_codec_rejects_can_be_inspected_and_removed() {
+    String advice =
+        "CODEC_FAILED: Table entry cannot decode a value: its codec threw java.lang.NumberFormatException.";
+    assertRejected(tx -> tx.get(NUMBERS, "key"), advice);
+    assertRejected(tx -> tx.scan(NUMBERS, KeyRange.all()), advice);
+
+    Table<String, byte[]> raw = Table.of(ENTRIES.name(), Codec.UTF_8, Codec.BYTES);
+    run(tx -> assertThat(tx.get(raw, "key").orElseThrow()).asString(UTF_8).isEqualTo(SECRET));
+    run(tx -> assertThat(tx.remove(NUMBERS, "key")).isTrue());
+  }
+
+  @Test
+  void a_value_that_could_not_be_read_back() {
+    Table<String, Integer> mismatched =
+        Table.of(
+            ENTRIES.name(), Codec.UTF_8, Codec.UTF_8.map(Integer::toHexString, Integer::parseInt));
+
+    assertRejected(tx -> tx.put(mismatched, "key", 255), "cannot decode a value");
+    assertRejected(tx -> tx.put(ENTRIES, "\ud800", ""), "cannot encode a key");
+  }
+
+  @Test
+  void a_range_of_pairs_whose_codec_has_its_own_encoding() {
+    Codec<Pair<String, String>> custom = Codec.UTF_8.map(Pair::first, first -> Pair.of(first, ""));
+    var pairs = Table.of("pair", custom, Codec.UTF_8);
+    var triples = Table.of("triple", Codec.pair(Codec.LONG, custom), Codec.UTF_8);
+    String advice = "KeyRange.withFirst needs a codec that comes directly from Codec.pair";
+
+    assertRejected(tx -> tx.scan(pairs, KeyRange.withFirst(SECRET)), advice);
+    assertRejected(
+        tx -> tx.scan(triples, KeyRange.withFirst(1L, KeyRange.withFirst(SECRET))), advice);
+  }
+
+  @Test
+  void use_after_the_function_has_returned() {
+    Transaction leaked = member.await(database.transact(tx -> tx));
+
+    assertRejected(tx -> leaked.put(ENTRIES, "key", ""), "has returned");
+    assertRejected(tx -> leaked.get(ENTRIES, "key"), "has returned");
+    assertRejected(tx -> leaked.remove(ENTRIES, "key"), "has returned");
+    assertRejected(tx -> leaked.scan(ENTRIES, KeyRange.all()), "has returned");
+  }
+
+  @Test
+  void a_nested_transaction() {
+    assertRejected(tx -> member.await(Ledger.put(database, "key", "")), "cannot be nested");
+  }
+
+  @Test
+  void an_empty_page_or_a_malformed_name() {
+    assertRejected(tx -> tx.scan(ENTRIES, KeyRange.all(), 0), "at least 1");
+    assertThatThrownBy(() -> Table.of("entry|k", Codec.UTF_8, Codec.UTF_8))
+        .hasMessageContaining("Name a table");
+  }
+
+  private void assertRejected(Transaction.Action mistake, String advice) {
+    LogPosition before = member.state().applied();
+
+    Throwable failure =
+        catchThrowable(
+            () ->
+                run(
+                    tx -> {
+                      tx.put(ENTRIES, "earlier", "write");
+                      mistake.run(tx);
+                    }));
+
+    assertThat(failure).hasMessageContaining(advice);
+    assertThat(Throwables.getStackTraceAsString(failure)).doesNotContain(SECRET);
+    assertThat(member.state().applied()).isEqualTo(before);
+  }
+
+  private void run(Transaction.Action action) {
+    member.await(database.run(action));
+  }
+}

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import static java.util.Objects.requireNonNull;
+
+import io.pawl.core.internal.replica.PortRange;
+import io.pawl.core.internal.replica.TestDirectories;
+import io.pawl.ports.testkit.Deadline;
+import io.pawl.ports.testkit.InMemoryKek;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Nodes of the {@link Ledger} in this JVM, on Ratis and both storage engines. Node 0 has the lowest
+ * address.
+ */
+final class Nodes implements AutoCloseable {
+  private final Path home;
+  private final List<String> raft;
+  private final List<String> http;
+  private final Map<Integer, Node> running = new ConcurrentHashMap<>();
+
+  Nodes(Path home, int size) {
+    this.home = home;
+    this.raft = addresses(size);
+    this.http = addresses(size);
+  }
+
+  static List<String> addresses(int count) {
+    return Stream.generate(() -> "127.0.0.1:" + PortRange.OF_THIS_JVM.next())
+        .limit(count)
+        .sorted()
+        .toList();
+  }
+
+  NodeBuilder builder(int node) {
+    return builderWithoutEngine(node).store(node % 2 == 0 ? "mvstore" : "rocksdb");
+  }
+
+  NodeBuilder builderWithoutEngine(int node) {
+    return Node.builder()
+        .name("n" + node)
+        .data(data(node))
+        .kek(new KekSource(() -> new InMemoryKek(1)))
+        .listen(raft.get(node), http(node))
+        .peers(http.toArray(String[]::new));
+  }
+
+  /** Starts a node, or restarts it if it is running. */
+  Node start(int node, NodeBuilder builder) {
+    stop(node);
+    running.put(node, builder.start());
+    return get(node);
+  }
+
+  Node start(int node) {
+    return start(node, builder(node));
+  }
+
+  /** Restarts all nodes, which call {@code initialize} at the same time. */
+  void startAll(IntFunction<NodeBuilder> builders) {
+    stopAll();
+    inParallel(node -> start(node, builders.apply(node)).initialize(Deadline.TIMEOUT));
+  }
+
+  void startAll() {
+    startAll(this::builder);
+  }
+
+  void stop(int node) {
+    Optional.ofNullable(running.remove(node)).ifPresent(Node::close);
+  }
+
+  void wipe(int node) throws IOException {
+    stop(node);
+    TestDirectories.delete(data(node));
+  }
+
+  Node get(int node) {
+    return requireNonNull(running.get(node));
+  }
+
+  Database database(int node) {
+    return get(node).database();
+  }
+
+  Path data(int node) {
+    return home.resolve("n" + node);
+  }
+
+  String http(int node) {
+    return http.get(node);
+  }
+
+  private void inParallel(IntConsumer action) {
+    IntStream.range(0, http.size())
+        .mapToObj(
+            node ->
+                CompletableFuture.runAsync(
+                    () -> action.accept(node), task -> new Thread(task).start()))
+        .toList()
+        .forEach(CompletableFuture::join);
+  }
+
+  void stopAll() {
+    inParallel(this::stop);
+  }
+
+  @Override
+  public void close() {
+    stopAll();
+  }
+}

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.net.HostAndPort;
+import io.pawl.core.internal.node.peers.HttpPeers;
+import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.core.internal.protocol.Problem;
+import io.pawl.core.internal.protocol.tls.Credentials;
+import io.pawl.core.internal.protocol.tls.TestCa;
+import io.pawl.core.internal.protocol.tls.TlsFiles;
+import io.pawl.core.internal.replica.TestStates;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.testkit.Deadline;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Who may use the listener of a node on its own. */
+@Execution(ExecutionMode.CONCURRENT)
+final class PeerAccessTest {
+  @TempDir Path home;
+
+  @Test
+  void with_tls_only_members_are_served_and_only_in_their_own_name() {
+    TestCa ca = new TestCa(home, "members");
+    TlsFiles own = ca.issueForServer("n0");
+    TlsFiles foreign = new TestCa(home, "others").issueForServer("n1").withAuthorities(ca.file());
+    HttpPeers member =
+        new HttpPeers(Credentials.of(ca.issueForServer("n2")).context(), Problem.NODE_SENTINELS);
+    try (Nodes nodes = new Nodes(home, 2)) {
+      nodes.start(0, nodes.builder(0).tls(own.certificate(), own.key(), ca.file()));
+      String address = nodes.http(0);
+
+      Deadline.await(() -> member.objectionToNewCluster(address, List.of()).join().isEmpty());
+      assertThat(
+              List.of(
+                  new HttpPeers(null, Problem.NODE_SENTINELS),
+                  new HttpPeers(Credentials.trusting(ca.file()), Problem.NODE_SENTINELS),
+                  new HttpPeers(Credentials.of(foreign).context(), Problem.NODE_SENTINELS)))
+          .noneMatch(
+              stranger -> stranger.objectionToNewCluster(address, List.of()).join().isEmpty());
+      String cluster = TestStates.CLUSTER.toString();
+      assertThatThrownBy(
+              member.join(
+                      address, new MemberApi.JoinRequest(cluster, "n1-1", "a:1", "a:2", false, 4))
+                  ::join)
+          .hasMessageContaining("member certificate of n1");
+      assertThatThrownBy(
+              member.requestPromise(
+                      new Member("n0-1", address, address),
+                      new MemberApi.PromiseRequest(cluster, "n1"))
+                  ::join)
+          .hasMessageContaining("member certificate of n1");
+    }
+  }
+
+  @Test
+  void a_ca_under_the_member_ca_does_not_issue_members() throws IOException {
+    TestCa ca = new TestCa(home, "members");
+    TlsFiles own = ca.issueForServer("n0");
+    TestCa clients = ca.intermediate("clients", Duration.ofDays(1));
+    TlsFiles files = clients.issueForServer("n1").withAuthorities(ca.file());
+    Files.writeString(files.certificate(), Files.readString(clients.file()), APPEND);
+    HttpPeers client = new HttpPeers(Credentials.of(files).context(), Problem.NODE_SENTINELS);
+    HttpPeers member =
+        new HttpPeers(Credentials.of(ca.issueForServer("n2")).context(), Problem.NODE_SENTINELS);
+    try (Nodes nodes = new Nodes(home, 2)) {
+      nodes.start(0, nodes.builder(0).tls(own.certificate(), own.key(), ca.file()));
+      String address = nodes.http(0);
+      Deadline.await(() -> member.objectionToNewCluster(address, List.of()).join().isEmpty());
+
+      assertThat(client.objectionToNewCluster(address, List.of()).join()).isNotEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "localhost, Accept, true",
+    "localhost, Origin, false",
+    "rebound.example, Accept, false"
+  })
+  void without_tls_a_web_page_is_not_served(String host, String header, boolean isServed)
+      throws IOException {
+    try (Nodes nodes = new Nodes(home, 1)) {
+      nodes.start(0);
+      try (Socket socket =
+          new Socket(
+              InetAddress.getLoopbackAddress(), HostAndPort.fromString(nodes.http(0)).getPort())) {
+        socket
+            .getOutputStream()
+            .write(
+                "GET /v1/status HTTP/1.1\r\nHost: %s\r\n%s: x\r\n\r\n"
+                    .formatted(host, header)
+                    .getBytes(UTF_8));
+
+        assertThat(socket.getInputStream().read() >= 0).isEqualTo(isServed);
+      }
+    }
+  }
+}

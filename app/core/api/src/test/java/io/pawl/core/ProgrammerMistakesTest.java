@@ -1,0 +1,288 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static io.pawl.ports.testkit.Deadline.TIMEOUT;
+import static io.pawl.ports.testkit.Deadline.join;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.pawl.core.DataKey.Purpose;
+import io.pawl.core.internal.replica.TestDirectories;
+import io.pawl.ports.testkit.Deadline;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** An application's ordinary mistakes harm neither its data nor its nodes, on either engine. */
+@Tag("faults")
+@Execution(ExecutionMode.CONCURRENT)
+final class ProgrammerMistakesTest {
+  private static final Table<Integer, String> CARDS =
+      Table.of("payment-card", Codec.INTEGER, Codec.UTF_8);
+  private static final String NUMBER = "4111111111111111";
+  private static final int BLOCKED_CALLS = 300;
+
+  private final Path home;
+  private final Nodes nodes;
+
+  ProgrammerMistakesTest(@TempDir Path home) {
+    this.home = home;
+    this.nodes = new Nodes(home, 2);
+  }
+
+  @BeforeEach
+  void start() {
+    nodes.startAll();
+  }
+
+  @AfterEach
+  void stop() {
+    nodes.close();
+  }
+
+  @Test
+  void a_new_validation_rule_does_not_apply_to_earlier_writes() {
+    AtomicInteger minLength = new AtomicInteger();
+    IntFunction<CompletableFuture<Void>> addCard =
+        length ->
+            nodes
+                .database(0)
+                .run(
+                    tx -> {
+                      checkArgument(length >= minLength.get(), "The number is too short.");
+                      tx.put(CARDS, length, "4".repeat(length));
+                    });
+    IntStream.range(0, 20).mapToObj(addCard).forEach(Deadline::join);
+
+    minLength.set(15);
+    rebuildStores();
+
+    assertThatThrownBy(() -> join(addCard.apply(3))).hasMessageContaining("too short");
+    assertThat(rowsOf(CARDS)).hasSize(20);
+  }
+
+  @Test
+  void a_changed_codec_fails_only_the_reads_that_it_cannot_decode() {
+    Table<Integer, Long> changed = Table.of(CARDS.name(), Codec.INTEGER, Codec.LONG);
+    join(nodes.database(0).run(tx -> tx.put(CARDS, 1, NUMBER)));
+    join(nodes.database(1).run(tx -> tx.put(changed, 2, 42L)));
+
+    rebuildStores();
+
+    Database database = nodes.database(0);
+    assertThatThrownBy(() -> join(database.transact(tx -> tx.get(changed, 1))))
+        .hasMessageContaining("CODEC_FAILED")
+        .hasMessageNotContaining(NUMBER);
+    join(database.run(tx -> tx.put(changed, 1, Long.valueOf(tx.get(CARDS, 1).orElseThrow()))));
+    assertThat(rowsOf(changed)).extracting(Row::value).containsExactly(Long.valueOf(NUMBER), 42L);
+  }
+
+  @Test
+  void an_error_thrown_in_racing_calls_reaches_only_the_losers() {
+    int callers = 8;
+    CountDownLatch haveRead = new CountDownLatch(callers);
+    Error taken = new Error("The card exists.");
+    IntFunction<CompletableFuture<Void>> claim =
+        caller ->
+            nodes
+                .database(caller % 2)
+                .run(
+                    tx -> {
+                      tx.put(CARDS, caller, "claimed");
+                      if (tx.get(CARDS, -1).isPresent()) {
+                        throw taken;
+                      }
+                      haveRead.countDown();
+                      haveRead.await();
+                      Thread.currentThread()
+                          .interrupt(); // This must not reach Pawl's files or sockets.
+                      tx.put(CARDS, -1, NUMBER);
+                    });
+
+    List<CompletableFuture<Void>> calls = IntStream.range(0, callers).mapToObj(claim).toList();
+
+    assertThat(
+            calls.stream().map(call -> catchThrowable(() -> join(call))).filter(Objects::nonNull))
+        .hasSize(callers - 1)
+        .allMatch(thrown -> taken.equals(thrown.getCause()));
+    assertThat(rowsOf(CARDS)).extracting(Row::value).containsExactly(NUMBER, "claimed");
+  }
+
+  @Test
+  void an_index_leaves_nothing_readable_in_any_file() throws IOException {
+    Table<String, String> index = Table.of("holder-by-number", Codec.UTF_8, Codec.UTF_8);
+    Transaction.Action add = tx -> tx.put(index, NUMBER, "Erin Example");
+    join(nodes.database(0).run(add));
+    replaceKey(Purpose.RAFT); // Every member writes a snapshot, and purges its log.
+    join(nodes.database(1).run(add));
+    assertThat(rowsOf(index)).hasSize(1);
+    nodes.get(0).backUp(home.resolve("backup"));
+    nodes.stopAll();
+
+    for (String secret : List.of(index.name(), NUMBER, "Erin Example")) {
+      assertThat(TestDirectories.filesContaining(secret, home)).as(secret).isEmpty();
+    }
+    assertThat(TestDirectories.filesContaining("applied", home).toString())
+        .as("the files with a key that is not secret")
+        .contains("store-mvstore", "store-rocksdb");
+  }
+
+  @Test
+  void deleting_by_scan_leaves_no_concurrent_insert_behind() {
+    Table<String, String> merchants = Table.of("merchant", Codec.UTF_8, Codec.UTF_8);
+    IntFunction<CompletableFuture<Void>> addCard =
+        id ->
+            nodes
+                .database(id % 2)
+                .run(
+                    tx ->
+                        tx.get(merchants, "shop").ifPresent(merchant -> tx.put(CARDS, id, NUMBER)));
+    join(nodes.database(0).run(tx -> tx.put(merchants, "shop", "open")));
+    CompletableFuture<Void> scanned = new CompletableFuture<>();
+    CompletableFuture<Void> inserted = scanned.thenComposeAsync(done -> addCard.apply(0));
+
+    CompletableFuture<Void> deletion =
+        nodes
+            .database(1)
+            .run(
+                tx -> {
+                  tx.remove(merchants, "shop");
+                  tx.scan(CARDS, KeyRange.all()).forEach(card -> tx.remove(CARDS, card.key()));
+                  scanned.complete(null);
+                  join(inserted);
+                });
+    join(inserted);
+    IntStream.range(1, 100).mapToObj(addCard).toList().forEach(Deadline::join);
+    join(deletion);
+
+    assertThat(rowsOf(CARDS)).isEmpty();
+  }
+
+  @Test
+  void no_ciphertext_escapes_the_count_that_protects_its_key() throws IOException {
+    // A transaction deals only in the application's types, and even raw bytes are plaintext.
+    assertThat(Transaction.class.getMethods())
+        .extracting(Method::toGenericString)
+        .noneMatch(signature -> signature.contains("io.pawl.domain"));
+    join(nodes.database(0).run(tx -> tx.put(CARDS, 1, NUMBER)));
+    assertThat(rowsOf(Table.of(CARDS.name(), Codec.BYTES, Codec.BYTES)).get(0).value())
+        .asString(UTF_8)
+        .isEqualTo(NUMBER);
+
+    // Until the last line, nothing tells the restarted nodes about the table.
+    nodes.startAll();
+    assertThat(join(nodes.database(0).keys().list())).anyMatch(key -> key.rows() == 1);
+    replaceKey(Purpose.STORAGE);
+    nodes.get(1).backUp(home.resolve("backup"));
+    nodes.wipe(0);
+    nodes.wipe(1);
+    nodes.start(1);
+    nodes.start(0).restore(home.resolve("backup"));
+    nodes.get(1).awaitReady(TIMEOUT);
+
+    assertThat(rowsOf(CARDS)).containsExactly(new Row<>(1, NUMBER));
+  }
+
+  @Test
+  void blocked_functions_and_callbacks_hold_up_nothing_else() {
+    Database database = nodes.database(0);
+    CompletableFuture<Void> testEnded = new CompletableFuture<>();
+    AtomicInteger blocked = new AtomicInteger();
+    Runnable block =
+        () -> {
+          blocked.incrementAndGet();
+          testEnded.join();
+        };
+    try {
+      CompletableFuture<Void> callbacksAdded = new CompletableFuture<>();
+      for (int i = 0; i < BLOCKED_CALLS; i++) {
+        var unusedCallback = database.run(TIMEOUT, tx -> join(callbacksAdded)).thenRun(block);
+        var unusedFunction =
+            database
+                .run(
+                    Duration.ofDays(1),
+                    tx -> {
+                      var unused = tx.scan(CARDS, KeyRange.all());
+                      block.run();
+                    })
+                .whenComplete((done, aborted) -> block.run());
+      }
+      callbacksAdded.complete(null);
+      Deadline.await(() -> blocked.get() == 2 * BLOCKED_CALLS);
+
+      join(database.run(tx -> tx.put(CARDS, 1, NUMBER)));
+      replaceKey(Purpose.STORAGE);
+      assertThat(rowsOf(CARDS)).hasSize(1);
+      assertThatThrownBy(() -> join(database.run(Duration.ofMillis(100), tx -> testEnded.join())))
+          .hasMessageContaining("TRANSACTION_TIMED_OUT");
+
+      nodes.stop(0);
+      Deadline.await(
+          () -> "every caller has learned of the shutdown",
+          () -> blocked.get() == 3 * BLOCKED_CALLS);
+    } finally {
+      testEnded.complete(null);
+    }
+  }
+
+  @Test
+  void functions_that_never_stop_reading_do_not_starve_the_applier() {
+    Database database = nodes.database(0);
+    join(database.run(tx -> tx.put(CARDS, 0, NUMBER)));
+    AtomicInteger reading = new AtomicInteger();
+    for (int i = 0; i < BLOCKED_CALLS; i++) {
+      var unused =
+          database.run(
+              Duration.ofDays(1),
+              tx -> {
+                reading.incrementAndGet();
+                while (tx.get(CARDS, 0).isPresent()) {
+                  Thread.onSpinWait();
+                }
+              });
+    }
+    Deadline.await(() -> reading.get() >= BLOCKED_CALLS);
+
+    IntStream.rangeClosed(1, 10).forEach(id -> join(database.run(tx -> tx.put(CARDS, id, NUMBER))));
+
+    assertThat(rowsOf(CARDS)).hasSize(11);
+  }
+
+  /** Swaps the nodes' engines, so that both replay their logs into empty stores. */
+  private void rebuildStores() {
+    nodes.startAll(node -> nodes.builder(node).store(node == 0 ? "rocksdb" : "mvstore"));
+  }
+
+  private void replaceKey(Purpose purpose) {
+    Keys keys = nodes.database(0).keys();
+    long old = join(keys.active(purpose));
+    join(keys.rotate(purpose));
+    join(keys.retire(old));
+  }
+
+  /** Reads a table, on which both members must agree. */
+  private <K, V> List<Row<K, V>> rowsOf(Table<K, V> table) {
+    Transaction.Function<List<Row<K, V>>> scan = tx -> tx.scan(table, KeyRange.all());
+    List<Row<K, V>> rows = join(nodes.database(0).transact(scan));
+    assertThat(join(nodes.database(1).transact(scan))).usingRecursiveComparison().isEqualTo(rows);
+    return rows;
+  }
+}

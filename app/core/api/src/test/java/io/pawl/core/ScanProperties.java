@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.Lists;
+import io.pawl.core.internal.replica.ScriptedReplica;
+import io.pawl.domain.commit.CommitSlice;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import net.jqwik.api.constraints.IntRange;
+
+/** Compares scans with filtering a sorted map. */
+final class ScanProperties {
+  private static final Codec<Pair<String, Long>> KEYS = Codec.pair(Codec.UTF_8, Codec.LONG);
+  private static final Table<Pair<String, Long>, String> TABLE = Table.of("b", KEYS, Codec.UTF_8);
+  private static final Comparator<Pair<String, Long>> ORDER =
+      Comparator.<Pair<String, Long>, String>comparing(Pair::first).thenComparing(Pair::second);
+
+  record Query(KeyRange<Pair<String, Long>> range, Predicate<Pair<String, Long>> includes) {}
+
+  @Property(tries = 300)
+  void the_pages_of_a_range_have_its_rows_in_order_with_the_transactions_own_writes(
+      @ForAll("keySets") Set<Pair<String, Long>> stored,
+      @ForAll("keySets") Set<Pair<String, Long>> put,
+      @ForAll("keySets") Set<Pair<String, Long>> removed,
+      @ForAll("queries") Query query,
+      @ForAll @IntRange(min = 1, max = 4) int limit) {
+    ScriptedReplica member = ScriptedReplica.bootstrapped(CommitSlice.CATALOG);
+    Database database = new Database(member.calls);
+    for (String name : List.of("a", "b", "b-2", "c")) {
+      member.await(
+          database.run(
+              tx -> stored.forEach(key -> tx.put(Table.of(name, KEYS, Codec.UTF_8), key, name))));
+    }
+    SortedMap<Pair<String, Long>, String> model = new TreeMap<>(ORDER);
+    stored.forEach(key -> model.put(key, TABLE.name()));
+    put.forEach(key -> model.put(key, "own"));
+    model.keySet().removeIf(query.includes().negate().or(removed::contains));
+    List<Row<Pair<String, Long>, String>> expected =
+        model.entrySet().stream().map(it -> new Row<>(it.getKey(), it.getValue())).toList();
+
+    member.await(
+        database.run(
+            tx -> {
+              put.forEach(key -> tx.put(TABLE, key, "own"));
+              removed.forEach(key -> tx.remove(TABLE, key));
+              assertThat(pages(tx, TABLE, query.range(), limit))
+                  .isEqualTo(Lists.partition(expected, limit));
+            }));
+
+    member.await(database.run(tx -> assertThat(tx.scan(TABLE, query.range())).isEqualTo(expected)));
+  }
+
+  @Example
+  void a_page_is_full_however_many_or_large_its_rows_are() {
+    ScriptedReplica member = ScriptedReplica.bootstrapped(CommitSlice.CATALOG);
+    Database database = new Database(member.calls);
+    Table<Integer, byte[]> blobs = Table.of("blob", Codec.INTEGER, Codec.BYTES);
+    member.await(
+        database.run(
+            tx ->
+                IntStream.range(0, 2500)
+                    .forEach(n -> tx.put(blobs, n, new byte[n < 5 ? 200_000 : 0]))));
+
+    List<List<Row<Integer, byte[]>>> pages =
+        member.await(database.transact(tx -> pages(tx, blobs, KeyRange.all(), 2000)));
+
+    assertThat(pages).map(List::size).containsExactly(2000, 500);
+  }
+
+  /** Stored keys must keep their meaning in every release. */
+  @Example
+  void the_encodings_are_fixed() throws Exception {
+    assertThat(KEYS.encode(Pair.of("a\0", -1L)))
+        .asHexString()
+        .isEqualTo("6100FF00007FFFFFFFFFFFFFFF");
+    assertThat(Codec.INTEGER.encode(1)).asHexString().isEqualTo("8000000000000001");
+  }
+
+  private static <K, V> List<List<Row<K, V>>> pages(
+      Transaction tx, Table<K, V> table, KeyRange<K> range, int limit) {
+    List<List<Row<K, V>>> pages = new ArrayList<>();
+    Optional<KeyRange<K>> rest = Optional.of(range);
+    while (rest.isPresent()) {
+      Page<K, V> page = tx.scan(table, rest.get(), limit);
+      pages.add(page.rows());
+      rest = page.next();
+    }
+    pages.removeIf(List::isEmpty);
+    return pages;
+  }
+
+  @Provide
+  Arbitrary<Set<Pair<String, Long>>> keySets() {
+    return keys().set().ofMaxSize(12);
+  }
+
+  @Provide
+  Arbitrary<Query> queries() {
+    return Combinators.combine(keys(), keys())
+        .flatAs(
+            (a, b) ->
+                Arbitraries.of(
+                    new Query(KeyRange.all(), key -> true),
+                    new Query(KeyRange.prefix(a), a::equals),
+                    new Query(
+                        KeyRange.between(a, b),
+                        key -> ORDER.compare(a, key) <= 0 && ORDER.compare(key, b) < 0),
+                    new Query(
+                        KeyRange.<String, Long>withFirst(a.first()).after(b),
+                        key -> key.first().equals(a.first()) && ORDER.compare(b, key) < 0),
+                    new Query(
+                        KeyRange.withFirst(a.first(), KeyRange.<Long>all().before(b.second())),
+                        key -> key.first().equals(a.first()) && key.second() < b.second())));
+  }
+
+  private static Arbitrary<Pair<String, Long>> keys() {
+    return Combinators.combine(
+            Arbitraries.of("", "\0", "a", "a\0", "ab"),
+            Arbitraries.of(Long.MIN_VALUE, -1L, 0L, Long.MAX_VALUE))
+        .as(Pair::of);
+  }
+}

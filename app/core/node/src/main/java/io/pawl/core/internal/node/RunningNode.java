@@ -1,0 +1,256 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.core.internal.node.backup.ScheduledBackups;
+import io.pawl.core.internal.node.directory.DataDirectory;
+import io.pawl.core.internal.node.directory.DiskFaults;
+import io.pawl.core.internal.node.frontend.Frontend;
+import io.pawl.core.internal.node.monitor.NodeObserver;
+import io.pawl.core.internal.node.peers.HttpPeers;
+import io.pawl.core.internal.node.settings.NodeSettings;
+import io.pawl.core.internal.protocol.tls.MemberCredentials;
+import io.pawl.core.internal.protocol.tls.TlsFiles;
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.clock.TrustedClock;
+import io.pawl.core.internal.replica.database.Calls;
+import io.pawl.core.internal.replica.jobs.Failures;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.RequestError;
+import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.ResourceStack;
+import io.pawl.ports.support.SystemEntropy;
+import io.pawl.ports.support.SystemScheduler;
+import io.pawl.ports.system.Scheduler;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One process of a cluster. It joins its peers, repairs and scrubs its files, and rotates and
+ * re-encrypts in the background. The secret store runs it directly, and applications through the
+ * API's {@code Node}, which documents the methods that the two classes share. Thread-safe.
+ */
+public final class RunningNode implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);
+  private static final Duration TLS_CHECK_INTERVAL = Duration.ofSeconds(1);
+
+  private final ResourceStack closeables;
+  private final Supervisor supervisor;
+  private final ClusterSetup setup;
+  private final Bootstrapper bootstrapper;
+  private final Calls calls;
+  private volatile Optional<String> shutdownNotice = Optional.empty();
+  private volatile Duration shutdownDelay = Duration.ZERO;
+
+  /**
+   * Starts a node, which resumes as a member or looks for a cluster to join.
+   *
+   * @param onHalt receives the reason if the node cannot continue. The node then closes itself
+   * @throws Fault if it cannot start. Everything that it has opened is closed
+   */
+  public static RunningNode start(Build build, NodeSettings settings, Consumer<Fault> onHalt) {
+    return ResourceStack.ownedBy(
+        closeables -> new RunningNode(build, settings, onHalt, closeables));
+  }
+
+  private RunningNode(
+      Build build, NodeSettings settings, Consumer<Fault> onHalt, ResourceStack closeables) {
+    this.closeables = closeables;
+    NodeResources node = open(build, settings);
+    supervisor = new Supervisor(node);
+    setup = new ClusterSetup(node, supervisor);
+    bootstrapper = new Bootstrapper(node, supervisor, setup);
+    Membership membership = new Membership(node, supervisor);
+    Frontend.Context context =
+        new Frontend.Context(
+            settings,
+            node.ports(),
+            node.scheduler(),
+            node.memberCredentials(),
+            setup,
+            supervisor,
+            node.directory().backup(),
+            membership::foreignPeers);
+    Frontend frontend = closeables.add(build.frontend().create(context));
+    closeables.add(supervisor).open(frontend);
+    closeables.add(membership);
+    frontend.listen(closeables);
+    calls = startCalls(node);
+
+    membership.start();
+    closeables.add(new NodeObserver(supervisor::observe)).start();
+    closeables.add(() -> withdraw(frontend));
+    supervisor.onHalt(reason -> halt(reason, onHalt));
+  }
+
+  /** Opens the directory after all other checks, so that invalid settings do not create one. */
+  private NodeResources open(Build build, NodeSettings settings) {
+    build.log().check();
+    MemberCredentials credentials = loadCredentials(settings, build.frontend());
+    CachingKek kek = closeables.add(new CachingKek(build.kek().get()));
+    DataDirectory directory =
+        closeables.add(DataDirectory.open(settings, build.log(), build.catalog().minimumVersion()));
+    SystemScheduler scheduler = closeables.add(new SystemScheduler(build.wallClock()));
+    if (credentials != null) {
+      closeables.add(scheduler.repeat(credentials::refresh, TLS_CHECK_INTERVAL));
+    }
+    return new NodeResources(
+        build,
+        settings,
+        directory,
+        kek,
+        credentials,
+        new HttpPeers(
+            credentials == null ? null : credentials.members().context(),
+            build.frontend().sentinels()),
+        scheduler,
+        new TrustedClock(scheduler),
+        new SystemEntropy(),
+        Optional.ofNullable(settings.backups())
+            .map(
+                schedule ->
+                    new ScheduledBackups(
+                        schedule,
+                        settings.name(),
+                        directory.scheduledBackup(),
+                        directory.backupLedger(),
+                        scheduler)),
+        () -> shutdownNotice);
+  }
+
+  /** Calls get their own threads, so that they cannot hold up the node's work. */
+  private Calls startCalls(NodeResources node) {
+    Executor functions = closeables.add(new ApplicationThreads("pawl-function"));
+    Executor callbacks = closeables.add(new ApplicationThreads("pawl-callback"));
+    Scheduler steps = closeables.add(new SystemScheduler(node.build().wallClock()));
+    Calls started =
+        new Calls(() -> serving().replica(), steps, node.entropy(), functions, callbacks);
+    closeables.add(() -> started.abort(supervisor.stopReason()));
+    return started;
+  }
+
+  /** Returns null without TLS. */
+  private static @Nullable MemberCredentials loadCredentials(
+      NodeSettings settings, Frontend.Factory frontend) {
+    TlsFiles files = settings.tls();
+    if (files == null) {
+      if (!settings.isLoopbackOnly() && !frontend.isInsecure()) {
+        throw RequestError.TLS_REQUIRED.fault(
+            "%s would listen on a non-loopback address without TLS.", settings.name().value());
+      }
+      return null;
+    }
+    return new MemberCredentials(
+        new TlsFiles(files.certificate(), files.key(), frontend.clientAuthorities()),
+        files.authorities().get(0),
+        settings.name(),
+        List.of(settings.listen().advertised().getHost(), settings.http().advertised().getHost()),
+        frontend.publicCertificate());
+  }
+
+  /** Runs calls on whichever member serves, so they outlast a repair. */
+  public Calls calls() {
+    return calls;
+  }
+
+  public void initialize(Duration timeout) {
+    bootstrapper.initialize(timeout);
+  }
+
+  public void awaitReady(Duration timeout) {
+    bootstrapper.awaitReady(timeout);
+  }
+
+  public List<String> problems() {
+    return supervisor.observe().problems();
+  }
+
+  public void backUp(Path file) {
+    checkArgument(
+        Files.notExists(file, LinkOption.NOFOLLOW_LINKS), "%s exists. Choose another name.", file);
+    checkArgument(
+        Files.isDirectory(file.resolveSibling(".")), "Create the directory of %s first.", file);
+    ScheduledBackups.Source source = caughtUp().backupSource();
+    Path partial = file.resolveSibling(UUID.randomUUID() + ".partial");
+    try {
+      source.write(partial);
+      source.verify(partial);
+      Files.move(partial, file);
+      DurableFile.sync(file.resolveSibling("."));
+    } catch (IOException e) {
+      throw DiskFaults.unavailable(file, e);
+    } finally {
+      var unused = partial.toFile().delete();
+    }
+  }
+
+  public void restore(Path backup) {
+    bootstrapper.restore(backup);
+  }
+
+  public void recover(boolean force) {
+    var unused = setup.recover(force, state -> {});
+  }
+
+  /** Waits out an election as a read does. One always follows the second member's join. */
+  private RunningMember caughtUp() {
+    try {
+      return calls.query(this::memberOf).join();
+    } catch (CompletionException e) {
+      throw Failures.faultOf(e);
+    }
+  }
+
+  /** Fails if a repair has just replaced the member, because its successor may be behind. */
+  private RunningMember memberOf(Replica replica) {
+    return supervisor
+        .serving()
+        .filter(it -> it.replica().equals(replica))
+        .orElseThrow(supervisor::refusal);
+  }
+
+  private RunningMember serving() {
+    return supervisor.serving().orElseThrow(supervisor::refusal);
+  }
+
+  /** Steers clients and leadership away, while this node keeps serving. */
+  private void withdraw(Frontend frontend) {
+    LOG.info("Shutting down.");
+    shutdownNotice = Optional.of("This member is shutting down.");
+    supervisor.runningMember().ifPresent(RunningMember::transferLeadership);
+    frontend.drain();
+    Uninterruptibles.sleepUninterruptibly(shutdownDelay);
+  }
+
+  private void halt(Fault reason, Consumer<Fault> onHalt) {
+    try {
+      onHalt.accept(reason);
+    } finally {
+      close();
+    }
+  }
+
+  public void stop(Duration delay) {
+    shutdownDelay = delay;
+    close();
+  }
+
+  @Override
+  public synchronized void close() {
+    closeables.close();
+  }
+}

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.database;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import io.pawl.core.internal.replica.cluster.Upgrades;
+import io.pawl.ports.peers.Report;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** An application's calls that manage the members. */
+public record ClusterCalls(Calls calls) {
+  public CompletableFuture<List<Report>> members() {
+    return calls.run((member, call) -> member.cluster().memberStatuses());
+  }
+
+  public CompletableFuture<Void> removeMember(String id) {
+    return members()
+        .thenCompose(
+            members -> {
+              checkArgument(
+                  members.stream().anyMatch(it -> it.member().id().equals(id)),
+                  "No member has the id %s. Take one from members().",
+                  id);
+              return calls.run(
+                  (member, call) -> call.stepOutsideLog(() -> member.cluster().remove(id)));
+            });
+  }
+
+  /** Has every member write a snapshot and purge its log, and returns their names. */
+  public CompletableFuture<List<String>> compact() {
+    return calls.runLong(Set.of(), (member, call) -> member.cluster().compactAll());
+  }
+
+  public CompletableFuture<Upgrades.Upgraded> upgrade() {
+    return calls.run((member, call) -> new Upgrades(member.cluster()).upgrade(call));
+  }
+}

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.database;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.core.internal.replica.jobs.Failures;
+import io.pawl.core.internal.replica.keys.KeyLifecycle;
+import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.keyring.KeyChange;
+import io.pawl.domain.keyring.KeyTable;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.registry.Register;
+import io.pawl.domain.writer.Incarnation;
+import io.pawl.domain.writer.LocalEpoch;
+import io.pawl.domain.writer.NodeId;
+import io.pawl.domain.writer.Registration;
+import io.pawl.domain.writer.RegistrationOutcome;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** An application's calls that manage the data encryption keys. */
+public record KeyCalls(Calls calls) {
+  public CompletableFuture<KeyLifecycle.Listing> list() {
+    return calls.run((member, call) -> completedFuture(member.keyLifecycle().list(call.state())));
+  }
+
+  public CompletableFuture<DekId> active(Purpose purpose) {
+    return calls.run(
+        (member, call) -> completedFuture(member.cipher().ring().active(purpose).id()));
+  }
+
+  public CompletableFuture<RingKey> rotate(Purpose purpose) {
+    return calls.run(
+        (member, call) ->
+            member.keyLifecycle().rotate(purpose, member.ports().clock().read(), call));
+  }
+
+  public CompletableFuture<Done> scheduleRotation(Duration period) {
+    return calls.run(
+        (member, call) ->
+            call.propose(new KeyChange.ScheduleRotation(period.toMillis()))
+                .thenApply(Result::orThrow));
+  }
+
+  /**
+   * Destroys a key. Waits for re-encryption while that makes progress, and has every member compact
+   * its log.
+   */
+  public CompletableFuture<Done> retire(DekId key) {
+    AtomicLong fewest = new AtomicLong(Long.MAX_VALUE);
+    Call.Body<Done> attempt =
+        (member, call) -> {
+          long left = KeyTable.ciphertextsUnder(call.state(), key);
+          if (left < fewest.getAndAccumulate(left, Math::min)) {
+            call.extend();
+          }
+          boolean isInLogs =
+              KeyTable.get(call.state(), key)
+                  .filter(it -> it.purpose() == Purpose.RAFT)
+                  .isPresent();
+          CompletableFuture<?> compacted =
+              isInLogs ? member.cluster().compactAll() : completedFuture(key);
+          return call.resume(compacted).thenCompose(done -> member.retirement().retire(key, call));
+        };
+    return calls
+        .runLong(Set.of(CoreError.KEY_IN_USE, ClusterError.KEY_IN_LOG), attempt)
+        .thenCompose(this::compact);
+  }
+
+  /** Wraps all keys with the new KEK, and has every member compact its log. */
+  public CompletableFuture<KeyLifecycle.Rewrapped> rewrap() {
+    return calls
+        .<KeyLifecycle.Rewrapped>run((member, call) -> member.keyLifecycle().rewrap(call))
+        .thenCompose(this::compact);
+  }
+
+  /** Registers an epoch under the active storage key, for a writer outside the cluster. */
+  public CompletableFuture<RegistrationOutcome.Accepted> registerWriter(
+      NodeId writer, LocalEpoch epoch, Incarnation incarnation) {
+    return calls.run(
+        (member, call) -> {
+          DekId key = member.cipher().ring().activeStorage();
+          return call.propose(new Register(new Registration(key, writer, epoch, incarnation)))
+              .thenApply(result -> result.orThrow().registration().orElseThrow());
+        });
+  }
+
+  /** Removes the previous key ring from every member's files. */
+  private <T> CompletableFuture<T> compact(T result) {
+    return new ClusterCalls(calls)
+        .compact()
+        .thenApply(members -> result)
+        .exceptionally(
+            failure -> {
+              throw ClusterError.COMPACTION_INCOMPLETE.fault(
+                  "The key ring has changed. %s", Failures.faultOf(failure).detail());
+            });
+  }
+}
