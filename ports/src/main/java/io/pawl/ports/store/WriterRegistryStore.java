@@ -67,7 +67,7 @@ public interface WriterRegistryStore extends OrderedBytes, AutoCloseable {
    */
   int MAX_KEY_BYTES = 1 << 10;
 
-  /** The length of the largest row. Only the key ring can come close in the secret store. */
+  /** The length of the largest row. A full key ring can come close to it. */
   int MAX_ROW_BYTES = 17 << 20;
 
   /** The total length of the keys and rows in the largest commit. */
@@ -80,8 +80,8 @@ public interface WriterRegistryStore extends OrderedBytes, AutoCloseable {
   interface Engine {
 
     /**
-     * Returns the name that selects this engine in {@code pawl serve --store}: lowercase letters
-     * and digits.
+     * Returns the name that selects this engine in a node's configuration: lowercase letters and
+     * digits.
      */
     String name();
 

@@ -50,7 +50,7 @@ import org.junit.jupiter.api.Tag;
  * class. {@code docs/how-to/add-a-storage-engine.md} explains the rules.
  */
 public abstract class StoreContract extends StoreFilesContract {
-  @Rule("The name is a value of --store and part of a directory's name.")
+  @Rule("The name selects the engine in a node's configuration, and is part of a directory's name.")
   void the_name_is_lowercase_letters_and_digits() {
     assertThat(engine().name()).matches("[a-z0-9]+");
   }

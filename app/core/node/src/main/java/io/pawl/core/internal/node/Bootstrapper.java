@@ -83,7 +83,7 @@ record Bootstrapper(NodeResources node, Supervisor supervisor, Initializer setup
     } catch (IOException e) {
       throw RequestError.FILE_UNREADABLE.fault(e, "%s: %s.", backup, e);
     }
-    var unused = setup.restore(/* keepTokens= */ false, state -> List.of());
+    var unused = setup.restore(/* keepCredentials= */ false, state -> List.of());
   }
 
   /** Why this node must not start a cluster now. */

@@ -34,8 +34,8 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements Initia
   }
 
   @Override
-  public ClusterId restore(boolean keepTokens, Function<State, List<Command>> amendments) {
-    return initialize(Optional.of(new Platform.Backup(keepTokens, amendments)));
+  public ClusterId restore(boolean keepCredentials, Function<State, List<Command>> amendments) {
+    return initialize(Optional.of(new Platform.Backup(keepCredentials, amendments)));
   }
 
   private ClusterId initialize(Optional<Platform.Backup> backup) {

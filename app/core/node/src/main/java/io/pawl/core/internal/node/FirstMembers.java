@@ -77,7 +77,7 @@ record FirstMembers(NodeResources node) {
       MemberIdentity stopped, boolean force, Consumer<State> authorization) {
     Extent extent = writeBackup(stopped, force, authorization);
     MemberIdentity first =
-        fromBackup(new Platform.Backup(/* keepTokens= */ true, state -> List.of()));
+        fromBackup(new Platform.Backup(/* keepCredentials= */ true, state -> List.of()));
     return new Platform.Rebuilt(first, extent.applied(), extent.isComplete());
   }
 
@@ -115,8 +115,8 @@ record FirstMembers(NodeResources node) {
 
   /**
    * Turns the uploaded or locally written backup into the first snapshot of a new cluster. This
-   * uses a scratch store: if the dropped tokens had ever been rows of the member's own, someone
-   * with access to the disk could put them back.
+   * uses a scratch store: if the dropped credentials had ever been rows of the member's own,
+   * someone with access to the disk could put them back.
    */
   private void convertBackup(ClusterId cluster, Platform.Backup options) {
     Path file = node.directory().source();
@@ -127,7 +127,7 @@ record FirstMembers(NodeResources node) {
       StoreApplier applier = new StoreApplier(node.catalog(), cluster, store, keys::find);
       applier.restore(
           file,
-          options.keepTokens(),
+          options.keepCredentials(),
           options.amendments(),
           () -> node.keyGenerator(keys).bootstrap(state));
 

@@ -35,7 +35,7 @@ record JoinClient(NodeResources node) {
       Set.of(LogError.STATE_MISMATCH, ClusterError.REMOVAL_UNCONFIRMED);
 
   /**
-   * Returns the status of some members and of the {@code --join} nodes, as far as they respond.
+   * Returns the status of some members and of the configured peers, as far as they respond.
    *
    * @param onFailure receives the address of each other node, and why it has reported no status
    */
@@ -47,7 +47,7 @@ record JoinClient(NodeResources node) {
         .join();
   }
 
-  /** Asks the members, and also the {@code --join} nodes in case members have moved. */
+  /** Asks the members, and also the configured peers in case members have moved. */
   CompletableFuture<Survey> survey(MemberStatus self, List<Member> members) {
     return node.peers()
         .statuses(node.addressesOf(members))

@@ -80,7 +80,7 @@ record NodeResources(
     return new KeyGenerator(settings.name(), keys, entropy, clock::millis);
   }
 
-  /** Returns the client addresses of some members, followed by the {@code --join} addresses. */
+  /** Returns the client addresses of some members, followed by the configured peers. */
   Set<String> addressesOf(List<Member> members) {
     Set<String> addresses = new LinkedHashSet<>();
     members.forEach(member -> addresses.add(member.clientAddress()));

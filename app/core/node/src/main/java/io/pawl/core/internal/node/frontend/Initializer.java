@@ -20,12 +20,13 @@ public interface Initializer {
   void receiveBackup(long offset, Bytes part);
 
   /**
-   * Starts a cluster from the backup that was received, with or without its tokens.
+   * Starts a cluster from the backup that was received, with or without the rows of its tables of
+   * credentials.
    *
    * @param amendments derives from the backup the commands that take effect before the cluster
    *     serves
    */
-  ClusterId restore(boolean keepTokens, Function<State, List<Command>> amendments);
+  ClusterId restore(boolean keepCredentials, Function<State, List<Command>> amendments);
 
   /**
    * Starts a cluster from this node's own data, unless its cluster can still elect a leader.

@@ -22,7 +22,7 @@ public sealed interface Event {
    * An operator asks for a new cluster.
    *
    * @param backup present if its state comes from the uploaded backup
-   * @param others the members that run on the {@code --join} nodes
+   * @param others the members that run on the configured peers
    */
   record Initialize(Optional<Platform.Backup> backup, List<MemberStatus> others) implements Event {}
 

@@ -26,7 +26,7 @@ public interface Platform {
    * @param amendments derives from the backup what to apply before the cluster serves, such as
    *     denials
    */
-  record Backup(boolean keepTokens, Function<State, List<Command>> amendments) {}
+  record Backup(boolean keepCredentials, Function<State, List<Command>> amendments) {}
 
   /** Creates the files of a member that will join a cluster. */
   MemberIdentity allocate(ClusterId cluster);

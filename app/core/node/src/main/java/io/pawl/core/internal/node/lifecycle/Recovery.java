@@ -35,8 +35,8 @@ import java.util.stream.Stream;
 import org.slf4j.event.Level;
 
 /**
- * The transitions of {@code pawl recover}, which replaces a cluster that has lost its quorum with a
- * new one that starts from one member's data (ADR 0055).
+ * The transitions of a recovery, which replaces a cluster that has lost its quorum with a new one
+ * that starts from one member's data (ADR 0055).
  *
  * <p>A recovery is an election that the old cluster never returns from. A member votes by stopping,
  * and recording that it will never run again. Only then does it report the end of its log.

@@ -103,7 +103,7 @@ public record NodeSettings(
     return new Member(id, listen.advertised().toString(), http.advertised().toString());
   }
 
-  /** Returns the {@code --join} addresses, except this node's own. */
+  /** Returns the addresses of the configured peers, except this node's own. */
   public List<String> otherNodes() {
     return join.stream()
         .filter(address -> !address.equals(http.advertised()) && !address.equals(http.bind()))

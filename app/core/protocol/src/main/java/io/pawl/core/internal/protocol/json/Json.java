@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * error but never quotes the input, which may be secret.
  *
  * <p>Parsing and generating use Jackson's streaming API. Records are bound by {@link JsonRecord},
- * because loading Jackson Databind would slow down the CLI.
+ * because loading Jackson Databind would slow down a short-lived client.
  */
 public final class Json {
   private static final JsonFactory GENERATORS =

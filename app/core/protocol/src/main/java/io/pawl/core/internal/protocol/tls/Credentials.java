@@ -85,7 +85,7 @@ public final class Credentials {
   }
 
   /**
-   * Returns a context without a client certificate, for clients that authenticate with a token.
+   * Returns a context without a client certificate, for clients that authenticate in another way.
    *
    * @param ca a PEM file with the CA that issued the servers' certificates
    */

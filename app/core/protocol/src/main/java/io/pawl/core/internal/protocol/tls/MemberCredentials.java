@@ -143,7 +143,7 @@ public final class MemberCredentials {
         .map(reason -> "This member's public certificate " + reason);
   }
 
-  /** Catches an easy mistake: on a client, {@code --tls-ca} does name the public CA. */
+  /** Catches an easy mistake: a client's own file of trusted CAs does contain the public CA. */
   private static void checkUntrusted(Collection<X509Certificate> publicChain, TlsIdentity trust) {
     if (authorityKeys(trust).stream()
         .anyMatch(key -> publicChain.stream().anyMatch(it -> TrustedCas.isSignedBy(it, key)))) {

@@ -74,7 +74,7 @@ final class RowCipher {
 
   Bytes encryptRow(Bytes key, Bytes row) {
     if (SealedRows.includes(key)) {
-      slices.requireTableOf(key); // The secret store must not adopt an application's data.
+      slices.requireTableOf(key); // A node must not adopt the data of another catalog.
     }
     return encrypt(rows, row, key);
   }
