@@ -16,7 +16,8 @@ import io.pawl.domain.wire.Bytes;
  *
  * @param label separates the keys of the key ring from all others
  */
-public record KeyBinding(String label, ClusterId cluster, DekId id, Purpose purpose) {
+public record KeyBinding(String label, ClusterId cluster, DekId id, Purpose purpose)
+    implements OpaqueBinding {
 
   /** The binding of a key in the key ring. */
   public KeyBinding(ClusterId cluster, DekId id, Purpose purpose) {
@@ -28,7 +29,7 @@ public record KeyBinding(String label, ClusterId cluster, DekId id, Purpose purp
     return new KeyBinding("pawl.row.v1", cluster, new DekId(1), Purpose.STORAGE);
   }
 
-  /** The associated data for wrapping the key. */
+  @Override
   public Bytes associatedData() {
     ByteWriter out = new ByteWriter().bytes(Bytes.utf8(label));
     return cluster.writeTo(out).u32(id.value()).u8(purpose.code()).toBytes();

@@ -23,7 +23,7 @@ import javax.crypto.spec.SecretKeySpec;
  * nonce 12 | ciphertext 32 | tag 16
  * </pre>
  *
- * The associated data is the {@link KeyBinding}.
+ * The associated data is the {@link OpaqueBinding}.
  */
 public final class KeyWrap {
   public static final int NONCE_LENGTH = XaesGcm.NONCE_LENGTH;
@@ -49,13 +49,14 @@ public final class KeyWrap {
   }
 
   /** Wraps a DEK. The caller must pass a new random nonce for each call. */
-  public static WrappedDek wrap(SecretBytes kek, KeyBinding binding, SecretBytes dek, Bytes nonce) {
+  public static WrappedDek wrap(
+      SecretBytes kek, OpaqueBinding binding, SecretBytes dek, Bytes nonce) {
     return withKey(kek, key -> wrap(XaesGcm.newGcm(), key, binding, dek, nonce));
   }
 
   /** Wraps a DEK under a KEK in a hardware token, with that token's AES-GCM cipher. */
   public static WrappedDek wrap(
-      Cipher gcm, SecretKey kek, KeyBinding binding, SecretBytes dek, Bytes nonce)
+      Cipher gcm, SecretKey kek, OpaqueBinding binding, SecretBytes dek, Bytes nonce)
       throws GeneralSecurityException {
     checkArgument(
         nonce.length() == NONCE_LENGTH,
@@ -77,14 +78,14 @@ public final class KeyWrap {
    * bytes are corrupt; these cases are indistinguishable.
    */
   public static Optional<SecretBytes> unwrap(
-      SecretBytes kek, KeyBinding binding, WrappedDek wrapped) {
+      SecretBytes kek, OpaqueBinding binding, WrappedDek wrapped) {
     checkState(!kek.isClosed(), "The KEK is closed.");
     return withKey(kek, key -> unwrap(XaesGcm.newGcm(), key, binding, wrapped));
   }
 
   /** Unwraps a DEK under a KEK in a hardware token, with that token's AES-GCM cipher. */
   public static Optional<SecretBytes> unwrap(
-      Cipher gcm, SecretKey kek, KeyBinding binding, WrappedDek wrapped)
+      Cipher gcm, SecretKey kek, OpaqueBinding binding, WrappedDek wrapped)
       throws GeneralSecurityException {
     if (wrapped.bytes().length() != LENGTH) {
       return Optional.empty();

@@ -4,7 +4,7 @@ package io.pawl.ports.kek;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.key.WrappedDek;
-import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.OpaqueBinding;
 import io.pawl.domain.seal.SecretBytes;
 import java.util.List;
 import java.util.Optional;
@@ -40,14 +40,14 @@ public interface Kek extends AutoCloseable {
   String kind();
 
   /** Wraps a DEK under a fresh nonce. It can only be unwrapped with the same binding. */
-  WrappedDek wrap(KeyBinding binding, SecretBytes dek);
+  WrappedDek wrap(OpaqueBinding binding, SecretBytes dek);
 
   /**
    * Unwraps a DEK, which the caller must close. Returns empty if the key was wrapped with a
    * different KEK or binding, or is corrupted; these cases are indistinguishable. An outage must
    * throw instead, because a member discards data that appears to be corrupted.
    */
-  Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped);
+  Optional<SecretBytes> unwrap(OpaqueBinding binding, WrappedDek wrapped);
 
   /**
    * Wraps a DEK that must not be lost, and checks that the result unwraps to it. A remote KEK can
@@ -55,7 +55,7 @@ public interface Kek extends AutoCloseable {
    *
    * @throws Fault {@code KEK_MISMATCH} if it does not
    */
-  default WrappedDek wrapAndVerify(KeyBinding binding, SecretBytes dek) {
+  default WrappedDek wrapAndVerify(OpaqueBinding binding, SecretBytes dek) {
     WrappedDek wrapped = wrap(binding, dek);
     Optional<SecretBytes> unwrapped = all().get(0).unwrap(binding, wrapped);
     boolean isSame = unwrapped.filter(dek::isSameAs).isPresent();
@@ -67,7 +67,7 @@ public interface Kek extends AutoCloseable {
   }
 
   /** Returns whether {@link #unwrap} would succeed. */
-  default boolean canUnwrap(KeyBinding binding, WrappedDek wrapped) {
+  default boolean canUnwrap(OpaqueBinding binding, WrappedDek wrapped) {
     Optional<SecretBytes> dek = unwrap(binding, wrapped);
     dek.ifPresent(SecretBytes::close);
     return dek.isPresent();

@@ -2,7 +2,7 @@
 package io.pawl.ports.kek;
 
 import io.pawl.domain.key.WrappedDek;
-import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.OpaqueBinding;
 import io.pawl.domain.seal.SecretBytes;
 import java.util.List;
 import java.util.Optional;
@@ -25,12 +25,12 @@ public record KekReplacement(Kek current, Kek previous) implements Kek {
   }
 
   @Override
-  public WrappedDek wrap(KeyBinding binding, SecretBytes dek) {
+  public WrappedDek wrap(OpaqueBinding binding, SecretBytes dek) {
     return current.wrap(binding, dek);
   }
 
   @Override
-  public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
+  public Optional<SecretBytes> unwrap(OpaqueBinding binding, WrappedDek wrapped) {
     return current.unwrap(binding, wrapped).or(() -> previous.unwrap(binding, wrapped));
   }
 

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.pawl.core.DataKey.Purpose;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.key.WrappedDek;
-import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.OpaqueBinding;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.ports.testkit.InMemoryKek;
@@ -165,7 +165,7 @@ final class NodeFaultsTest {
     }
 
     @Override
-    public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
+    public Optional<SecretBytes> unwrap(OpaqueBinding binding, WrappedDek wrapped) {
       beforeUnwrap.run();
       return super.unwrap(binding, wrapped);
     }

@@ -2,8 +2,8 @@
 package io.pawl.ports.testkit;
 
 import io.pawl.domain.key.WrappedDek;
-import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.KeyWrap;
+import io.pawl.domain.seal.OpaqueBinding;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.ByteWriter;
@@ -38,13 +38,13 @@ public class InMemoryKek implements Kek {
   }
 
   @Override
-  public WrappedDek wrap(KeyBinding binding, SecretBytes dek) {
+  public WrappedDek wrap(OpaqueBinding binding, SecretBytes dek) {
     Bytes nonce = new ByteWriter().u32(0).u64(nextNonce()).toBytes();
     return KeyWrap.wrap(kek, binding, dek, nonce);
   }
 
   @Override
-  public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
+  public Optional<SecretBytes> unwrap(OpaqueBinding binding, WrappedDek wrapped) {
     return KeyWrap.unwrap(kek, binding, wrapped);
   }
 

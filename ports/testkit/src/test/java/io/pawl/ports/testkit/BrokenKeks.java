@@ -4,8 +4,8 @@ package io.pawl.ports.testkit;
 import static com.google.common.base.Preconditions.checkState;
 
 import io.pawl.domain.key.WrappedDek;
-import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.KeyWrap;
+import io.pawl.domain.seal.OpaqueBinding;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
@@ -40,7 +40,7 @@ final class BrokenKeks {
     Kek broken(int seed) {
       return new InMemoryKek(seed) {
         @Override
-        public WrappedDek wrap(KeyBinding binding, SecretBytes dek) {
+        public WrappedDek wrap(OpaqueBinding binding, SecretBytes dek) {
           return super.wrap(binding, KekFixtures.dek((byte) 0));
         }
       };
@@ -53,12 +53,12 @@ final class BrokenKeks {
     Kek broken(int seed) {
       return new InMemoryKek(seed) {
         @Override
-        public WrappedDek wrap(KeyBinding binding, SecretBytes dek) {
+        public WrappedDek wrap(OpaqueBinding binding, SecretBytes dek) {
           return super.wrap(KekFixtures.BINDING, dek);
         }
 
         @Override
-        public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
+        public Optional<SecretBytes> unwrap(OpaqueBinding binding, WrappedDek wrapped) {
           return super.unwrap(KekFixtures.BINDING, wrapped);
         }
       };
@@ -71,7 +71,7 @@ final class BrokenKeks {
     Kek broken(int seed) {
       return new InMemoryKek(seed) {
         @Override
-        public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
+        public Optional<SecretBytes> unwrap(OpaqueBinding binding, WrappedDek wrapped) {
           Bytes bytes = wrapped.bytes();
           return super.unwrap(
               binding, new WrappedDek(bytes.prefix(Math.min(bytes.length(), KeyWrap.LENGTH))));
@@ -86,7 +86,7 @@ final class BrokenKeks {
     Kek broken(int seed) {
       return new InMemoryKek(seed) {
         @Override
-        public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
+        public Optional<SecretBytes> unwrap(OpaqueBinding binding, WrappedDek wrapped) {
           Optional<SecretBytes> unwrapped = super.unwrap(binding, wrapped);
           return unwrapped.or(() -> new InMemoryKek(1).unwrap(binding, wrapped));
         }
@@ -141,7 +141,7 @@ final class BrokenKeks {
         private String last = "";
 
         @Override
-        public WrappedDek wrap(KeyBinding binding, SecretBytes dek) {
+        public WrappedDek wrap(OpaqueBinding binding, SecretBytes dek) {
           last = HexFormat.of().formatHex(dek.toArray(SecretAccess.granted()));
           return super.wrap(binding, dek);
         }
@@ -162,7 +162,7 @@ final class BrokenKeks {
         private final Map<WrappedDek, Optional<SecretBytes>> cache = new ConcurrentHashMap<>();
 
         @Override
-        public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
+        public Optional<SecretBytes> unwrap(OpaqueBinding binding, WrappedDek wrapped) {
           Optional<SecretBytes> dek = super.unwrap(binding, wrapped);
           return dek.isPresent() ? cache.computeIfAbsent(wrapped, first -> dek) : dek;
         }
@@ -177,7 +177,7 @@ final class BrokenKeks {
       Thread opener = Thread.currentThread();
       return new InMemoryKek(seed) {
         @Override
-        public WrappedDek wrap(KeyBinding binding, SecretBytes dek) {
+        public WrappedDek wrap(OpaqueBinding binding, SecretBytes dek) {
           checkState(Thread.currentThread().equals(opener), "Called from the wrong thread.");
           return super.wrap(binding, dek);
         }

@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
 import io.pawl.domain.key.WrappedDek;
-import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.OpaqueBinding;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
@@ -49,7 +49,7 @@ final class AwsKmsKek implements Kek {
   }
 
   @Override
-  public WrappedDek wrap(KeyBinding binding, SecretBytes dek) {
+  public WrappedDek wrap(OpaqueBinding binding, SecretBytes dek) {
     requireOpen();
     Bytes plaintext = Bytes.wrap(dek.toArray(SecretAccess.granted()));
     Bytes ciphertext = kms.encrypt(plaintext, encryptionContext(binding));
@@ -57,7 +57,7 @@ final class AwsKmsKek implements Kek {
   }
 
   @Override
-  public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
+  public Optional<SecretBytes> unwrap(OpaqueBinding binding, WrappedDek wrapped) {
     requireOpen();
     return Optional.of(wrapped.bytes())
         .filter(bytes -> bytes.length() > CHECKSUM_BYTES)
@@ -68,7 +68,7 @@ final class AwsKmsKek implements Kek {
         .map(dek -> SecretBytes.copyOf(dek.toArray(), SecretAccess.granted()));
   }
 
-  private static Map<String, String> encryptionContext(KeyBinding binding) {
+  private static Map<String, String> encryptionContext(OpaqueBinding binding) {
     return Map.of("pawl:binding", binding.associatedData().toHex());
   }
 

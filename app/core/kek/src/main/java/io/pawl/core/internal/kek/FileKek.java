@@ -3,8 +3,8 @@ package io.pawl.core.internal.kek;
 
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.key.WrappedDek;
-import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.KeyWrap;
+import io.pawl.domain.seal.OpaqueBinding;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
@@ -67,12 +67,12 @@ record FileKek(SecretBytes kek) implements Kek {
   }
 
   @Override
-  public WrappedDek wrap(KeyBinding binding, SecretBytes dek) {
+  public WrappedDek wrap(OpaqueBinding binding, SecretBytes dek) {
     return KeyWrap.wrap(kek, binding, dek, newNonce());
   }
 
   @Override
-  public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
+  public Optional<SecretBytes> unwrap(OpaqueBinding binding, WrappedDek wrapped) {
     return KeyWrap.unwrap(kek, binding, wrapped);
   }
 

@@ -7,6 +7,7 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.KeyWrap;
+import io.pawl.domain.seal.OpaqueBinding;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.ports.kek.Kek;
 import java.security.GeneralSecurityException;
@@ -43,12 +44,12 @@ final class Pkcs11Kek implements Kek {
   }
 
   @Override
-  public WrappedDek wrap(KeyBinding binding, SecretBytes dek) {
+  public WrappedDek wrap(OpaqueBinding binding, SecretBytes dek) {
     return execute(key -> KeyWrap.wrap(gcm(), key, binding, dek, FileKek.newNonce()));
   }
 
   @Override
-  public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
+  public Optional<SecretBytes> unwrap(OpaqueBinding binding, WrappedDek wrapped) {
     Optional<SecretBytes> dek = execute(key -> KeyWrap.unwrap(gcm(), key, binding, wrapped));
     if (dek.isEmpty()) {
       // A token failure looks like a bad tag, so probe the token. This throws if it has failed.

@@ -7,7 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.hash.Hashing;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.key.WrappedDek;
-import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.OpaqueBinding;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
@@ -59,7 +59,7 @@ final class TransitKek implements Kek {
   }
 
   @Override
-  public WrappedDek wrap(KeyBinding binding, SecretBytes dek) {
+  public WrappedDek wrap(OpaqueBinding binding, SecretBytes dek) {
     requireOpen();
     Bytes plaintext = Bytes.wrap(dek.toArray(SecretAccess.granted()));
     Map<String, ?> fields =
@@ -76,7 +76,7 @@ final class TransitKek implements Kek {
   }
 
   @Override
-  public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
+  public Optional<SecretBytes> unwrap(OpaqueBinding binding, WrappedDek wrapped) {
     requireOpen();
     return wrapped
         .bytes()

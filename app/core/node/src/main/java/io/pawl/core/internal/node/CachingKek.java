@@ -3,7 +3,7 @@ package io.pawl.core.internal.node;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.domain.key.WrappedDek;
-import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.OpaqueBinding;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.ports.kek.Kek;
 import java.util.HashMap;
@@ -21,7 +21,7 @@ final class CachingKek implements Kek {
   @GuardedBy("this")
   private final Map<Request, SecretBytes> cache = new HashMap<>();
 
-  private record Request(KeyBinding binding, WrappedDek wrapped) {}
+  private record Request(OpaqueBinding binding, WrappedDek wrapped) {}
 
   /** Takes ownership of the delegate. */
   public CachingKek(Kek delegate) {
@@ -29,7 +29,7 @@ final class CachingKek implements Kek {
   }
 
   @Override
-  public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
+  public Optional<SecretBytes> unwrap(OpaqueBinding binding, WrappedDek wrapped) {
     Request request = new Request(binding, wrapped);
     Optional<SecretBytes> dek = find(request).or(() -> delegate.unwrap(binding, wrapped));
     dek.ifPresent(it -> remember(request, it));
@@ -55,7 +55,7 @@ final class CachingKek implements Kek {
   }
 
   @Override
-  public WrappedDek wrap(KeyBinding binding, SecretBytes dek) {
+  public WrappedDek wrap(OpaqueBinding binding, SecretBytes dek) {
     return delegate.wrap(binding, dek);
   }
 

@@ -27,6 +27,7 @@ import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.seal.OpaqueBinding;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
@@ -154,8 +155,8 @@ final class BackupTest {
     Kek kek =
         new InMemoryKek(1) {
           @Override
-          public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
-            unwrapped.add(binding.id());
+          public Optional<SecretBytes> unwrap(OpaqueBinding binding, WrappedDek wrapped) {
+            unwrapped.add(((KeyBinding) binding).id());
             return super.unwrap(binding, wrapped);
           }
         };

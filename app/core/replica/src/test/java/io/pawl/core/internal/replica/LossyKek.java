@@ -2,7 +2,7 @@
 package io.pawl.core.internal.replica;
 
 import io.pawl.domain.key.WrappedDek;
-import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.OpaqueBinding;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.ports.testkit.InMemoryKek;
 
@@ -13,7 +13,7 @@ public final class LossyKek extends InMemoryKek {
   }
 
   @Override
-  public WrappedDek wrap(KeyBinding binding, SecretBytes dek) {
+  public WrappedDek wrap(OpaqueBinding binding, SecretBytes dek) {
     return new InMemoryKek(9).wrap(binding, dek);
   }
 }

@@ -24,7 +24,7 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.seal.BoundEnvelope;
-import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.OpaqueBinding;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
@@ -185,7 +185,7 @@ final class ReplicaTest {
     }
 
     @Override
-    public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
+    public Optional<SecretBytes> unwrap(OpaqueBinding binding, WrappedDek wrapped) {
       if (isDown) {
         throw new Fault(KekError.KEK_UNAVAILABLE, "");
       }

@@ -2,7 +2,7 @@
 package io.pawl.secrets.server.metrics;
 
 import io.pawl.domain.key.WrappedDek;
-import io.pawl.domain.seal.KeyBinding;
+import io.pawl.domain.seal.OpaqueBinding;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.ports.kek.Kek;
 import io.prometheus.metrics.core.metrics.Histogram;
@@ -30,12 +30,12 @@ record MeteredKek(Kek delegate, Histogram calls) implements Kek {
   }
 
   @Override
-  public WrappedDek wrap(KeyBinding binding, SecretBytes dek) {
+  public WrappedDek wrap(OpaqueBinding binding, SecretBytes dek) {
     return measure(WRAP, () -> delegate.wrap(binding, dek));
   }
 
   @Override
-  public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
+  public Optional<SecretBytes> unwrap(OpaqueBinding binding, WrappedDek wrapped) {
     return measure(UNWRAP, () -> delegate.unwrap(binding, wrapped));
   }
 

@@ -27,6 +27,7 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.seal.OpaqueBinding;
 import io.pawl.domain.seal.Receipts;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.seal.SecretBytes;
@@ -217,7 +218,7 @@ final class RaftCipherTest {
         keys(
             new InMemoryKek(1) {
               @Override
-              public Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped) {
+              public Optional<SecretBytes> unwrap(OpaqueBinding binding, WrappedDek wrapped) {
                 if (calls.incrementAndGet() == 1) {
                   throw new Fault(KekError.KEK_UNAVAILABLE, "");
                 }
