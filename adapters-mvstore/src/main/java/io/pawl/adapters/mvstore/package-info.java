@@ -3,7 +3,9 @@
  * A storage engine backed by H2's MVStore, with no native code. Start with {@link
  * io.pawl.adapters.mvstore.MvStore}.
  */
+@Internal
 @NullMarked
 package io.pawl.adapters.mvstore;
 
+import io.pawl.domain.visibility.Internal;
 import org.jspecify.annotations.NullMarked;

@@ -3,7 +3,9 @@
  * The replicated half of an application's transactions: its encrypted rows, and the rule that
  * decides whether a transaction commits. Start at {@link io.pawl.domain.commit.Commit}.
  */
+@Internal
 @NullMarked
 package io.pawl.domain.commit;
 
+import io.pawl.domain.visibility.Internal;
 import org.jspecify.annotations.NullMarked;

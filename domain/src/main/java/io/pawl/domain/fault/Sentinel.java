@@ -33,7 +33,7 @@ public interface Sentinel extends Serializable {
     return definition().remedy();
   }
 
-  /** Returns an exception for this error, with the given {@linkplain Fault#detail detail}. */
+  /** Returns an exception for this error, with the given {@linkplain Fault#detail() detail}. */
   default Fault fault(String detail) {
     return new Fault(this, detail);
   }

@@ -3,12 +3,15 @@ package io.pawl.domain.key;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.pawl.domain.visibility.Api;
+import io.pawl.domain.visibility.Audience;
 import io.pawl.domain.wire.Bytes;
 
 /**
  * A data encryption key (DEK), encrypted under the key encryption key (KEK). Empty if a command
  * refers to a key only by its id.
  */
+@Api(Audience.ADAPTERS)
 public record WrappedDek(Bytes bytes) {
   public static final int MAX_LENGTH = 4096;
   public static final WrappedDek EMPTY = new WrappedDek(Bytes.EMPTY);

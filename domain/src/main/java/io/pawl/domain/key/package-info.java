@@ -3,7 +3,9 @@
 /**
  * A cluster's data encryption keys, in wrapped form. Start at {@link io.pawl.domain.key.KeyRing}.
  */
+@Internal
 @NullMarked
 package io.pawl.domain.key;
 
+import io.pawl.domain.visibility.Internal;
 import org.jspecify.annotations.NullMarked;

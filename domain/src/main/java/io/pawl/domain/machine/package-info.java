@@ -3,7 +3,9 @@
  * The replicated state machine, which slices extend. Start at {@link
  * io.pawl.domain.machine.StateMachine}.
  */
+@Internal
 @NullMarked
 package io.pawl.domain.machine;
 
+import io.pawl.domain.visibility.Internal;
 import org.jspecify.annotations.NullMarked;

@@ -6,7 +6,9 @@
  * io.pawl.domain.registry.Register} is the command that runs it, and {@link
  * io.pawl.domain.registry.WriterTable} stores the rows. Read them in that order.
  */
+@Internal
 @NullMarked
 package io.pawl.domain.registry;
 
+import io.pawl.domain.visibility.Internal;
 import org.jspecify.annotations.NullMarked;

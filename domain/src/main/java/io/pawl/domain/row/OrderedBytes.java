@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.row;
 
+import io.pawl.domain.visibility.Api;
+import io.pawl.domain.visibility.Audience;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /** A read-only ordered map of bytes. Keys are compared as unsigned bytes. */
+@Api(Audience.ADAPTERS)
 public interface OrderedBytes {
 
   OrderedBytes EMPTY =
@@ -27,7 +30,7 @@ public interface OrderedBytes {
    * Visits the rows in order, until the visitor returns false. The first key is {@code from} or, if
    * that does not exist, the next higher one. The scan reads a consistent snapshot and does not see
    * later commits. Above a store's encryption, a scan that does not start at the empty key may read
-   * different {@link TableSpec}s from different snapshots.
+   * different tables from different snapshots.
    */
   void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor);
 

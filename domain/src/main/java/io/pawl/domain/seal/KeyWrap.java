@@ -5,6 +5,8 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
 import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.visibility.Api;
+import io.pawl.domain.visibility.Audience;
 import io.pawl.domain.wire.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -25,6 +27,7 @@ import javax.crypto.spec.SecretKeySpec;
  *
  * The associated data is the {@link OpaqueBinding}.
  */
+@Api(Audience.ADAPTERS)
 public final class KeyWrap {
   public static final int NONCE_LENGTH = XaesGcm.NONCE_LENGTH;
   public static final int LENGTH = NONCE_LENGTH + SecretBytes.LENGTH + XaesGcm.TAG_LENGTH;

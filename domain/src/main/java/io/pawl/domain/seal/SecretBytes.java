@@ -4,6 +4,8 @@ package io.pawl.domain.seal;
 import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
+import io.pawl.domain.visibility.Api;
+import io.pawl.domain.visibility.Audience;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.function.Consumer;
@@ -12,6 +14,7 @@ import java.util.function.Consumer;
  * A 256-bit secret, such as an unwrapped DEK or a KEK. It is never printed or hashed, is compared
  * in constant time, and is zeroed when closed. Thread-safe.
  */
+@Api(Audience.ADAPTERS)
 public final class SecretBytes implements AutoCloseable {
   public static final int LENGTH = 32;
 

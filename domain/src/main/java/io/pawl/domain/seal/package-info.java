@@ -17,7 +17,9 @@
  * <p>{@link io.pawl.domain.seal.XaesGcm} implements the cipher, and {@link
  * io.pawl.domain.seal.KeyWrap} wraps the keys themselves.
  */
+@Internal
 @NullMarked
 package io.pawl.domain.seal;
 
+import io.pawl.domain.visibility.Internal;
 import org.jspecify.annotations.NullMarked;

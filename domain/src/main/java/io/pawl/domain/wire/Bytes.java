@@ -2,6 +2,8 @@
 package io.pawl.domain.wire;
 
 import com.google.common.primitives.Longs;
+import io.pawl.domain.visibility.Api;
+import io.pawl.domain.visibility.Audience;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -15,6 +17,7 @@ import java.util.zip.CRC32C;
  * An immutable byte sequence with equality and unsigned lexicographic order. {@link #toString}
  * shows only the length, because the bytes may be confidential.
  */
+@Api(Audience.ADAPTERS)
 public final class Bytes implements Comparable<Bytes> {
   public static final Bytes EMPTY = new Bytes(new byte[0]);
 

@@ -4,6 +4,7 @@ package io.pawl.ports.kek;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.seal.OpaqueBinding;
 import io.pawl.domain.seal.SecretBytes;
+import io.pawl.domain.visibility.Internal;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,6 +13,7 @@ import java.util.Optional;
  * works both before and after the cluster's keys are rewrapped. All other operations use the new
  * KEK.
  */
+@Internal
 public record KekReplacement(Kek current, Kek previous) implements Kek {
 
   @Override

@@ -3,7 +3,9 @@
  * The ports around consensus. A {@link io.pawl.ports.log.LogEngine} starts a member's log, which
  * drives an {@link io.pawl.ports.log.Applier}.
  */
+@Internal
 @NullMarked
 package io.pawl.ports.log;
 
+import io.pawl.domain.visibility.Internal;
 import org.jspecify.annotations.NullMarked;

@@ -3,7 +3,6 @@ package io.pawl.ports.store;
 
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.log.Applier;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -15,10 +14,9 @@ import java.util.function.IntConsumer;
  *
  * <h2>Why a map of bytes</h2>
  *
- * <p>The store is named for the state it must never get wrong. The {@linkplain
- * io.pawl.domain.registry.WriterRegistry writer registry} records the epochs that each writer has
- * used, and a lost or stale registry row could let a nonce repeat. Even so, this interface has no
- * notion of a writer or an epoch, for two reasons:
+ * <p>The store is named for the state it must never get wrong. The writer registry records the
+ * epochs that each writer has used, and a lost or stale registry row could let a nonce repeat. Even
+ * so, this interface has no notion of a writer or an epoch, for two reasons:
  *
  * <ul>
  *   <li>The registry's rules belong to the domain. Engines only store the outcome, so members that
@@ -32,17 +30,17 @@ import java.util.function.IntConsumer;
  * <h2>Durability</h2>
  *
  * <p>The replicated log serves as the write-ahead log, so an engine needs none of its own. A crash
- * may lose commits made since the last {@link #sync}; the stored position tells the {@link Applier}
- * where to resume. What survives must be a <em>prefix</em> of the commits, with no gaps and no
- * partial commit. An engine that cannot guarantee this must report {@code STORE_CORRUPTED} when it
- * is opened after a crash, and the member rebuilds the store.
+ * may lose commits made since the last {@link #sync}; the stored position tells Pawl where to
+ * resume. What survives must be a <em>prefix</em> of the commits, with no gaps and no partial
+ * commit. An engine that cannot guarantee this must report {@code STORE_CORRUPTED} when it is
+ * opened after a crash, and the member rebuilds the store.
  *
  * <h2>Limits</h2>
  *
  * <p>A committed entry cannot be skipped, so an engine that rejects its changes halts the member,
  * and does so again after every restart. An engine must therefore accept everything up to the
  * limits below. They include the encryption's overhead. From cluster version 4, the state machine
- * refuses commands that exceed its {@link io.pawl.domain.machine.WriteLimits}.
+ * refuses commands that exceed them.
  *
  * <h2>Memory</h2>
  *

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /** Takes, stores, sends and receives the snapshots that replace purged entries. */
+@Internal
 @NullMarked
 package io.pawl.adapters.ratis.snapshot;
 
+import io.pawl.domain.visibility.Internal;
 import org.jspecify.annotations.NullMarked;

@@ -4,6 +4,8 @@ package io.pawl.ports.support;
 import com.google.common.collect.Sets;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
+import io.pawl.domain.visibility.Api;
+import io.pawl.domain.visibility.Audience;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * any descriptor for the file. This class therefore also tracks the directories that this process
  * has locked, and rejects a second attempt before opening the file.
  */
+@Api(Audience.ADAPTERS)
 public final class DirectoryLock implements AutoCloseable {
   private static final Set<Path> LOCKED_BY_THIS_PROCESS = Sets.newConcurrentHashSet();
 

@@ -3,6 +3,8 @@ package io.pawl.ports.support;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.pawl.domain.visibility.Api;
+import io.pawl.domain.visibility.Audience;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -19,6 +21,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /** Crash-safe file operations. They also work on a thread whose interrupt flag is set. */
+@Api(Audience.ADAPTERS)
 public final class DurableFile {
   /** Stale files with this suffix are deleted, so it must be one that users would not choose. */
   static final String TEMP_SUFFIX = ".pawl-tmp";

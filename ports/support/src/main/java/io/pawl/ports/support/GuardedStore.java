@@ -3,6 +3,8 @@ package io.pawl.ports.support;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
+import io.pawl.domain.visibility.Api;
+import io.pawl.domain.visibility.Audience;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -15,6 +17,7 @@ import java.util.function.Supplier;
  * otherwise crash the process in an engine's native code. {@link #close} aborts running scans and
  * waits for calls in progress. Later calls throw {@code STORE_CLOSED}.
  */
+@Api(Audience.ADAPTERS)
 public final class GuardedStore extends InterceptedStore {
   private final ReadWriteLock lock = new ReentrantReadWriteLock();
   private volatile boolean closed;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.support;
 
+import io.pawl.domain.visibility.Api;
+import io.pawl.domain.visibility.Audience;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
 import java.util.Map;
@@ -10,6 +12,7 @@ import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /** Base class for decorators that treat all operations alike, apart from {@link #close}. */
+@Api(Audience.ADAPTERS)
 public abstract class InterceptedStore implements WriterRegistryStore {
   private final WriterRegistryStore delegate;
 

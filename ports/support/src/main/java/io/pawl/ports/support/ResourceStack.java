@@ -2,12 +2,15 @@
 package io.pawl.ports.support;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.domain.visibility.Api;
+import io.pawl.domain.visibility.Audience;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Closes resources in the reverse order of their addition, even if some fail to close. */
+@Api(Audience.ADAPTERS)
 public final class ResourceStack implements AutoCloseable {
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
 

@@ -3,6 +3,8 @@ package io.pawl.ports.support;
 
 import com.google.common.collect.Sets;
 import com.google.common.io.MoreFiles;
+import io.pawl.domain.visibility.Api;
+import io.pawl.domain.visibility.Audience;
 import io.pawl.domain.wire.Bytes;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -22,6 +24,7 @@ import java.util.zip.CheckedInputStream;
  * @param glob selects the files in the directory that the checksum covers. A subdirectory that
  *     matches is covered in full
  */
+@Api(Audience.ADAPTERS)
 public record ShutdownMarker(Path directory, String glob) {
   private static final String MARKER_FILE = "pawl.closed";
 

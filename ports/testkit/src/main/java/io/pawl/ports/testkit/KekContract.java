@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretBytes;
+import io.pawl.domain.visibility.Api;
+import io.pawl.domain.visibility.Audience;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
 import java.util.Arrays;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.Test;
  * The contract tests for {@link Kek}. The test class of each KEK provider implements this
  * interface. {@code docs/reference/kek-contract.md} explains the rules.
  */
+@Api(Audience.TESTS)
 public interface KekContract {
 
   /** Opens the KEK under test. Every call must return a new handle to the same key. */

@@ -19,6 +19,8 @@ import com.google.common.io.RecursiveDeleteOption;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
+import io.pawl.domain.visibility.Api;
+import io.pawl.domain.visibility.Audience;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
 import java.io.IOException;
@@ -49,6 +51,7 @@ import org.junit.jupiter.api.Tag;
  * The contract tests for {@link WriterRegistryStore}. The test class of each engine extends this
  * class. {@code docs/how-to/add-a-storage-engine.md} explains the rules.
  */
+@Api(Audience.TESTS)
 public abstract class StoreContract extends StoreFilesContract {
   @Rule("The name selects the engine in a node's configuration, and is part of a directory's name.")
   void the_name_is_lowercase_letters_and_digits() {

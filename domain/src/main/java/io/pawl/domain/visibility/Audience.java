@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.visibility;
+
+/** The users of the core's API. Each may also use the API of those that are declared before it. */
+public enum Audience {
+  /** Applications that store their data in the core. */
+  APPLICATIONS,
+
+  /** Authors of storage engines and KEK providers. */
+  ADAPTERS,
+
+  /** Authors of tests for an application or an adapter. */
+  TESTS
+}
