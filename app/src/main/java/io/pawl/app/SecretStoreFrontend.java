@@ -7,6 +7,7 @@ import com.google.common.base.Suppliers;
 import io.pawl.core.internal.node.frontend.Frontend;
 import io.pawl.core.internal.node.monitor.Readiness;
 import io.pawl.core.internal.node.repair.Scrubber;
+import io.pawl.core.internal.node.routes.LocalNode;
 import io.pawl.core.internal.node.settings.Address;
 import io.pawl.core.internal.protocol.tls.MemberCredentials;
 import io.pawl.core.internal.replica.Replica;
@@ -33,6 +34,7 @@ import io.pawl.secrets.server.pipeline.Context;
 import io.pawl.secrets.server.pipeline.Environment;
 import io.pawl.secrets.server.pipeline.Pipeline;
 import io.pawl.secrets.server.service.cluster.InitService;
+import io.pawl.secrets.server.service.cluster.PeerService;
 import io.pawl.secrets.server.service.cluster.StandbyService;
 import io.pawl.secrets.server.state.succession.SuccessionSlice;
 import java.net.InetSocketAddress;
@@ -55,6 +57,7 @@ final class SecretStoreFrontend implements Frontend {
   private final ResourceStack closeables = new ResourceStack();
   private final Environment environment;
   private final InitService init;
+  private final LocalNode localNode;
   private final Router standbyRouter;
   private volatile Router memberRouter;
   private volatile Optional<HttpServer> http = Optional.empty();
@@ -75,6 +78,8 @@ final class SecretStoreFrontend implements Frontend {
             node.ports().clock(),
             node.ports().entropy());
     init = new InitService(node.initializer());
+    // An operator starts the cluster, so --join need not list every node.
+    localNode = new LocalNode(node.standby(), node.initializer(), /* allPeers= */ Optional.empty());
     StandbyService standby = new StandbyService(node.standby());
     standbyRouter =
         new Router(
@@ -82,7 +87,7 @@ final class SecretStoreFrontend implements Frontend {
             List.of(
                 ConsoleFiles.routes(),
                 VaultApi.ofStandby(standby),
-                NativeApi.ofStandby(standby, init)),
+                NativeApi.ofStandby(standby, init, new PeerService(localNode))),
             originCheck(),
             response -> {});
     memberRouter = standbyRouter;
@@ -156,7 +161,10 @@ final class SecretStoreFrontend implements Frontend {
     Server server =
         resources.add(
             new Server(
-                Features.ALL, member, environment, new Server.Platform(readiness, spool, init)));
+                Features.ALL,
+                member,
+                environment,
+                new Server.Platform(readiness, spool, init, localNode)));
     server.jobs().forEach(it -> resources.add(node.scheduler().repeat(it.action(), it.interval())));
     memberRouter =
         new Router(

@@ -100,6 +100,7 @@ class ArchitectureTest {
     "io.pawl.core.internal.replica.cluster",
     "io.pawl.core.internal.replica.jobs",
     "io.pawl.core.internal.replica.keys",
+    "io.pawl.core.internal.node.routes",
     "io.pawl.secrets.server.pipeline.."
   };
 

@@ -13,15 +13,10 @@ import io.netty.handler.codec.http.QueryStringDecoder;
 import io.pawl.app.Features;
 import io.pawl.app.harness.UninitializedNode;
 import io.pawl.app.serve.http.OpenApi.Endpoint;
-import io.pawl.core.internal.node.frontend.Initializer;
 import io.pawl.domain.fault.Fault;
-import io.pawl.secrets.server.InMemoryMember;
 import io.pawl.secrets.server.http.InMemoryApi;
 import io.pawl.secrets.server.http.RouteProbes;
 import io.pawl.secrets.server.http.Routes;
-import io.pawl.secrets.server.http.v1.NativeApi;
-import io.pawl.secrets.server.service.cluster.InitService;
-import io.pawl.secrets.server.service.cluster.StandbyService;
 import io.swagger.v3.parser.OpenAPIV3Parser;
 import io.swagger.v3.parser.core.models.ParseOptions;
 import java.io.IOException;
@@ -45,10 +40,7 @@ final class OpenApiRequestsTest {
   private final OpenApi description = new OpenApi();
   private final InMemoryApi api = new InMemoryApi(Features.ALL);
   private final Routes member = api.nativeRoutes();
-  private final Routes standby =
-      NativeApi.ofStandby(
-          new StandbyService(new UninitializedNode()),
-          new InitService(InMemoryMember.unavailable(Initializer.class)));
+  private final Routes standby = UninitializedNode.nativeRoutes();
 
   OpenApiRequestsTest() throws IOException {}
 

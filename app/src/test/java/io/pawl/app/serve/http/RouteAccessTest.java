@@ -17,7 +17,6 @@ import io.netty.handler.ssl.SslProvider;
 import io.pawl.app.Features;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.UninitializedNode;
-import io.pawl.core.internal.node.frontend.Initializer;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
@@ -27,14 +26,11 @@ import io.pawl.secrets.api.Api;
 import io.pawl.secrets.api.Level;
 import io.pawl.secrets.client.PawlClient;
 import io.pawl.secrets.console.ConsoleFiles;
-import io.pawl.secrets.server.InMemoryMember;
 import io.pawl.secrets.server.ScriptedFollower;
 import io.pawl.secrets.server.Server;
 import io.pawl.secrets.server.audit.AuditRecord;
-import io.pawl.secrets.server.http.v1.NativeApi;
 import io.pawl.secrets.server.http.vault.VaultApi;
 import io.pawl.secrets.server.service.access.ReservedPaths;
-import io.pawl.secrets.server.service.cluster.InitService;
 import io.pawl.secrets.server.service.cluster.StandbyService;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -176,12 +172,11 @@ final class RouteAccessTest {
   @Test
   void every_route_has_an_expectation_and_the_native_paths_are_reserved() throws IOException {
     Server server = new ScriptedFollower(Features.ALL).member.server;
-    InitService init = new InitService(InMemoryMember.unavailable(Initializer.class));
     StandbyService standby = new StandbyService(new UninitializedNode());
     Set<String> declared = new HashSet<>();
     declared.addAll(ConsoleFiles.routes().declared());
     declared.addAll(server.nativeRoutes().declared());
-    declared.addAll(NativeApi.ofStandby(standby, init).declared());
+    declared.addAll(UninitializedNode.nativeRoutes().declared());
     declared.addAll(server.vaultRoutes().declared());
     declared.addAll(VaultApi.ofStandby(standby).declared());
 

@@ -6,10 +6,10 @@ import static com.google.common.base.Preconditions.checkState;
 import com.google.common.collect.ClassToInstanceMap;
 import com.google.common.collect.MutableClassToInstanceMap;
 import io.pawl.core.internal.node.monitor.Readiness;
+import io.pawl.core.internal.node.routes.LocalNode;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.cluster.ClusterView;
 import io.pawl.core.internal.replica.jobs.Job;
-import io.pawl.core.internal.replica.jobs.SingleFlight;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.core.internal.replica.keys.StorageCipher;
 import io.pawl.domain.keyring.KeyRingSlice;
@@ -44,6 +44,7 @@ import io.pawl.secrets.server.service.access.TokenService;
 import io.pawl.secrets.server.service.cluster.BackupService;
 import io.pawl.secrets.server.service.cluster.ClusterService;
 import io.pawl.secrets.server.service.cluster.InitService;
+import io.pawl.secrets.server.service.cluster.PeerService;
 import io.pawl.secrets.server.service.cluster.StatusService;
 import io.pawl.secrets.server.service.keys.KeyMetrics;
 import io.pawl.secrets.server.service.keys.KeyService;
@@ -75,14 +76,15 @@ public final class Server implements Host, AutoCloseable {
 
   private final Pipeline pipeline;
   private final Routes vaultRoutes = VaultApi.ofMember();
-  private final Routes nativeRoutes = NativeApi.ofMember();
+  private final Routes nativeRoutes;
   private final ClassToInstanceMap<Object> services = MutableClassToInstanceMap.create();
   private final List<Task> jobs = new ArrayList<>();
 
   private final ResourceStack closeables = new ResourceStack();
 
   /** What the server needs from the node around it. */
-  public record Platform(Readiness readiness, BackupService.Spool backups, InitService init) {}
+  public record Platform(
+      Readiness readiness, BackupService.Spool backups, InitService init, LocalNode node) {}
 
   /** The state machine of a server with these features. */
   public static Catalog catalogOf(List<Feature> features) {
@@ -108,6 +110,7 @@ public final class Server implements Host, AutoCloseable {
     this.replica = replica;
     this.environment = node.with(replica);
     this.pipeline = new Pipeline(environment);
+    this.nativeRoutes = NativeApi.ofMember(new PeerService(platform.node().with(replica)));
     ClusterView cluster = replica.cluster();
     installCluster(cluster, platform);
 
@@ -124,12 +127,10 @@ public final class Server implements Host, AutoCloseable {
   }
 
   private void installCluster(ClusterView cluster, Platform platform) {
-
     StatusService status =
         new StatusService(
             platform.readiness(),
             cluster,
-            new SingleFlight<>(),
             () -> replica.keys().problem().isEmpty(),
             new KeyMetrics(replica.storedState(), replica.sessions())::samples,
             environment.metrics());

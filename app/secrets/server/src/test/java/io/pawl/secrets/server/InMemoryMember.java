@@ -3,7 +3,9 @@ package io.pawl.secrets.server;
 
 import com.google.common.reflect.Reflection;
 import io.pawl.core.internal.node.frontend.Initializer;
+import io.pawl.core.internal.node.frontend.Standby;
 import io.pawl.core.internal.node.monitor.Readiness;
+import io.pawl.core.internal.node.routes.LocalNode;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestStates;
@@ -43,6 +45,7 @@ import io.pawl.secrets.server.service.access.AccessService;
 import io.pawl.secrets.server.service.access.TokenService;
 import io.pawl.secrets.server.service.cluster.BackupService;
 import io.pawl.secrets.server.service.cluster.InitService;
+import io.pawl.secrets.server.service.cluster.PeerService;
 import io.pawl.secrets.server.service.keys.KeyService;
 import io.pawl.secrets.server.spi.Feature;
 import io.pawl.secrets.server.state.token.Token;
@@ -67,6 +70,7 @@ public final class InMemoryMember {
   public final Server server;
   public final List<Task> jobs;
   public final KeyService keys;
+  public final PeerService peers;
   public final TokenService tokens;
   public final AccessService access = new AccessService();
   public final Environment environment;
@@ -128,13 +132,17 @@ public final class InMemoryMember {
             scheduler,
             replica.ports().clock(),
             replica.ports().entropy());
+    Initializer initializer = unavailable(Initializer.class);
+    LocalNode localNode = new LocalNode(unavailable(Standby.class), initializer, Optional.empty());
     Server.Platform platform =
         new Server.Platform(
             new Readiness(replica, Optional::empty, Optional::empty),
             unavailable(BackupService.Spool.class),
-            new InitService(unavailable(Initializer.class)));
+            new InitService(initializer),
+            localNode);
     server = new Server(features, replica, node, platform);
     keys = new KeyService(replica.keyLifecycle(), replica.retirement());
+    peers = new PeerService(localNode.with(replica));
     jobs = Stream.concat(replica.jobs().stream(), server.jobs().stream()).toList();
     tokens = server.require(TokenService.class);
     environment = node.with(replica);

@@ -10,6 +10,9 @@ import static io.pawl.secrets.server.ScriptedFollower.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.pawl.core.internal.node.routes.PeerRoute;
+import io.pawl.core.internal.protocol.HttpInput;
+import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.replica.clock.ClockComparison;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.log.Result.Done;
@@ -82,7 +85,10 @@ final class DisputedClockTest {
     dispute(othersAhead);
 
     Caller node = certificate("n3", /* isMember= */ true);
-    assertThat(resultOf(follower.run(node, follower.member.keys.ring()))).isPresent();
+    HttpInput unread = InMemoryMember.unavailable(HttpInput.class);
+    Operation<MemberApi.Ring> ring =
+        follower.member.peers.respond(PeerRoute.KEY_RING, unread).map(MemberApi.Ring.class::cast);
+    assertThat(resultOf(follower.run(node, ring)).ring()).isPresent();
   }
 
   @Test

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.http;
 
-import static com.google.common.base.Preconditions.checkArgument;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
-import com.google.common.primitives.Longs;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.pawl.core.internal.protocol.HttpInput;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -23,7 +22,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /** An HTTP request, as a route reads it. Its accessors throw if that part is malformed. */
-public final class Call {
+public final class Call implements HttpInput {
   /** The memory for a request's state in the pipeline, its audit records and a short response. */
   static final long BASE_BYTES = 8 << 10;
 
@@ -138,22 +137,9 @@ public final class Call {
     return decode(target::parameters).keySet();
   }
 
-  /** A query parameter. One that is present but empty is not the same as a missing one. */
-  public Optional<String> parameter(String name) {
-    return Optional.ofNullable(decode(target::parameters).get(name)).map(values -> values.get(0));
-  }
-
-  /** A numeric query parameter. Some of Vault's clients send an empty one to mean none. */
-  public Optional<Long> number(String name) {
-    Optional<String> text = parameter(name).filter(value -> !value.isEmpty());
-    Optional<Long> number = text.map(Longs::tryParse);
-    checkArgument(number.isPresent() || text.isEmpty(), "?%s must be a number.", name);
-    return number;
-  }
-
-  /** Whether a query parameter is exactly {@code true}. */
-  public boolean isTrue(String name) {
-    return parameter(name).equals(Optional.of("true"));
+  @Override
+  public List<String> parameters(String name) {
+    return Optional.ofNullable(decode(target::parameters).get(name)).orElse(List.of());
   }
 
   public Optional<String> header(String name) {
@@ -197,6 +183,7 @@ public final class Call {
     return body;
   }
 
+  @Override
   public <T extends Record> T json(Class<T> type) {
     reserveForJson(body);
     return Json.read(body.toArray(), type);

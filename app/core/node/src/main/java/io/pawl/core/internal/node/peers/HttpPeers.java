@@ -2,10 +2,10 @@
 package io.pawl.core.internal.node.peers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Throwables;
 import com.google.common.net.HostAndPort;
+import io.pawl.core.internal.node.routes.PeerRoute;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
@@ -29,13 +29,13 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -54,9 +54,25 @@ public final class HttpPeers implements Peers {
   private static final Duration LOG_SCAN_TIMEOUT = Duration.ofMinutes(1);
   private static final Duration COMPACTION_TIMEOUT = Duration.ofMinutes(30);
 
+  private static final String EVEN_IF_SUSPENDED = parameter("suspended", true);
+
   private final String scheme;
   private final HttpClient http;
   private final Sentinels sentinels;
+
+  private record Request(PeerRoute route, List<String> query, Optional<Record> body) {
+    static Request to(PeerRoute route, String... parameters) {
+      return new Request(route, List.of(parameters), Optional.empty());
+    }
+
+    static Request withBody(PeerRoute route, Record body) {
+      return new Request(route, List.of(), Optional.of(body));
+    }
+
+    String target() {
+      return query.isEmpty() ? route.path() : route.path() + "?" + String.join("&", query);
+    }
+  }
 
   /**
    * @param tls has this node's certificate and trusts only members; null without TLS
@@ -112,11 +128,10 @@ public final class HttpPeers implements Peers {
    */
   public CompletableFuture<Optional<String>> objectionToNewCluster(
       String address, List<HostAndPort> peers) {
-    String target =
-        peers.stream()
-            .map(peer -> "peer=" + URLEncoder.encode(peer.toString(), UTF_8))
-            .collect(joining("&", "/v1/status?suspended=true&", ""));
-    return send(() -> to(address, target, CLUSTER_TIMEOUT), MemberApi.Member.class)
+    List<String> query = new ArrayList<>(List.of(EVEN_IF_SUSPENDED));
+    peers.forEach(peer -> query.add(parameter("peer", peer)));
+    Request request = new Request(PeerRoute.STATUS, query, Optional.empty());
+    return send(address, request, CLUSTER_TIMEOUT, MemberApi.Member.class)
         .thenApply(member -> Optional.of(address + " has a cluster."))
         .exceptionally(failure -> objection(address, Throwables.getRootCause(failure)));
   }
@@ -131,61 +146,53 @@ public final class HttpPeers implements Peers {
   }
 
   private CompletableFuture<MemberStatus> status(String address) {
-    return send(
-            () -> to(address, "/v1/status?suspended=true", STATUS_TIMEOUT), MemberApi.Member.class)
+    Request request = Request.to(PeerRoute.STATUS, EVEN_IF_SUSPENDED);
+    return send(address, request, STATUS_TIMEOUT, MemberApi.Member.class)
         .thenApply(MemberApi.Member::toStatus);
   }
 
   @Override
   public CompletableFuture<Optional<Long>> digest(Member member, long index) {
-    return send(
-            () -> to(member.clientAddress(), "/v1/digest?index=" + index, STATUS_TIMEOUT),
-            MemberApi.Digest.class)
+    Request request = Request.to(PeerRoute.DIGEST, parameter("index", index));
+    return send(member.clientAddress(), request, STATUS_TIMEOUT, MemberApi.Digest.class)
         .thenApply(MemberApi.Digest::digest);
   }
 
   @Override
   public CompletableFuture<?> compact(Member member) {
-    String target = "/v1/compaction?member=" + URLEncoder.encode(member.id(), UTF_8);
-    return send(
-        () -> to(member.clientAddress(), target, COMPACTION_TIMEOUT).POST(BodyPublishers.noBody()),
-        MemberApi.Compacted.class);
+    Request request = Request.to(PeerRoute.COMPACTION, parameter("member", member.id()));
+    return send(member.clientAddress(), request, COMPACTION_TIMEOUT, MemberApi.Compacted.class);
   }
 
   @Override
   public CompletableFuture<Boolean> needsKey(Member member, DekId key) {
-    String target =
-        "/v1/keys/needed?key=" + key + "&member=" + URLEncoder.encode(member.id(), UTF_8);
-    return send(() -> to(member.clientAddress(), target, LOG_SCAN_TIMEOUT), MemberApi.Needed.class)
+    Request request =
+        Request.to(PeerRoute.KEY_NEEDED, parameter("key", key), parameter("member", member.id()));
+    return send(member.clientAddress(), request, LOG_SCAN_TIMEOUT, MemberApi.Needed.class)
         .thenApply(MemberApi.Needed::needed);
   }
 
   public CompletableFuture<MemberApi.MemberList> members(String address) {
-    return send(() -> to(address, "/v1/members", CLUSTER_TIMEOUT), MemberApi.MemberList.class);
+    Request request = Request.to(PeerRoute.MEMBERS);
+    return send(address, request, CLUSTER_TIMEOUT, MemberApi.MemberList.class);
   }
 
   public CompletableFuture<Optional<KeyRing>> keyRing(String address) {
-    return send(() -> to(address, "/v1/keys/ring", CLUSTER_TIMEOUT), MemberApi.Ring.class)
+    return send(address, Request.to(PeerRoute.KEY_RING), CLUSTER_TIMEOUT, MemberApi.Ring.class)
         .thenApply(response -> response.ring().map(it -> KeyRingCodec.decode(it).orElseThrow()));
   }
 
   public CompletableFuture<MemberApi.JoinResponse> join(
       String address, MemberApi.JoinRequest node) {
-    return send(
-        () ->
-            to(address, "/v1/members", CLUSTER_TIMEOUT)
-                .POST(BodyPublishers.ofString(Json.write(node))),
-        MemberApi.JoinResponse.class);
+    Request request = Request.withBody(PeerRoute.JOIN, node);
+    return send(address, request, CLUSTER_TIMEOUT, MemberApi.JoinResponse.class);
   }
 
   /** Waits until the other node has stopped its member, and has read its log. */
   public CompletableFuture<Promise> requestPromise(
-      Member member, MemberApi.PromiseRequest request) {
-    return send(
-        () ->
-            to(member.clientAddress(), "/v1/cluster/promise", LOG_SCAN_TIMEOUT)
-                .POST(BodyPublishers.ofString(Json.write(request))),
-        Promise.class);
+      Member member, MemberApi.PromiseRequest recovery) {
+    Request request = Request.withBody(PeerRoute.PROMISE, recovery);
+    return send(member.clientAddress(), request, LOG_SCAN_TIMEOUT, Promise.class);
   }
 
   @Override
@@ -193,8 +200,8 @@ public final class HttpPeers implements Peers {
     return scheme + "://" + member.clientAddress();
   }
 
-  private HttpRequest.Builder to(String address, String target, Duration timeout) {
-    return HttpRequest.newBuilder(URI.create(scheme + "://" + address + target)).timeout(timeout);
+  private static String parameter(String name, Object value) {
+    return name + "=" + URLEncoder.encode(value.toString(), UTF_8);
   }
 
   /**
@@ -202,15 +209,25 @@ public final class HttpPeers implements Peers {
    * on the wall clock, so it is enforced again on the monotonic one.
    */
   private <T extends Record> CompletableFuture<T> send(
-      Supplier<HttpRequest.Builder> request, Class<T> type) {
+      String address, Request request, Duration timeout, Class<T> type) {
+    HttpRequest.BodyPublisher content =
+        request
+            .body()
+            .map(Json::write)
+            .map(BodyPublishers::ofString)
+            .orElse(BodyPublishers.noBody());
     HttpRequest built;
     try {
-      built = request.get().build();
+      built =
+          HttpRequest.newBuilder(URI.create(scheme + "://" + address + request.target()))
+              .method(request.route().method(), content)
+              .timeout(timeout)
+              .build();
     } catch (IllegalArgumentException invalidAddress) {
       // Fail only the request: a peer's invalid address must not halt this member.
       return CompletableFuture.failedFuture(invalidAddress);
     }
-    Duration backstop = built.timeout().orElseThrow().plus(CONNECT_TIMEOUT);
+    Duration backstop = timeout.plus(CONNECT_TIMEOUT);
     CompletableFuture<T> body =
         http.sendAsync(built, BodyHandlers.ofByteArray())
             .whenComplete((response, failure) -> logRefusal(built.uri().getAuthority(), failure))

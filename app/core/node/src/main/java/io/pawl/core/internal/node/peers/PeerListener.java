@@ -31,6 +31,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.ssl.SslHandler;
 import io.pawl.core.internal.node.settings.Address;
+import io.pawl.core.internal.protocol.HttpInput;
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.protocol.tls.Credentials;
@@ -77,20 +78,22 @@ final class PeerListener implements AutoCloseable {
   /**
    * A request from a member.
    *
-   * @param route the method and the path
    * @param sender the name in its certificate; empty without TLS
    */
   record Request(
-      String route, Map<String, List<String>> query, Bytes body, Optional<NodeName> sender) {
-    String parameter(String name) {
-      return query.getOrDefault(name, List.of("")).get(0);
+      String method,
+      String path,
+      Map<String, List<String>> query,
+      Bytes body,
+      Optional<NodeName> sender)
+      implements HttpInput {
+    @Override
+    public List<String> parameters(String name) {
+      return query.getOrDefault(name, List.of());
     }
 
-    long number(String name) {
-      return Long.parseLong(parameter(name));
-    }
-
-    <T extends Record> T json(Class<T> type) {
+    @Override
+    public <T extends Record> T json(Class<T> type) {
       return Json.read(body.toArray(), type);
     }
 
@@ -165,7 +168,8 @@ final class PeerListener implements AutoCloseable {
       QueryStringDecoder target = new QueryStringDecoder(message.uri());
       Request request =
           new Request(
-              message.method() + " " + target.path(),
+              message.method().name(),
+              target.path(),
               target.parameters(),
               Bytes.wrap(ByteBufUtil.getBytes(message.content())),
               authenticate(channel, message));

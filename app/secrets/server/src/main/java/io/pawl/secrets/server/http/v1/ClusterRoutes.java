@@ -4,10 +4,7 @@ package io.pawl.secrets.server.http.v1;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.core.internal.protocol.MemberApi;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.log.Member;
-import io.pawl.ports.peers.Report;
 import io.pawl.secrets.api.ClusterApi;
 import io.pawl.secrets.server.http.Call;
 import io.pawl.secrets.server.http.Response;
@@ -18,7 +15,7 @@ import io.pawl.secrets.server.service.cluster.ClusterService;
 import io.pawl.secrets.server.service.cluster.StatusService;
 import java.util.List;
 
-/** Probes, status, members and backups. */
+/** Probes, metrics, the maintenance of the cluster, and backups. */
 public record ClusterRoutes(StatusService status, ClusterService cluster, BackupService backups) {
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
 
@@ -28,17 +25,7 @@ public record ClusterRoutes(StatusService status, ClusterService cluster, Backup
     routes.get(
         "/metrics",
         call -> status.export().map(text -> Response.of(200, PROMETHEUS, Bytes.utf8(text))));
-    routes.get("/v1/status", call -> status.status().map(MemberApi.Member::of).map(Response::json));
     routes.get("/v1/revision", call -> status.revision().map(Response::revision));
-    routes.get(
-        "/v1/digest",
-        call ->
-            status
-                .digest(call.number("index").orElse(0L))
-                .map(digest -> Response.json(new MemberApi.Digest(digest))));
-
-    routes.get("/v1/members", call -> status.members().map(ClusterRoutes::members));
-    routes.post("/v1/members", this::join);
     routes.delete("/v1/members/*", call -> cluster.remove(memberId(call)).map(Response::revision));
 
     routes.post(
@@ -50,12 +37,6 @@ public record ClusterRoutes(StatusService status, ClusterService cluster, Backup
                     it ->
                         Response.json(new ClusterApi.Upgraded(it.version().value(), it.raised()))));
     routes.post("/v1/snapshot", call -> backups.snapshot().map(Response::json));
-    routes.post(
-        "/v1/compaction?member",
-        call ->
-            cluster
-                .compactLocally(call.parameter("member").orElseThrow())
-                .map(name -> Response.json(new MemberApi.Compacted(List.of(name)))));
     routes.post(
         "/v1/compaction",
         call -> cluster.compactAll().map(MemberApi.Compacted::new).map(Response::json));
@@ -81,21 +62,6 @@ public record ClusterRoutes(StatusService status, ClusterService cluster, Backup
     return problems.isEmpty()
         ? Response.of(200, "text/plain", Bytes.utf8("ok\n"))
         : Response.of(503, "text/plain", Bytes.utf8(String.join("\n", problems) + "\n"));
-  }
-
-  static Response members(List<Report> reports) {
-    return Response.json(MemberApi.MemberList.of(reports));
-  }
-
-  private Operation<Response> join(Call call) {
-    MemberApi.JoinRequest node = call.json(MemberApi.JoinRequest.class);
-    return cluster
-        .join(
-            new Member(node.id(), node.listen(), node.address()),
-            node.cluster(),
-            new ClusterVersion(node.supportedVersion()),
-            node.member())
-        .map(acknowledged -> Response.json(new MemberApi.JoinResponse(acknowledged)));
   }
 
   private static String memberId(Call call) {

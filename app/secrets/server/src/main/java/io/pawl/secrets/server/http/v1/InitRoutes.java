@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.http.v1;
 
-import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.writer.NodeName;
 import io.pawl.secrets.api.ClusterApi;
-import io.pawl.secrets.server.http.Call;
 import io.pawl.secrets.server.http.Response;
 import io.pawl.secrets.server.http.Routes;
-import io.pawl.secrets.server.pipeline.Operation;
 import io.pawl.secrets.server.service.cluster.InitService;
 import java.util.List;
 
@@ -25,7 +21,6 @@ public record InitRoutes(InitService init) {
     routes.post(
         "/v1/cluster?from=data",
         call -> init.recover(call.isTrue("force")).map(InitRoutes::started));
-    routes.post("/v1/cluster/promise", this::promise);
     routes.put(
         "/v1/cluster/backup",
         call ->
@@ -39,12 +34,6 @@ public record InitRoutes(InitService init) {
                   request.keepTokens(), request.deny(), request.denyNew().orElse(List.of()))
               .map(InitRoutes::started);
         });
-  }
-
-  private Operation<Response> promise(Call call) {
-    MemberApi.PromiseRequest request = call.json(MemberApi.PromiseRequest.class);
-    return init.leave(ClusterId.parse(request.cluster()), new NodeName(request.recoverer()))
-        .map(Response::json);
   }
 
   private static Response started(ClusterId cluster) {

@@ -4,14 +4,11 @@ package io.pawl.secrets.server.http.v1;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.Lists;
-import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.keys.KeyLifecycle;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.key.KeyRing;
-import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.row.StatePage;
@@ -40,7 +37,6 @@ public record KeyRoutes(KeyService keys, WriterService writers) {
 
   public void addTo(Routes routes) {
     routes.get("/v1/keys", call -> keys.list().map(KeyRoutes::keyList));
-    routes.get("/v1/keys/ring", call -> keys.ring().map(KeyRoutes::ring));
     routes.post(
         "/v1/keys",
         call ->
@@ -61,11 +57,6 @@ public record KeyRoutes(KeyService keys, WriterService writers) {
                     Duration.ofSeconds(call.json(KeyApi.Schedule.class).periodSeconds()))
                 .map(Response::done));
     routes.post("/v1/keys/retire", call -> keys.retire(keyId(call)).map(Response::done));
-    routes.get(
-        "/v1/keys/needed",
-        call ->
-            keys.isNeededBy(call.parameter("member").orElse(""), keyId(call))
-                .map(needed -> Response.json(new MemberApi.Needed(needed))));
 
     routes.get("/v1/writers", this::listWriters);
     routes.post("/v1/writers/*", this::register);
@@ -120,10 +111,6 @@ public record KeyRoutes(KeyService keys, WriterService writers) {
             listing.cluster().toString(),
             Lists.transform(listing.keys(), KeyRoutes::key),
             new KeyApi.Schedule(listing.rotationPeriod().toSeconds())));
-  }
-
-  private static Response ring(Optional<KeyRing> ring) {
-    return Response.json(new MemberApi.Ring(ring.map(KeyRingCodec::encode)));
   }
 
   private static KeyApi.Key key(KeyLifecycle.KeyUsage usage) {

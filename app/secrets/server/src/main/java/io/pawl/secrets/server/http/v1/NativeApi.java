@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.http.v1;
 
-import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.core.internal.node.routes.PeerRoute;
 import io.pawl.domain.fault.Fault;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.api.error.ApiError;
@@ -9,6 +9,7 @@ import io.pawl.secrets.server.http.Call;
 import io.pawl.secrets.server.http.Response;
 import io.pawl.secrets.server.http.Routes;
 import io.pawl.secrets.server.service.cluster.InitService;
+import io.pawl.secrets.server.service.cluster.PeerService;
 import io.pawl.secrets.server.service.cluster.StandbyService;
 import java.util.List;
 
@@ -17,12 +18,17 @@ public final class NativeApi {
   private NativeApi() {}
 
   /** The API of a member of a cluster, to which the server and its features add their routes. */
-  public static Routes ofMember() {
-    return new Routes(call -> true, (call, fault) -> Response.problem(fault));
+  public static Routes ofMember(PeerService peers) {
+    Routes routes = new Routes(call -> true, (call, fault) -> Response.problem(fault));
+    for (PeerRoute route : PeerRoute.values()) {
+      routes.add(
+          route.method(), route.pattern(), call -> peers.respond(route, call).map(Response::json));
+    }
+    return routes;
   }
 
   /** The API of a node that belongs to no cluster, or whose member is suspended. */
-  public static Routes ofStandby(StandbyService standby, InitService init) {
+  public static Routes ofStandby(StandbyService standby, InitService init, PeerService peers) {
     Routes routes =
         new Routes(
             call -> true,
@@ -35,15 +41,20 @@ public final class NativeApi {
           String problem = String.valueOf(standby.reason().getMessage());
           return Routes.probe(ClusterRoutes.readiness(List.of(problem)));
         });
-    // Refuse by default, so that clients that want the current revision fail over to a member.
-    routes.get(
-        "/v1/status",
-        call ->
-            call.isTrue("suspended")
-                ? standby.status().map(MemberApi.Member::of).map(Response::json)
-                : standby.refuse());
-    routes.get("/v1/members", call -> standby.members().map(ClusterRoutes::members));
-    routes.post("/v1/members", call -> standby.refuse());
+    for (PeerRoute route : PeerRoute.values()) {
+      if (route.needs() == PeerRoute.Needs.NOTHING) {
+        routes.add(
+            route.method(),
+            route.pattern(),
+            call ->
+                route.isServedInStandby(call)
+                    ? peers.respond(route, call).map(Response::json)
+                    : standby.refuse());
+      }
+    }
+    // A join has the same path as the list of members, so it would be told that its method is
+    // wrong.
+    routes.add(PeerRoute.JOIN.method(), PeerRoute.JOIN.pattern(), call -> standby.refuse());
     routes.otherwise(call -> standby.refuse());
     return routes;
   }

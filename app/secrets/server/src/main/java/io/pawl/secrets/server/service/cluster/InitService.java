@@ -7,8 +7,6 @@ import io.pawl.core.internal.node.frontend.Initializer;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.writer.NodeName;
-import io.pawl.ports.peers.Promise;
 import io.pawl.secrets.server.pipeline.Context;
 import io.pawl.secrets.server.pipeline.Operation;
 import io.pawl.secrets.server.service.access.AccessService;
@@ -97,15 +95,6 @@ public final class InitService {
 
   public Operation<ClusterId> recover(boolean force) {
     return operation("cluster.recover", context -> node.recover(force, context::authorize));
-  }
-
-  /** Fences this node's member, for the member that is recovering their cluster. */
-  public Operation<Promise> leave(ClusterId cluster, NodeName recoverer) {
-    return Operation.localWrite(
-            "member.fence",
-            new Permission.Join(recoverer),
-            context -> context.blocking(() -> node.leave(cluster, recoverer)))
-        .withResources(recoverer.value());
   }
 
   private static <T> Operation<T> operation(String name, Function<Context.Local, T> work) {

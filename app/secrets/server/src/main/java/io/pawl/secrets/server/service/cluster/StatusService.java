@@ -5,12 +5,10 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.core.internal.node.monitor.Readiness;
 import io.pawl.core.internal.replica.cluster.ClusterView;
-import io.pawl.core.internal.replica.jobs.SingleFlight;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.ReplicatedLog;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.MemberStatus;
-import io.pawl.ports.peers.Report;
 import io.pawl.ports.peers.RowCount;
 import io.pawl.secrets.server.metrics.Metrics;
 import io.pawl.secrets.server.metrics.Metrics.Gauge;
@@ -18,13 +16,11 @@ import io.pawl.secrets.server.metrics.Metrics.Sample;
 import io.pawl.secrets.server.pipeline.Context;
 import io.pawl.secrets.server.pipeline.Operation;
 import io.pawl.secrets.server.state.policy.Permission;
-import io.pawl.secrets.server.state.policy.Principal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -32,7 +28,6 @@ import java.util.function.Supplier;
 public record StatusService(
     Readiness problems,
     ClusterView cluster,
-    SingleFlight<List<Report>> surveys,
     BooleanSupplier canUnwrapKeys,
     Supplier<List<Sample>> keyMetrics,
     Metrics metrics) {
@@ -53,37 +48,18 @@ public record StatusService(
     return probe(context -> context.resume(problems.confirmed()));
   }
 
-  public Operation<MemberStatus> status() {
-    return monitor("status", context -> completedFuture(cluster.self().get()));
-  }
-
-  public Operation<List<Report>> members() {
-    return listMembers(surveys, cluster::memberStatuses);
-  }
-
-  /**
-   * Clients share a survey, so that they cannot multiply the load on the other members. Everyone
-   * else gets a fresh one, because a recovery relies on it.
-   */
-  static Operation<List<Report>> listMembers(
-      SingleFlight<List<Report>> shared, Supplier<CompletableFuture<List<Report>>> survey) {
-    return monitor(
-        "member.list",
-        context -> {
-          boolean isClient = context.principal().kind() == Principal.Kind.CLIENT;
-          return context.resume(isClient ? shared.run(survey) : survey.get());
-        });
-  }
-
   /** All metrics, in Prometheus' text format. */
   public Operation<String> export() {
-    return monitor(
-        "metrics",
-        context ->
-            context
-                .resume(problems.confirmed())
-                .thenApply(List::isEmpty)
-                .thenCompose(isReady -> context.blocking(() -> metrics.export(samples(isReady)))));
+    return Operation.localRead(
+            "metrics",
+            Permission.AUTHENTICATED,
+            context ->
+                context
+                    .resume(problems.confirmed())
+                    .thenApply(List::isEmpty)
+                    .thenCompose(
+                        isReady -> context.blocking(() -> metrics.export(samples(isReady)))))
+        .auditOnlyIfDenied();
   }
 
   /** The newest revision of the cluster. */
@@ -95,20 +71,9 @@ public record StatusService(
         .auditOnlyIfDenied();
   }
 
-  /** This member's state digest after a log entry, if it still knows it. */
-  public Operation<Optional<Long>> digest(long index) {
-    return Operation.localRead(
-            "digest", Permission.MEMBER, context -> completedFuture(cluster.digests().apply(index)))
-        .auditOnlyIfDenied();
-  }
-
   /** A health check, which needs no credential and no quorum. */
   static <T> Operation<T> probe(Operation.Body<Context.Read, T> body) {
     return Operation.localRead("health", Permission.PUBLIC, body).auditOnlyIfDenied();
-  }
-
-  static <T> Operation<T> monitor(String name, Operation.Body<Context.Read, T> body) {
-    return Operation.localRead(name, Permission.AUTHENTICATED, body).auditOnlyIfDenied();
   }
 
   private Health check() {

@@ -1,23 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.service.keys;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import com.google.common.base.Ascii;
 import io.pawl.core.internal.replica.keys.KeyLifecycle;
 import io.pawl.core.internal.replica.keys.Retirement;
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.keyring.KeyChange;
-import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
 import io.pawl.secrets.server.pipeline.Operation;
 import io.pawl.secrets.server.state.policy.Permission;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Authorizes and audits the operations on the cluster's keys. */
@@ -27,15 +22,6 @@ public record KeyService(KeyLifecycle keys, Retirement retirement) {
         "key.list",
         Permission.AUTHENTICATED,
         context -> context.blocking(() -> keys.list(context.state())));
-  }
-
-  /** The wrapped keys, with which a node tests its KEK before it joins. */
-  public Operation<Optional<KeyRing>> ring() {
-    return Operation.read(
-            "key.ring",
-            Permission.MEMBER,
-            context -> completedFuture(KeyTable.ring(context.state())))
-        .trustingOwnClock();
   }
 
   public Operation<RingKey> rotate(Purpose purpose) {
@@ -61,13 +47,5 @@ public record KeyService(KeyLifecycle keys, Retirement retirement) {
     return Operation.readThenWrite(
             "key.retire", Permission.OPERATOR, context -> retirement.retire(key, context))
         .withResources(key.toString());
-  }
-
-  public Operation<Boolean> isNeededBy(String member, DekId key) {
-    return Operation.read(
-            "key.needed",
-            Permission.MEMBER,
-            context -> context.blocking(() -> retirement.isNeededBy(member, key, context.state())))
-        .auditOnlyIfDenied();
   }
 }

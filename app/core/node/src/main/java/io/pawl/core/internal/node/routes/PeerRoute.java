@@ -1,0 +1,236 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.routes;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static io.pawl.core.internal.node.routes.PeerCall.Trait.MONITORING;
+import static io.pawl.core.internal.node.routes.PeerCall.Trait.PRECEDES_JOIN;
+import static io.pawl.core.internal.node.routes.PeerCall.Trait.ROUTINE;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.core.internal.protocol.HttpInput;
+import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.cluster.ClusterView;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRingCodec;
+import io.pawl.domain.keyring.KeyTable;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.writer.NodeName;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Report;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * The routes that members call on each other. A listener {@linkplain #parse parses} a request,
+ * checks who has sent it, provides what the route {@linkplain #needs needs}, and then runs the
+ * call's work.
+ */
+public enum PeerRoute {
+  /** The status of this node's member. A node that wants to start a cluster sends its peers. */
+  STATUS("GET", "/v1/status", Needs.NOTHING) {
+    /** Refuses by default, so that clients that want the current revision fail over to a member. */
+    @Override
+    public boolean isServedInStandby(HttpInput request) {
+      return request.isTrue("suspended");
+    }
+
+    @Override
+    public PeerCall parse(HttpInput request, LocalNode node) {
+      node.allPeers().ifPresent(own -> requireSamePeers(own, request.parameters("peer")));
+      return PeerCall.of("status", threads -> completedFuture(MemberApi.Member.of(status(node))))
+          .with(MONITORING, ROUTINE);
+    }
+  },
+
+  /** The status of every member, which this node asks for. */
+  MEMBERS("GET", "/v1/members", Needs.NOTHING) {
+    @Override
+    public PeerCall parse(HttpInput request, LocalNode node) {
+      return PeerCall.of("member.list", threads -> survey(node).thenApply(MemberApi.MemberList::of))
+          .with(MONITORING, ROUTINE);
+    }
+  },
+
+  /**
+   * Takes one step towards making the sender a member. A node calls this until it succeeds, and
+   * then periodically to learn whether it has been removed.
+   */
+  JOIN("POST", "/v1/members", Needs.MEMBER) {
+    @Override
+    public PeerCall parse(HttpInput request, LocalNode node) {
+      MemberApi.JoinRequest body = request.json(MemberApi.JoinRequest.class);
+      Member joiner = new Member(body.id(), body.listen(), body.address());
+      ClusterVersion supported = new ClusterVersion(body.supportedVersion());
+      PeerCall.Work step =
+          threads -> {
+            ClusterView cluster = node.member().cluster();
+            if (!body.member()) {
+              node.allPeers().ifPresent(peers -> requireListed(joiner, peers, cluster));
+            }
+            return cluster
+                .join(joiner, body.cluster(), supported, body.member())
+                .thenApply(MemberApi.JoinResponse::new);
+          };
+      PeerCall call = PeerCall.of("member.join", step).onlyFrom(joiner.name(), joiner.id());
+      return body.member() ? call.with(ROUTINE) : call;
+    }
+  },
+
+  /** This member's state digest after a log entry, if it still knows it. */
+  DIGEST("GET", "/v1/digest", Needs.MEMBER) {
+    @Override
+    public PeerCall parse(HttpInput request, LocalNode node) {
+      long index = request.requiredNumber("index");
+      PeerCall.Work lookUp =
+          threads -> completedFuture(new MemberApi.Digest(node.member().applier().digestAt(index)));
+      return PeerCall.of("digest", lookUp).with(ROUTINE);
+    }
+  },
+
+  /** The wrapped keys, with which a node tests its KEK before it joins. */
+  KEY_RING("GET", "/v1/keys/ring", Needs.READ_BARRIER) {
+    @Override
+    public PeerCall parse(HttpInput request, LocalNode node) {
+      return PeerCall.of("key.ring", threads -> completedFuture(ring(node.member())))
+          .with(PRECEDES_JOIN);
+    }
+  },
+
+  /** Whether this member's log needs a key that is about to be retired. */
+  KEY_NEEDED("GET", "/v1/keys/needed", Needs.READ_BARRIER) {
+    @Override
+    public PeerCall parse(HttpInput request, LocalNode node) {
+      String recipient = request.parameter("member").orElse("");
+      DekId key = new DekId(request.requiredNumber("key"));
+      PeerCall.Work scan = threads -> threads.blocking(() -> needed(node.member(), recipient, key));
+      return PeerCall.of("key.needed", scan).with(ROUTINE);
+    }
+  },
+
+  /** Replaces this member's log and snapshots with one new snapshot. */
+  COMPACTION("POST", "/v1/compaction?member", Needs.READ_BARRIER) {
+    @Override
+    public PeerCall parse(HttpInput request, LocalNode node) {
+      String recipient = request.parameter("member").orElse("");
+      PeerCall.Work compact = threads -> threads.blocking(() -> compact(node.member(), recipient));
+      return PeerCall.of("compaction.local", compact).with(ROUTINE);
+    }
+  },
+
+  /** Fences this node's member, for the member that is recovering their cluster. */
+  PROMISE("POST", "/v1/cluster/promise", Needs.NOTHING) {
+    @Override
+    public PeerCall parse(HttpInput request, LocalNode node) {
+      MemberApi.PromiseRequest body = request.json(MemberApi.PromiseRequest.class);
+      ClusterId cluster = ClusterId.parse(body.cluster());
+      NodeName recoverer = new NodeName(body.recoverer());
+      PeerCall.Work leave =
+          threads -> threads.blocking(() -> node.initializer().leave(cluster, recoverer));
+      return PeerCall.of("member.fence", leave).onlyFrom(recoverer, recoverer.value());
+    }
+  };
+
+  /** What a listener must ensure before it runs the work of a route. */
+  public enum Needs {
+    /** The route also works on a node in standby. */
+    NOTHING,
+    /** A member is serving, although it may have no quorum. */
+    MEMBER,
+    /** A member is serving, and has applied every acknowledged write. */
+    READ_BARRIER
+  }
+
+  private final String method;
+  private final String pattern;
+  private final Needs needs;
+
+  PeerRoute(String method, String pattern, Needs needs) {
+    this.method = method;
+    this.pattern = pattern;
+    this.needs = needs;
+  }
+
+  public static Optional<PeerRoute> find(String method, String path) {
+    return Stream.of(values())
+        .filter(route -> route.method.equals(method) && route.path().equals(path))
+        .findFirst();
+  }
+
+  /** Checks a request, and returns what it asks for. Has no side effects. */
+  public abstract PeerCall parse(HttpInput request, LocalNode node);
+
+  /** Whether a node in standby responds to this request, as opposed to refusing it. */
+  public boolean isServedInStandby(HttpInput request) {
+    return needs == Needs.NOTHING;
+  }
+
+  public String method() {
+    return method;
+  }
+
+  /**
+   * The path. If a route for clients has the same method and path, it is followed by {@code ?} and
+   * the parameter that selects this route.
+   */
+  public String pattern() {
+    return pattern;
+  }
+
+  public String path() {
+    return pattern.replaceFirst("[?].*", "");
+  }
+
+  public Needs needs() {
+    return needs;
+  }
+
+  public boolean writes() {
+    return !method.equals("GET");
+  }
+
+  private static void requireSamePeers(List<String> own, List<String> sent) {
+    checkArgument(
+        sent.isEmpty() || Set.copyOf(sent).equals(Set.copyOf(own)),
+        "Its peers are %s. Give every node the same list.",
+        own);
+  }
+
+  /** After losing its data, this node would start a second cluster without asking a stranger. */
+  private static void requireListed(Member joiner, List<String> peers, ClusterView cluster) {
+    checkArgument(
+        peers.contains(joiner.clientAddress()),
+        "%s does not list %s as a peer. Restart it with the addresses of all nodes.",
+        cluster.self().get().member().node(),
+        joiner.clientAddress());
+  }
+
+  private static MemberStatus status(LocalNode node) {
+    return node.serving()
+        .map(member -> member.cluster().self().get())
+        .orElseGet(() -> node.storedMember().status());
+  }
+
+  private static CompletableFuture<List<Report>> survey(LocalNode node) {
+    return node.serving()
+        .map(member -> member.cluster().memberStatuses())
+        .orElseGet(() -> node.storedMember().survey());
+  }
+
+  private static MemberApi.Ring ring(Replica member) {
+    return new MemberApi.Ring(KeyTable.ring(member.state()).map(KeyRingCodec::encode));
+  }
+
+  private static MemberApi.Needed needed(Replica member, String recipient, DekId key) {
+    return new MemberApi.Needed(member.retirement().isNeededBy(recipient, key, member.state()));
+  }
+
+  private static MemberApi.Compacted compact(Replica member, String recipient) {
+    return new MemberApi.Compacted(List.of(member.cluster().compactLocally(recipient)));
+  }
+}

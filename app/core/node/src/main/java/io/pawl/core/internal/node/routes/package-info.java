@@ -1,0 +1,9 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * The routes that members call on each other. Every listener serves these same definitions, and
+ * adds only its transport and its access control. Nothing here blocks the calling thread.
+ */
+@NullMarked
+package io.pawl.core.internal.node.routes;
+
+import org.jspecify.annotations.NullMarked;

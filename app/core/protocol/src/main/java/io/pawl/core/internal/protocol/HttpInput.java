@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.protocol;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.primitives.Longs;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The query and the body of an HTTP request, whichever server has received it. The accessors throw
+ * if that part is malformed.
+ */
+public interface HttpInput {
+  /** Every value of a query parameter. */
+  List<String> parameters(String name);
+
+  <T extends Record> T json(Class<T> type);
+
+  /** A query parameter. One that is present but empty is not the same as a missing one. */
+  default Optional<String> parameter(String name) {
+    return parameters(name).stream().findFirst();
+  }
+
+  /** A numeric query parameter. Some clients send an empty one to mean none. */
+  default Optional<Long> number(String name) {
+    return parameter(name).filter(value -> !value.isEmpty()).map(present -> requiredNumber(name));
+  }
+
+  default long requiredNumber(String name) {
+    Optional<Long> number = parameter(name).map(Longs::tryParse);
+    checkArgument(number.isPresent(), "?%s must be a number.", name);
+    return number.get();
+  }
+
+  /** Whether a query parameter is exactly {@code true}. */
+  default boolean isTrue(String name) {
+    return parameter(name).equals(Optional.of("true"));
+  }
+}
