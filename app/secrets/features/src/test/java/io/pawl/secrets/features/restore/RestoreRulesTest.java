@@ -6,29 +6,43 @@ import static io.pawl.secrets.features.TestFeatures.TRANSIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.keyring.KeyTable;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.EnvelopeCarrier;
+import io.pawl.domain.machine.ExpireResults;
+import io.pawl.domain.machine.Noop;
+import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.machine.Upgrade;
+import io.pawl.domain.registry.Register;
 import io.pawl.domain.row.StatePage;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.ports.peers.RowCount;
 import io.pawl.secrets.features.TestFeatures;
+import io.pawl.secrets.server.AccessFixtures;
 import io.pawl.secrets.server.http.InMemoryApi;
 import io.pawl.secrets.server.http.InMemoryApi.Client;
 import io.pawl.secrets.server.http.InMemoryApi.Reply;
 import io.pawl.secrets.server.http.InMemoryRestore;
 import io.pawl.secrets.server.service.restore.RestoreJob;
+import io.pawl.secrets.server.state.policy.Policy;
+import io.pawl.secrets.server.state.policy.PolicyChange;
 import io.pawl.secrets.server.state.restore.RestoreChange;
+import io.pawl.secrets.server.state.restore.RestoreSlice;
 import io.pawl.secrets.server.state.restore.Row;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -184,6 +198,18 @@ final class RestoreRulesTest {
     retire(key).orThrow();
   }
 
+  /** Otherwise, a search of the log for repeated nonces would miss them. */
+  @Test
+  void a_staged_batch_exposes_its_envelopes() {
+    var unused = stage();
+
+    assertThat(api.proposals())
+        .map(Proposal::command)
+        .filteredOn(RestoreChange.Stage.class::isInstance)
+        .flatMap(EnvelopeCarrier::envelopesIn)
+        .hasSize(1);
+  }
+
   @Test
   void a_rotation_interrupts_an_upload_so_that_old_keys_gain_no_data() {
     Bytes backup = InMemoryRestore.backUp(api);
@@ -210,6 +236,32 @@ final class RestoreRulesTest {
     put("accepted").expect(204);
     restore.commit().expect(409, "RESTORE_INTERRUPTED");
     restore.freeze().expect(409, "RESTORE_INTERRUPTED");
+  }
+
+  @Test
+  void a_freeze_holds_back_only_the_commands_whose_effect_a_restore_would_lose() {
+    stage().freeze().expect(200);
+    State frozen = state();
+    DekId ringKey = KeyTable.activeStorageKey(frozen).orElseThrow();
+    DekId otherKey = new DekId(ringKey.value() ^ 0x100);
+    Predicate<Command> isHeldBack =
+        command -> new RestoreSlice().refusal(frozen, command).isPresent();
+
+    assertThat(
+            List.of(
+                new Register(KeyFixtures.registration(ringKey, 1)),
+                new KeyChange.ScheduleRotation(0),
+                new Upgrade(ClusterVersion.SUPPORTED, List.of()),
+                new Noop(),
+                new ExpireResults(0, 0),
+                AccessFixtures.deny("app")))
+        .noneMatch(isHeldBack);
+    assertThat(
+            List.of(
+                new Register(KeyFixtures.registration(otherKey, 1)),
+                new PolicyChange.Put(Policy.DEFAULT),
+                AccessFixtures.revoke("x")))
+        .allMatch(isHeldBack);
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.EnvelopeCarrier;
 import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Slices;
@@ -87,7 +88,7 @@ public sealed interface RestoreChange extends Command, Prioritized {
       Optional<Long> backupRevision,
       List<Row> rows,
       List<BoundEnvelope> envelopes)
-      implements RestoreChange {
+      implements RestoreChange, EnvelopeCarrier {
     /** No cluster gets this far, and revisions that start here cannot overflow. */
     private static final long MAX_REVISION = 1L << 53;
 
