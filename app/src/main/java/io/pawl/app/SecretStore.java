@@ -15,6 +15,7 @@ import io.pawl.domain.fault.KekError;
 import io.pawl.domain.wire.Sentinels;
 import io.pawl.ports.kek.Kek;
 import io.pawl.secrets.api.Problems;
+import io.pawl.secrets.api.error.OperatorAdvice;
 import io.pawl.secrets.server.audit.file.AuditDestination;
 import io.pawl.secrets.server.metrics.PrometheusMetrics;
 import java.nio.file.Path;
@@ -84,6 +85,11 @@ public record SecretStore(KekLocation kek, Security security, @Nullable AuditDes
       @Override
       public Sentinels sentinels() {
         return Problems.SENTINELS;
+      }
+
+      @Override
+      public String reword(String message) {
+        return OperatorAdvice.reword(message);
       }
     };
   }

@@ -33,6 +33,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.secrets.api.error.OperatorAdvice;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -307,7 +308,8 @@ public final class Pawl extends PawlCommand {
     return text.toString();
   }
 
-  private static int fail(Console console, Fault failure, boolean json) {
+  private static int fail(Console console, Fault fault, boolean json) {
+    Fault failure = OperatorAdvice.reword(fault);
     Sentinel sentinel = failure.sentinel();
     if (json) {
       JsonError fields =
@@ -315,7 +317,7 @@ public final class Pawl extends PawlCommand {
               sentinel.name(),
               sentinel.description(),
               failure.detail(),
-              OptionHints.append(sentinel.remedy(), sentinel));
+              OptionHints.append(failure.remedy(), sentinel));
       console.print("pawl.error", fields);
     } else {
       console.warn(OptionHints.append(String.valueOf(failure.getMessage()), sentinel));

@@ -266,6 +266,7 @@ final class ServeCommand extends PawlCommand {
   }
 
   NodeSettings settings() {
+    checkArgument(!scrubInterval.isZero(), "--scrub-interval must be at least 1s.");
     Address members = new Address(listen, requireNonNullElse(advertiseListen, listen));
     return new NodeSettings(
         new NodeName(node),
@@ -319,10 +320,9 @@ final class ServeCommand extends PawlCommand {
           "--backup-interval and --backup-keep require --backup-dir.");
       return null;
     }
-    return new BackupSchedule(
-        backupDirectory,
-        requireNonNullElse(backupInterval, Duration.ofHours(6)),
-        requireNonNullElse(backupKeep, 8L));
+    Duration interval = requireNonNullElse(backupInterval, Duration.ofHours(6));
+    checkArgument(!interval.isZero(), "--backup-interval must be at least 1s.");
+    return new BackupSchedule(backupDirectory, interval, requireNonNullElse(backupKeep, 8L));
   }
 
   /** Parses a number of bytes with an optional binary unit, such as {@code 2g}. */

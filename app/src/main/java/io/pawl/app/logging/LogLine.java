@@ -12,6 +12,7 @@ import io.pawl.domain.fault.Sentinel;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +32,8 @@ record LogLine(Instant time, Level level, String source, String message) {
     message = Ascii.truncate(message, MAX_MESSAGE_LENGTH, "...");
   }
 
-  static LogLine of(ILoggingEvent event) {
+  /** Formats an event with its causes, and passes the complete message through {@code wording}. */
+  static LogLine of(ILoggingEvent event, UnaryOperator<String> wording) {
     StringBuilder message = new StringBuilder().append(event.getFormattedMessage());
     for (IThrowableProxy e = event.getThrowableProxy(); e != null; e = e.getCause()) {
       message.append(" | ").append(describe(e));
@@ -41,7 +43,7 @@ record LogLine(Instant time, Level level, String source, String message) {
         event.getInstant(),
         event.getLevel(),
         logger.substring(logger.lastIndexOf('.') + 1),
-        message.toString());
+        wording.apply(message.toString()));
   }
 
   private static String describe(IThrowableProxy exception) {

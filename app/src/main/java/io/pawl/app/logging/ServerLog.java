@@ -9,6 +9,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.secrets.api.error.OperatorAdvice;
 import io.pawl.secrets.server.audit.AuditMarkers;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
@@ -84,7 +86,9 @@ public final class ServerLog extends UnsynchronizedAppenderBase<ILoggingEvent> {
 
   @Override
   protected void append(ILoggingEvent event) {
-    LogLine line = LogLine.of(event);
+    // An audit record is evidence, so the names in it must stay exactly as a client sent them.
+    LogLine line =
+        LogLine.of(event, isAuditRecord(event) ? UnaryOperator.identity() : OperatorAdvice::reword);
     if ((isExemptFromLimit(event) || limiter.admit(line)) && !tryEnqueue(event, line)) {
       dropped.incrementAndGet();
     }
@@ -99,9 +103,11 @@ public final class ServerLog extends UnsynchronizedAppenderBase<ILoggingEvent> {
   }
 
   private static boolean isExemptFromLimit(ILoggingEvent event) {
-    return !event.getLevel().isGreaterOrEqual(Level.INFO)
-        || isMarked(event, AuditMarkers.OPERATOR)
-        || isMarked(event, AuditMarkers.CLIENT);
+    return !event.getLevel().isGreaterOrEqual(Level.INFO) || isAuditRecord(event);
+  }
+
+  private static boolean isAuditRecord(ILoggingEvent event) {
+    return isMarked(event, AuditMarkers.OPERATOR) || isMarked(event, AuditMarkers.CLIENT);
   }
 
   private static boolean isMarked(ILoggingEvent event, Marker marker) {

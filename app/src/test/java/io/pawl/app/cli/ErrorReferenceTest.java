@@ -8,6 +8,7 @@ import io.pawl.app.cli.command.ExitCode;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Sentinels;
 import io.pawl.secrets.api.Problems;
+import io.pawl.secrets.api.error.OperatorAdvice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +38,13 @@ class ErrorReferenceTest {
 
   private static String row(Sentinel error) {
     return "| `%s` | %s | %s | %s |"
-        .formatted(error, ExitCode.of(error).code(), error.description(), error.remedy());
+        .formatted(error, ExitCode.of(error).code(), error.description(), remedies(error));
+  }
+
+  private static String remedies(Sentinel error) {
+    String forOperators = OperatorAdvice.reword(error.remedy());
+    return forOperators.equals(error.remedy())
+        ? forOperators
+        : "**Secret store:** %s<br>**Application:** %s".formatted(forOperators, error.remedy());
   }
 }

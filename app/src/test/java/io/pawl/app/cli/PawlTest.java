@@ -4,10 +4,8 @@ package io.pawl.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
-import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.ExitCode;
-import io.pawl.secrets.api.Problems;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -18,7 +16,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -29,9 +26,6 @@ import picocli.CommandLine;
 
 /** Tests behavior shared by all commands: help, error reporting and output failures. */
 final class PawlTest {
-  /** A command in backticks, up to its first option or placeholder. */
-  private static final Pattern COMMAND_REFERENCE = Pattern.compile("`pawl((?: [a-z][a-z-]*)+)");
-
   private static Stream<CommandLine> withSubcommands(CommandLine commandLine) {
     return Stream.concat(
         Stream.of(commandLine),
@@ -105,26 +99,6 @@ final class PawlTest {
             .collect(Collectors.joining());
 
     assertThat(Files.readString(page)).contains(rows);
-  }
-
-  @Test
-  void errors_and_alerts_mention_only_commands_that_can_be_run() throws IOException {
-    List<String> runnable =
-        withSubcommands(Pawl.commandLine())
-            .filter(command -> command.getSubcommands().isEmpty())
-            .map(command -> command.getCommandSpec().qualifiedName() + " ")
-            .toList();
-    Stream<String> advice =
-        Stream.concat(
-            Problems.SENTINELS.with(CliError.values()).stream().map(error -> error.remedy()),
-            Files.readAllLines(Path.of("deploy/monitoring/alerts.yml")).stream());
-
-    assertThat(
-            advice
-                .flatMap(text -> COMMAND_REFERENCE.matcher(text).results())
-                .map(match -> "pawl" + match.group(1) + " "))
-        .isNotEmpty()
-        .allMatch(mention -> runnable.stream().anyMatch(mention::startsWith));
   }
 
   @Test

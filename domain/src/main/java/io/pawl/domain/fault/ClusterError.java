@@ -10,8 +10,8 @@ public enum ClusterError implements Sentinel {
   NOT_INITIALIZED(
       Kind.NOT_SERVING,
       "This node does not belong to a cluster yet.",
-      "A node that was given members to join does so by itself. Only if there is no cluster"
-          + " yet, run `pawl init` on one node."),
+      "A node that was given peers joins their cluster by itself. If there is no cluster"
+          + " yet, call `Node.initialize` on every peer."),
   ALREADY_INITIALIZED(
       Kind.CONFLICT,
       "The cluster is already initialized.",
@@ -30,17 +30,20 @@ public enum ClusterError implements Sentinel {
   RECOVERY_UNSAFE(
       Kind.CONFLICT,
       "Recovering from this node could lose acknowledged writes.",
-      "Start every node that still has its data, and recover from the one that `pawl"
-          + " recover` names."),
+      "Start every node that still has its data, and call `Node.recover` on the one with"
+          + " the newest log. Forcing the recovery there accepts the loss of what only unreachable"
+          + " or damaged members have."),
   MEMBER_SUSPENDED(
       Kind.NOT_SERVING,
-      "This member has stopped serving, because it is damaged, is a copy, or has left its cluster.",
-      "Send requests to another member. `pawl members list` shows the state of each."),
+      "This member has stopped serving, because it is damaged, is a copy, or has left its"
+          + " cluster.",
+      "Send requests to another member. `Database.members` shows the state of each."),
   REMOVAL_UNCONFIRMED(
       Kind.NOT_SERVING,
       "A node reports that this member was removed, but too few members confirm it.",
-      "Start the members that are down, and compare `pawl members list` on both nodes. If this one"
-          + " was removed or replaced, stop it. If nobody did that, the other may have split off."),
+      "Start the members that are down, and compare `Database.members` on both nodes. If"
+          + " this one was removed or replaced, stop it. If nobody did that, the other may have"
+          + " split off."),
   CLOCK_UNTRUSTED(
       Kind.NOT_SERVING,
       "The member's clock may be wrong.",
@@ -49,7 +52,7 @@ public enum ClusterError implements Sentinel {
   UPGRADE_BLOCKED(
       Kind.CONFLICT,
       "Not every member is known to support the new cluster version, so it was not raised.",
-      "Upgrade, start or remove those members, then run `pawl upgrade` again."),
+      "Upgrade, start or remove those members, then call `Database.upgrade` again."),
   MEMBER_LOST_DATA(
       Kind.CORRUPT,
       "This member's log lacks entries that it has acknowledged.",
@@ -67,7 +70,8 @@ public enum ClusterError implements Sentinel {
   KEY_IN_LOG(
       Kind.CONFLICT,
       "A member's log may still need the key.",
-      "Start or remove any member that `pawl members list` shows as down, run `pawl compact`, and retry."),
+      "Start or remove any member that `Database.members` shows as down, call"
+          + " `Database.compact`, and retry."),
   MEMBERS_NOT_READY(
       Kind.CONFLICT,
       "Not every member has the new KEK. The request had no effect.",
@@ -75,8 +79,7 @@ public enum ClusterError implements Sentinel {
   COMPACTION_INCOMPLETE(
       Kind.CONFLICT,
       "Some members have not compacted their logs, so they may still hold old keys.",
-      "Start or repair those members, then run the command again. Keep an old KEK until it"
-          + " succeeds.");
+      "Start or repair those members, then retry. Keep an old KEK until it" + " succeeds.");
 
   private final Definition definition;
 

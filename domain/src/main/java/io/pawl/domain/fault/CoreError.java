@@ -17,7 +17,7 @@ public enum CoreError implements Sentinel {
       Kind.CONFLICT,
       "The epoch is lower than the latest one that this node registered under this key.",
       "Register the next free epoch. This usually follows a disk restore."),
-  KEY_ID_RESERVED(Kind.CONFLICT, "Key id 0 is reserved.", "Use an id that `pawl keys list` shows."),
+  KEY_ID_RESERVED(Kind.CONFLICT, "Key id 0 is reserved.", "Use an id that `Keys.list` shows."),
   NODE_ID_RESERVED(
       Kind.CONFLICT,
       "Node id 0 is reserved.",
@@ -74,13 +74,14 @@ public enum CoreError implements Sentinel {
   CLUSTER_TOO_OLD(
       Kind.CONFLICT,
       "The cluster version is too old for this release of Pawl.",
-      "Run Pawl 3.0 on every member, run `pawl upgrade`, and wait until `pawl members list` shows cluster version 4 for each. Then install this release."),
+      "Run Pawl 3.0 on every member, call `Database.upgrade`, and wait until"
+          + " `Database.members` shows cluster version 4 for each. Then install this release."),
   RESTORE_REQUIRED(
       Kind.CONFLICT,
       "The data is from an application with its own commands, which this release cannot"
           + " apply.",
-      "Start the application on Pawl 3.0, and call node.backUp. Then start this release"
-          + " with empty data directories, and call node.restore."),
+      "Start the application on Pawl 3.0, and call `Node.backUp`. Then start this release"
+          + " with empty data directories, and call `Node.restore`."),
   TABLE_UNKNOWN(
       Kind.CONFLICT,
       "The data contains a table that this node does not support.",
@@ -109,7 +110,7 @@ public enum CoreError implements Sentinel {
   UPGRADE_REQUIRED(
       Kind.NOT_ADMITTED,
       "The feature is newer than the cluster version.",
-      "Install the new release on every member, then run `pawl upgrade`."),
+      "Install the new release on every member, then call `Database.upgrade`."),
   INTERNAL_ERROR(
       Kind.BUG,
       "Internal error.",
@@ -136,8 +137,8 @@ public enum CoreError implements Sentinel {
   KEY_UNKNOWN(
       Kind.CONFLICT,
       "The cluster has no key with this id.",
-      "Use an id that `pawl keys list` shows. Data that another cluster encrypted must be decrypted"
-          + " there."),
+      "Use an id that `Keys.list` shows. Data that another cluster encrypted must be"
+          + " decrypted there."),
   KEY_CONFLICT(
       Kind.CONFLICT,
       "Another key has the same id or key material.",
@@ -149,17 +150,17 @@ public enum CoreError implements Sentinel {
   KEY_ACTIVE(Kind.CONFLICT, "An active key cannot be retired.", "Retire it after the rotation."),
   KEY_IN_USE(
       Kind.CONFLICT,
-      "Stored values or transit keys are still encrypted under the key.",
-      "Retry when `pawl keys list` shows no ciphertexts under it. If the count stops falling, the"
-          + " leader's server log says why."),
+      "Stored data is still encrypted under the key.",
+      "Retry when `Keys.list` shows no ciphertexts under it. If the count stops falling,"
+          + " the leader's server log says why."),
   KEY_RING_FULL(
       Kind.CONFLICT,
       "The key ring has reached the maximum number of keys.",
-      "Retire old keys with `pawl keys retire`."),
+      "Retire old keys with `Keys.retire`."),
   KEY_RING_CHANGED(
       Kind.CONFLICT,
       "A key was added or retired during the KEK replacement. The request had no effect.",
-      "Run `pawl kek replace` again."),
+      "Call `Keys.rewrap` again."),
   KEY_RING_MALFORMED(
       Kind.CORRUPT,
       "The stored key ring is malformed.",
@@ -172,12 +173,12 @@ public enum CoreError implements Sentinel {
   ALREADY_BOOTSTRAPPED(
       Kind.CONFLICT,
       "The cluster already has its initial keys.",
-      "No action is needed. To generate a new key, run `pawl rotate --purpose storage`."),
+      "No action is needed. To generate a new key, call `Keys.rotate`."),
   NOT_BOOTSTRAPPED(
       Kind.CONFLICT,
       "The cluster has no keys yet.",
-      "The first leader generates them. Check with `pawl members list` that there is a leader, then"
-          + " retry."),
+      "The first leader generates them. Check with `Database.members` that there is a"
+          + " leader, then retry."),
   WRITE_COUNT_EXHAUSTED(
       Kind.CONFLICT,
       "The epoch has run out of nonces.",

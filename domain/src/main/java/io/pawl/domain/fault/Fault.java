@@ -2,6 +2,9 @@
 package io.pawl.domain.fault;
 
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An exception with a {@link Sentinel}, for failures outside the caller's control, such as a full
@@ -12,17 +15,23 @@ public final class Fault extends RuntimeException {
 
   private final Sentinel sentinel;
   private final String detail;
+  private final String remedy;
 
   public Fault(Sentinel sentinel, String detail) {
-    super(message(sentinel, detail));
-    this.sentinel = sentinel;
-    this.detail = detail;
+    this(sentinel, detail, sentinel.remedy(), /* cause= */ null);
   }
 
   public Fault(Sentinel sentinel, String detail, Throwable cause) {
-    super(message(sentinel, detail), cause);
+    this(sentinel, detail, sentinel.remedy(), cause);
+  }
+
+  private Fault(Sentinel sentinel, String detail, String remedy, @Nullable Throwable cause) {
+    super(
+        sentinel + ": " + (detail.isEmpty() ? sentinel.description() : detail) + " " + remedy,
+        cause);
     this.sentinel = sentinel;
     this.detail = detail;
+    this.remedy = remedy;
   }
 
   public static void throwIfPresent(Optional<Fault> fault) {
@@ -44,11 +53,19 @@ public final class Fault extends RuntimeException {
     return detail;
   }
 
-  private static String message(Sentinel sentinel, String detail) {
-    return sentinel
-        + ": "
-        + (detail.isEmpty() ? sentinel.description() : detail)
-        + " "
-        + sentinel.remedy();
+  /** What to do next. This is the sentinel's remedy, unless the fault was {@link #reworded}. */
+  public String remedy() {
+    return remedy;
+  }
+
+  /**
+   * Returns a copy whose detail and remedy have passed through {@code wording}. An application can
+   * use this to name its own commands in place of the Java methods that they call.
+   */
+  public Fault reworded(UnaryOperator<String> wording) {
+    Fault copy = new Fault(sentinel, wording.apply(detail), wording.apply(remedy), getCause());
+    copy.setStackTrace(getStackTrace());
+    Stream.of(getSuppressed()).forEach(copy::addSuppressed);
+    return copy;
   }
 }

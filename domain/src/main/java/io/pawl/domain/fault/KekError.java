@@ -6,7 +6,7 @@ public enum KekError implements Sentinel {
   KEK_REQUIRED(
       Kind.ENVIRONMENT,
       "A key encryption key (KEK) is required.",
-      "Pass the cluster's KEK with --kek."),
+      "Pass the cluster's KEK to `NodeBuilder.kek`."),
   KEK_INSECURE(
       Kind.ENVIRONMENT,
       "Other users could read or replace the KEK or its PIN.",
@@ -16,7 +16,7 @@ public enum KekError implements Sentinel {
   KEK_MALFORMED(
       Kind.ENVIRONMENT,
       "The KEK is not exactly 32 raw bytes.",
-      "Use a file created by `pawl kek generate`, without a trailing newline."),
+      "Use a file created by `KekSource.generate`, without a trailing newline."),
   KEK_EXISTS(
       Kind.CONFLICT,
       "The KEK file already exists.",
@@ -24,13 +24,13 @@ public enum KekError implements Sentinel {
   KEK_MISMATCH(
       Kind.DEPENDENCY_FAILED,
       "The KEK cannot unwrap this cluster's keys.",
-      "Use the KEK that wrapped the keys. While replacing a KEK, pass both: --kek NEW"
-          + " --old-kek OLD."),
+      "Use the KEK that wrapped the keys. While replacing a KEK, combine the new and the"
+          + " old one with `KekSource.replacing`."),
   KEK_UNAVAILABLE(
       Kind.DEPENDENCY_FAILED,
       "The KEK file, PKCS#11 token or key service is unavailable.",
       "Check the KEK's file, device or service, and the PIN or token for it. A running node"
-          + " retries automatically; rerun any other command.");
+          + " retries automatically; retry any other operation yourself.");
 
   private final Definition definition;
 

@@ -8,7 +8,8 @@ public enum LogError implements Sentinel {
   NO_LEADER(
       Kind.NO_QUORUM,
       "No leader is reachable.",
-      "The request had no effect. Check with `pawl members list` that a majority is up, then retry."),
+      "The request had no effect. Check with `Database.members` that a majority is up, then"
+          + " retry."),
   LOG_FAILED(
       Kind.ENVIRONMENT,
       "The replicated log could not be read or written.",
@@ -16,7 +17,8 @@ public enum LogError implements Sentinel {
   LOG_NOT_PURGED(
       Kind.CONFLICT,
       "The member wrote a snapshot, but has not purged its log.",
-      "Wait until `pawl members list` shows that the member has caught up, then retry. If that fails, restart the member."),
+      "Wait until `Database.members` shows that the member has caught up, then retry. If"
+          + " that fails, restart the member."),
   LOG_UNSUPPORTED(
       Kind.ENVIRONMENT,
       "The Raft library's release, or the JVM's deserialization filter, is unsupported.",
@@ -24,13 +26,13 @@ public enum LogError implements Sentinel {
   VOTE_LOST(
       Kind.CORRUPT,
       "This member has lost its Raft term and vote, so it could vote twice in an election.",
-      "The member rejoins its cluster automatically. If a majority is affected, run `pawl"
-          + " recover`."),
+      "The member rejoins its cluster automatically. If a majority is affected, call"
+          + " `Node.recover`."),
   LOG_DAMAGED(
       Kind.CORRUPT,
       "The Raft log is corrupt.",
       "The member rejoins its cluster automatically. If it is the only member, restore a"
-          + " backup, or salvage what is readable with `pawl recover --force`."),
+          + " backup, or salvage what is readable with a forced `Node.recover`."),
   LOG_ENTRY_TOO_LARGE(
       Kind.CONFLICT,
       "The encrypted entry would exceed Ratis' size limit.",
@@ -46,7 +48,7 @@ public enum LogError implements Sentinel {
   MEMBERS_CHANGING(
       Kind.UNRESOLVED,
       "A membership change is in progress.",
-      "Wait for it to finish. `pawl members list` shows the result."),
+      "Wait for it to finish. `Database.members` shows the result."),
   MEMBERS_MISSING(
       Kind.CONFLICT,
       "Too few members are reachable for a membership change, which could cost the cluster its"
@@ -55,9 +57,9 @@ public enum LogError implements Sentinel {
   MEMBER_REMOVED(
       Kind.CONFLICT,
       "This node has been removed from the cluster or replaced.",
-      "Check with `pawl members list` that the removal was intended. If it was not, keep this data"
-          + " directory, which may be the only good copy. If it was, the node can rejoin with an"
-          + " empty one."),
+      "Check with `Database.members` that the removal was intended. If it was not, keep"
+          + " this data directory, which may be the only good copy. If it was, the node can rejoin"
+          + " with an empty one."),
   NAME_IN_USE(
       Kind.CONFLICT,
       "A running member already has this name.",
@@ -76,7 +78,7 @@ public enum LogError implements Sentinel {
   SNAPSHOT_EMPTY(
       Kind.CONFLICT,
       "The member has not applied any entries, so there is nothing to snapshot.",
-      "Wait until `pawl members list` shows an applied entry, then retry."),
+      "Wait until `Database.members` shows an applied entry, then retry."),
   STATE_MISMATCH(
       Kind.CONFLICT,
       "The data directory belongs to another node or cluster.",

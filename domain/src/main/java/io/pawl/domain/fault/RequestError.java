@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.fault;
 
-/** The errors of any request, and of the connection that carries it. */
+/**
+ * The errors of requests between nodes, of their connections, and of the files that a node reads.
+ */
 public enum RequestError implements Sentinel {
   TLS_REQUIRED(
       Kind.ENVIRONMENT,
       "Connections over a network require TLS on both sides.",
-      "Use https addresses, and configure TLS on the client and the node. `pawl certs generate`"
-          + " creates certificates."),
+      "Give every node a certificate with `NodeBuilder.tls`, or listen only on loopback"
+          + " addresses."),
   CERTIFICATE_UNUSABLE(
       Kind.ENVIRONMENT,
       "A certificate, private key or CA file is unusable.",
@@ -27,7 +29,8 @@ public enum RequestError implements Sentinel {
   NOT_PERMITTED(
       Kind.FORBIDDEN,
       "Permission denied.",
-      "An operator can find the cause with `pawl access explain`, and change the policies.");
+      "Members accept requests only from each other. Pass `NodeBuilder.tls` a certificate"
+          + " from the members' CA, with the node's name as its common name.");
 
   private final Definition definition;
 

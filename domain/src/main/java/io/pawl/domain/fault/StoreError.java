@@ -6,8 +6,8 @@ public enum StoreError implements Sentinel {
   STORE_UNSUPPORTED(
       Kind.ENVIRONMENT,
       "The storage engine is unavailable, or cannot read files written by another version.",
-      "Select an available engine with --store, which rebuilds the store, or run the version that"
-          + " wrote it."),
+      "Select an available engine with `NodeBuilder.store`, which rebuilds the store, or"
+          + " run the version that wrote it."),
   STORE_LOCKED(
       Kind.CONFLICT,
       "Another process is using this data directory.",
@@ -28,12 +28,12 @@ public enum StoreError implements Sentinel {
   DISK_SPACE_LOW(
       Kind.NO_SPACE,
       "A member is low on disk space.",
-      "Free up disk space on that member, or delete values with their history and then run"
-          + " `pawl snapshot` on each member. If the snapshot does not fit, delete more values and try again."),
+      "Free up disk space on that member, or remove rows and then call `Database.compact`."
+          + " If the snapshot does not fit, remove more rows and try again."),
   ROW_LIMIT_REACHED(
       Kind.NO_SPACE,
       "A member's heap is too small for more rows.",
-      "Restart that member with a larger heap (-Xmx), delete values with their history, or remove a mount.");
+      "Restart that member with a larger heap (-Xmx), or remove rows.");
 
   private final Definition definition;
 

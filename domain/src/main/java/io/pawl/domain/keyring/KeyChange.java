@@ -24,6 +24,7 @@ import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.refusal.Advice;
 import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.registry.RegistrationCodec;
@@ -136,8 +137,8 @@ public sealed interface KeyChange extends Command {
       List<RingKey> unused = unusedKeys(tx, inherited).limit(excess).toList();
       if (unused.size() < excess) {
         throw CoreError.KEY_RING_FULL.fault(
-            "Every storage key still encrypts data, so a new cluster has no room for its own keys."
-                + " Run `pawl init` on an empty node, and then `pawl restore --force` with a backup.");
+            "Every storage key still encrypts data, so a new cluster has no room for its own keys. "
+                + Advice.RESTORE_WITHOUT_NEW_KEYS.text());
       }
       for (RingKey retired : unused) {
         keys.remove(retired);

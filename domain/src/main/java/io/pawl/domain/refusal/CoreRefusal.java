@@ -66,11 +66,11 @@ public enum CoreRefusal implements RefusalCode {
   STORAGE_KEY_ACTIVE(
       code(131).withNumbers("key"),
       CoreError.KEY_ACTIVE,
-      "Key {key} is active. Run `pawl rotate --purpose storage`."),
+      "Key {key} is active. " + Advice.ROTATE_STORAGE_KEY.text()),
   RAFT_KEY_ACTIVE(
       code(132).withNumbers("key"),
       CoreError.KEY_ACTIVE,
-      "Key {key} is active. Run `pawl rotate --purpose raft`."),
+      "Key {key} is active. " + Advice.ROTATE_RAFT_KEY.text()),
   KEY_HAS_CIPHERTEXTS(
       code(133).withNumbers("key", "count"),
       CoreError.KEY_IN_USE,

@@ -54,6 +54,20 @@ class SentinelTest {
   }
 
   @Test
+  void a_reworded_fault_differs_only_in_its_detail_and_its_remedy() {
+    Fault original = OtherError.OUT_OF_PAPER.fault(new Exception(), "No paper in tray %s.", 2);
+
+    Fault reworded = original.reworded(text -> text.replace("paper", "labels"));
+
+    assertThat(reworded)
+        .hasMessage("OUT_OF_PAPER: No labels in tray 2. Add labels.")
+        .hasCause(original.getCause());
+    assertThat(reworded.sentinel()).isEqualTo(OtherError.OUT_OF_PAPER);
+    assertThat(reworded.remedy()).isEqualTo("Add labels.");
+    assertThat(reworded.getStackTrace()).isEqualTo(original.getStackTrace());
+  }
+
+  @Test
   void a_sentinel_is_compared_by_identity_and_not_by_name() {
     assertThat(CoreError.SLOT_TAKEN.isAnyOf(OtherError.OUT_OF_PAPER, CoreError.SLOT_TAKEN))
         .isTrue();

@@ -72,7 +72,7 @@ class FullRingRestoreTest {
     fillRing(KeyRing.MAX_KEYS, id -> true);
 
     assertThatThrownBy(() -> restore(FIRST_NEW_ID))
-        .hasMessageContainingAll("KEY_RING_FULL", "pawl restore --force");
+        .hasMessageContainingAll("KEY_RING_FULL", "a backup from before the key ring was full");
   }
 
   /** Numbers the keys from 1, by age. The last one is the only raft key. */

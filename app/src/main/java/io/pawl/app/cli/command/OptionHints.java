@@ -10,7 +10,7 @@ import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.api.error.KvError;
 import java.util.Map;
 
-/** Adds command-line hints to an error's remedy, which all clients share and so names no option. */
+/** Adds command-line hints to an error's remedy, which clients of the API get too. */
 public final class OptionHints {
   private static final Map<Sentinel, String> HINTS =
       Map.of(

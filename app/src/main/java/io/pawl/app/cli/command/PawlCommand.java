@@ -7,6 +7,7 @@ import com.google.common.base.CharMatcher;
 import com.google.common.net.HostAndPort;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.internal.kek.KekLocation;
+import io.pawl.secrets.api.error.OperatorAdvice;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -102,7 +103,8 @@ public abstract class PawlCommand {
     try {
       return parser.get();
     } catch (IllegalArgumentException e) {
-      throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+      String message = OperatorAdvice.reword(String.valueOf(e.getMessage()));
+      throw new ParameterException(spec.commandLine(), message, e);
     }
   }
 

@@ -6,6 +6,7 @@ import io.pawl.app.cli.command.ExitCode;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.secrets.api.Problems;
+import io.pawl.secrets.api.error.OperatorAdvice;
 import java.util.List;
 
 /** A defect found in the scanned files, or an error that prevented reading them completely. */
@@ -22,7 +23,7 @@ public record Problem(String sentinel, String detail) {
   /** Returns the full error message, including the sentinel's meaning and remedy. */
   @Override
   public String toString() {
-    return String.valueOf(new Fault(error(), detail).getMessage());
+    return OperatorAdvice.reword(String.valueOf(new Fault(error(), detail).getMessage()));
   }
 
   private Sentinel error() {

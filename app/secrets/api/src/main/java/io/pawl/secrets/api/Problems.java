@@ -11,6 +11,7 @@ import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.api.error.GroupError;
 import io.pawl.secrets.api.error.KvError;
 import io.pawl.secrets.api.error.LoginError;
+import io.pawl.secrets.api.error.OperatorAdvice;
 import io.pawl.secrets.api.error.TransitError;
 import java.net.http.HttpResponse;
 
@@ -39,6 +40,11 @@ public final class Problems {
 
   /** Returns the fault that an error response describes. */
   public static Fault fromResponse(HttpResponse<byte[]> response) {
-    return Problem.faultOf(response, SENTINELS);
+    return OperatorAdvice.reword(Problem.faultOf(response, SENTINELS));
+  }
+
+  /** Returns the fault that a problem document describes. */
+  public static Fault fromDocument(Problem problem) {
+    return OperatorAdvice.reword(problem.toFault(SENTINELS));
   }
 }

@@ -8,6 +8,7 @@ import com.google.common.base.Splitter;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
+import io.pawl.secrets.api.error.OperatorAdvice;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -126,7 +127,7 @@ public record ClientSettings(
 
   private static void checkTls(boolean condition, URI member, String problem) {
     if (!condition) {
-      throw RequestError.TLS_REQUIRED.fault("%s %s.", member, problem);
+      throw OperatorAdvice.reword(RequestError.TLS_REQUIRED.fault("%s %s.", member, problem));
     }
   }
 

@@ -11,6 +11,7 @@ import io.pawl.domain.log.LogPosition;
 import io.pawl.secrets.api.ClusterApi;
 import io.pawl.secrets.api.KeyApi;
 import io.pawl.secrets.api.error.AdminError;
+import io.pawl.secrets.api.error.OperatorAdvice;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -169,8 +170,9 @@ public final class ClusterAdmin {
       throws IOException {
     if (!options.contains(RestoreOption.DESTROY_KEYS)
         && ClusterVersion.V4.isAfter(status().toStatus().versions().supported())) {
-      throw CoreError.UPGRADE_REQUIRED.fault(
-          "Nothing was restored. This member's release destroys any transit key version that the backup lacks. Upgrade it, or accept that with --destroy-keys.");
+      throw OperatorAdvice.reword(
+          CoreError.UPGRADE_REQUIRED.fault(
+              "Nothing was restored. This member's release destroys any transit key version that the backup lacks. Upgrade it, or accept that with --destroy-keys."));
     }
     new LiveRestore(transport, options, listener).run(backup, undo);
   }

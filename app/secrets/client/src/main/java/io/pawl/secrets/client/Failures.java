@@ -7,6 +7,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.secrets.api.error.ApiError;
+import io.pawl.secrets.api.error.OperatorAdvice;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -47,12 +48,14 @@ final class Failures {
           failure);
     }
     if (failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException) {
-      return LogError.NO_LEADER.fault(failure, "Cannot connect to %s.", member);
+      return OperatorAdvice.reword(
+          LogError.NO_LEADER.fault(failure, "Cannot connect to %s.", member));
     }
-    return new Fault(
-        isRead ? LogError.NO_LEADER : CoreError.OUTCOME_UNKNOWN,
-        "No response from %s: %s.".formatted(member, failure.getMessage()),
-        failure);
+    return OperatorAdvice.reword(
+        new Fault(
+            isRead ? LogError.NO_LEADER : CoreError.OUTCOME_UNKNOWN,
+            "No response from %s: %s.".formatted(member, failure.getMessage()),
+            failure));
   }
 
   private static Optional<Throwable> cause(IOException failure, Class<?> type) {

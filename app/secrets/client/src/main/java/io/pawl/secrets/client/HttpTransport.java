@@ -13,6 +13,7 @@ import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.secrets.api.Api;
 import io.pawl.secrets.api.Problems;
+import io.pawl.secrets.api.error.OperatorAdvice;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -238,7 +239,8 @@ final class HttpTransport implements AutoCloseable {
         failure =
             isSameCluster
                 ? Problems.fromResponse(response)
-                : LogError.NO_LEADER.fault("%s now belongs to a different cluster.", member);
+                : OperatorAdvice.reword(
+                    LogError.NO_LEADER.fault("%s now belongs to a different cluster.", member));
         reported = Optional.of(failure);
         if (response.statusCode() == 429 && attempt + 1 >= endpoints.count()) {
           // The member holds its next refusal back. A timeout would hide that it had no effect.
@@ -247,7 +249,8 @@ final class HttpTransport implements AutoCloseable {
       } catch (IOException e) {
         failure =
             latestRevision.get() < 0 && Failures.serverRequiresTls(member, e)
-                ? RequestError.TLS_REQUIRED.fault(e, "%s requires TLS.", member)
+                ? OperatorAdvice.reword(
+                    RequestError.TLS_REQUIRED.fault(e, "%s requires TLS.", member))
                 : Failures.of(member, e, isRead);
       }
       mayHaveCommitted |=

@@ -7,6 +7,7 @@ import io.pawl.domain.fault.RequestError;
 import io.pawl.secrets.api.SecretPath;
 import io.pawl.secrets.api.ValueApi;
 import io.pawl.secrets.api.error.AccessError;
+import io.pawl.secrets.api.error.OperatorAdvice;
 import io.pawl.secrets.client.VaultApiClient.Data;
 import java.util.Map;
 import java.util.Set;
@@ -60,8 +61,11 @@ record KvMountTable(ImmutableSortedMap<String, String> versions) {
       Set<String> mounts = read(transport).versions().keySet();
       return path.mountAmong(mounts).isPresent()
           ? failure
-          : new Fault(
-              failure.sentinel(), failure.detail() + " " + path.missingMountHint(mounts), failure);
+          : OperatorAdvice.reword(
+              new Fault(
+                  failure.sentinel(),
+                  failure.detail() + " " + path.missingMountHint(mounts),
+                  failure));
     } catch (Fault e) {
       failure.addSuppressed(e);
       return failure;

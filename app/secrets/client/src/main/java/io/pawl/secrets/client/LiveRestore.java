@@ -10,6 +10,7 @@ import io.pawl.secrets.api.ClusterApi;
 import io.pawl.secrets.api.ClusterApi.RestoreStatus;
 import io.pawl.secrets.api.Problems;
 import io.pawl.secrets.api.error.AdminError;
+import io.pawl.secrets.api.error.OperatorAdvice;
 import io.pawl.secrets.client.ClusterAdmin.RestoreOption;
 import io.pawl.secrets.client.RestoreListener.Step;
 import java.io.IOException;
@@ -151,9 +152,10 @@ record LiveRestore(HttpTransport transport, Set<RestoreOption> options, RestoreL
   /** Before the commit, a request whose outcome is unknown cannot have changed the data. */
   private static Fault nothingRestored(Fault cause) {
     boolean isUnknown = cause.sentinel() == CoreError.OUTCOME_UNKNOWN;
-    return new Fault(
-        isUnknown ? AdminError.RESTORE_INTERRUPTED : cause.sentinel(),
-        "Nothing was restored. " + cause.detail(),
-        cause);
+    return OperatorAdvice.reword(
+        new Fault(
+            isUnknown ? AdminError.RESTORE_INTERRUPTED : cause.sentinel(),
+            "Nothing was restored. " + cause.detail(),
+            cause));
   }
 }

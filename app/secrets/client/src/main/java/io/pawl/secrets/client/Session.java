@@ -8,6 +8,7 @@ import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.secrets.api.Problems;
+import io.pawl.secrets.api.error.OperatorAdvice;
 import java.lang.System.Logger.Level;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -88,7 +89,7 @@ final class Session implements AutoCloseable {
 
   private Lease awaitLogin() {
     if (!Uninterruptibles.tryLockUninterruptibly(lock, timeout)) {
-      throw LogError.NO_LEADER.fault("The login did not complete in time.");
+      throw OperatorAdvice.reword(LogError.NO_LEADER.fault("The login did not complete in time."));
     }
     try {
       Lease lease = current.get();

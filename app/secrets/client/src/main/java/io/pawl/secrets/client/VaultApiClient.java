@@ -12,6 +12,7 @@ import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.Problems;
+import io.pawl.secrets.api.error.OperatorAdvice;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
@@ -181,13 +182,14 @@ public final class VaultApiClient {
   /** Describes an error from Vault or a proxy. Omits the query, which may contain a credential. */
   private static Fault foreignError(HttpResponse<byte[]> response) {
     Body body = hasType(response, "application/json") ? bodyOf(response) : Body.EMPTY;
-    return new Fault(
-        sentinelOf(response.statusCode()),
-        "%s returned HTTP %s: %s"
-            .formatted(
-                response.uri().resolve(response.uri().getRawPath()),
-                response.statusCode(),
-                String.join(" ", body.errors().orElse(List.of()))));
+    return OperatorAdvice.reword(
+        new Fault(
+            sentinelOf(response.statusCode()),
+            "%s returned HTTP %s: %s"
+                .formatted(
+                    response.uri().resolve(response.uri().getRawPath()),
+                    response.statusCode(),
+                    String.join(" ", body.errors().orElse(List.of())))));
   }
 
   private static Sentinel sentinelOf(int status) {

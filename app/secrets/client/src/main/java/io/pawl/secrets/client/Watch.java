@@ -90,7 +90,7 @@ final class Watch implements AutoCloseable {
 
   private @Nullable Event event(byte[] json, int status) {
     if (status != 200) {
-      Fault refusal = Json.readResponse(json, Problem.class).toFault(Problems.SENTINELS);
+      Fault refusal = Problems.fromDocument(Json.readResponse(json, Problem.class));
       throw KvMountTable.withHint(refusal, transport, prefix);
     }
     ValueApi.ChangeEvent line = Json.readResponse(json, ValueApi.ChangeEvent.class);

@@ -13,6 +13,7 @@ import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.LogError;
+import io.pawl.domain.refusal.Advice;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.peers.MemberStatus;
@@ -129,9 +130,8 @@ final class Membership implements AutoCloseable {
         .forEach(it -> failures.put(it.member().clientAddress(), "no leader"));
     return new Event.NotFound(
         node.settings().otherNodes().isEmpty()
-            ? "Started without --join. To initialize a new cluster, run `pawl init`."
-            : "None of the --join nodes is in a cluster with a leader. Check that --join"
-                + " lists the --http addresses of members."
+            ? Advice.INITIALIZE_WITHOUT_PEERS.text()
+            : Advice.CHECK_PEERS.text()
                 + failures.entrySet().stream()
                     .map(failure -> " %s: %s.".formatted(failure.getKey(), failure.getValue()))
                     .collect(joining()));

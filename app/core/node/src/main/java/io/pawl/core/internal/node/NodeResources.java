@@ -3,6 +3,7 @@ package io.pawl.core.internal.node;
 
 import io.pawl.core.internal.node.backup.ScheduledBackups;
 import io.pawl.core.internal.node.directory.DataDirectory;
+import io.pawl.core.internal.node.frontend.Frontend;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.lifecycle.Suspension;
 import io.pawl.core.internal.node.peers.HttpPeers;
@@ -114,6 +115,7 @@ record NodeResources(
       ClusterVersion clusterVersion,
       Optional<String> notReadyReason) {
     Optional<String> clockProblem = clock.problem().map(Fault::detail);
+    Frontend.Factory frontend = build.frontend();
     return new MemberStatus(
         settings.self(member.id()),
         member.clusterId(),
@@ -124,16 +126,18 @@ record NodeResources(
         new MemberStatus.Versions(build.release(), ClusterVersion.SUPPORTED, clusterVersion),
         kek.kind(),
         kek.all().stream().map(Kek::id).toList(),
-        shutdownNotice.get().or(() -> notReadyReason).or(() -> clockProblem),
+        shutdownNotice.get().or(() -> notReadyReason).or(() -> clockProblem).map(frontend::reword),
         Optional.ofNullable(memberCredentials)
-            .map(it -> new MemberStatus.Certificate(it.expiry(), it.warning())),
+            .map(
+                it ->
+                    new MemberStatus.Certificate(it.expiry(), it.warning().map(frontend::reword))),
         Optional.of(
             new MemberStatus.Clock(
                 Instant.ofEpochMilli(scheduler.millis()), clockProblem.isEmpty())),
         settings.diskSpace(),
         rows,
-        writesRefused,
-        keyRingWarning,
+        writesRefused.map(frontend::reword),
+        keyRingWarning.map(frontend::reword),
         member.origin(),
         backups.map(ScheduledBackups::status));
   }

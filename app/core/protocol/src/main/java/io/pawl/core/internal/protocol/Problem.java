@@ -28,7 +28,7 @@ public record Problem(String title, int status, String detail, String sentinel, 
   public static Problem of(Fault fault) {
     Sentinel error = fault.sentinel();
     return new Problem(
-        error.description(), statusOf(error), fault.detail(), error.name(), error.remedy());
+        error.description(), statusOf(error), fault.detail(), error.name(), fault.remedy());
   }
 
   public static int statusOf(Sentinel sentinel) {

@@ -13,7 +13,7 @@ import java.time.Duration;
  */
 public record BackupSchedule(Path directory, Duration interval, long keep) {
   public BackupSchedule {
-    checkArgument(interval.toSeconds() >= 1, "--backup-interval must be at least 1s.");
-    checkArgument(keep >= 1, "--backup-keep must be at least 1.");
+    checkArgument(interval.toSeconds() >= 1, "The backup interval must be at least one second.");
+    checkArgument(keep >= 1, "The number of backups to keep must be at least 1.");
   }
 }

@@ -7,6 +7,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.refusal.Advice;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.support.DurableFile;
@@ -188,8 +189,7 @@ public final class ScheduledBackups {
             .equals(Files.getAttribute(schedule.directory(), "unix:dev"));
     if (isDataDisk
         && staging.toFile().getUsableSpace() - Files.size(staging) < source.marginBytes()) {
-      throw new IOException(
-          "The data disk is nearly full. Delete old backups and lower --backup-keep, or use another disk.");
+      throw new IOException("The data disk is nearly full. " + Advice.KEEP_FEWER_BACKUPS.text());
     }
   }
 

@@ -5,6 +5,7 @@ import io.pawl.core.internal.node.lifecycle.MemberIdentity.Fence;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.refusal.Advice;
 import io.pawl.ports.log.LogSummary;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.peers.MemberStatus.Origin;
@@ -20,7 +21,8 @@ import io.pawl.ports.peers.Promise;
  */
 public record Suspension(MemberIdentity identity, LogSummary log, MemberRole role, String reason) {
   private static final String REJOINS =
-      " It rejoins as a new member once its cluster has a leader. Otherwise, see `pawl recover`.";
+      " It rejoins as a new member once its cluster has a leader. "
+          + Advice.CONSIDER_RECOVERY.text();
 
   /** Suspends a member that was not running when its node opened the data directory. */
   static Suspension of(MemberIdentity self, LogSummary log, boolean hasJoinAddresses) {
@@ -54,8 +56,8 @@ public record Suspension(MemberIdentity identity, LogSummary log, MemberRole rol
     boolean hasPeers = log.members().isEmpty() ? hasJoinAddresses : log.members().size() > 1;
     String alone =
         " There is no other member to repair it from. If the disk failed only briefly, restart"
-            + " this node. Otherwise, restore a backup with `pawl init --from` on a node with an"
-            + " empty data directory, or salvage what is still readable with `pawl recover --force`.";
+            + " this node. "
+            + Advice.RESTORE_OR_SALVAGE.text();
     return new Suspension(
         member, log, MemberRole.DAMAGED, damage.description() + (hasPeers ? REJOINS : alone));
   }
@@ -68,13 +70,13 @@ public record Suspension(MemberIdentity identity, LogSummary log, MemberRole rol
         log,
         fence.completeLog() && log.isIntact() ? MemberRole.FENCED : MemberRole.DAMAGED,
         ("This member has left its cluster, for a recovery on %s. It joins the recovered cluster"
-                + " unless that was forced. If the recovery has failed, run `pawl recover` again.")
-            .formatted(String.join(" or ", fence.recoverers())));
+                + " unless that was forced. %s")
+            .formatted(String.join(" or ", fence.recoverers()), Advice.RECOVER_AGAIN.text()));
   }
 
   /** Suspends a member whose votes cannot be trusted, but whose log can. */
   private static Suspension withCompleteLog(MemberIdentity member, LogSummary log, String cause) {
-    String next = log.members().size() == 1 ? " To resume, run `pawl recover --yes`." : REJOINS;
+    String next = log.members().size() == 1 ? " " + Advice.RESUME_ALONE.text() : REJOINS;
     return new Suspension(member, log, MemberRole.COPIED, cause + next);
   }
 

@@ -10,6 +10,7 @@ import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.refusal.Advice;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Report;
@@ -111,8 +112,8 @@ public record ClusterObservation(
         reachesQuorum()
             ? info("A quorum is reachable again: %s.", count)
             : warn(
-                "No quorum is reachable: only %s. Start the others, or see `pawl recover`.",
-                count));
+                "No quorum is reachable: only %s. Start the others. %s",
+                count, Advice.CONSIDER_RECOVERY.text()));
   }
 
   private boolean reachesQuorum() {

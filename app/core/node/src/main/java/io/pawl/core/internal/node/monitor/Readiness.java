@@ -7,6 +7,7 @@ import io.pawl.core.internal.replica.Replica;
 import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.machine.Restorer;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.refusal.Advice;
 import io.pawl.ports.log.ReplicatedLog;
 import io.pawl.ports.peers.MemberStatus;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ public record Readiness(
     Restorer.of(state).outage(state).ifPresent(outage -> problems.add(outage.detail()));
     otherProblem.get().ifPresent(problems::add);
     if (status.leader().isEmpty()) {
-      problems.add("No leader is known: see `pawl members list`.");
+      problems.add("No leader is known. " + Advice.LIST_MEMBERS.text());
     }
     if (status.notReadyReason().isEmpty()) {
       // Report a missing key only if no other problem, such as loading a snapshot, may explain it.

@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
+import io.pawl.domain.refusal.Advice;
 import java.net.InetSocketAddress;
 
 /**
@@ -22,9 +23,9 @@ public record Address(HostAndPort bind, HostAndPort advertised) {
         !(isWildcard && host.equals(bind.getHost()))
             && !(InetAddresses.isInetAddress(host)
                 && InetAddresses.forString(host).isAnyLocalAddress()),
-        "Cannot advertise the wildcard address %s. Set --advertise-listen and --advertise-http to"
-            + " addresses that others can connect to.",
-        advertised);
+        "Cannot advertise the wildcard address %s. %s",
+        advertised,
+        Advice.ADVERTISE_REACHABLE_ADDRESSES.text());
   }
 
   /** Returns an address that is advertised as it is bound. */

@@ -55,7 +55,7 @@ public record NodeSettings(
     public static final Limits DEFAULT = new Limits(DEFAULT_SNAPSHOT_EVERY, -1);
 
     public Limits {
-      checkArgument(!scrubInterval.isZero(), "--scrub-interval must be at least 1s.");
+      checkArgument(!scrubInterval.isZero(), "The scrub interval must not be zero.");
     }
 
     /** Creates limits with a probation of one day, and a scrub every 15 minutes. */

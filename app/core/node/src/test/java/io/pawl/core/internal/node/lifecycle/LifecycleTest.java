@@ -250,11 +250,11 @@ final class LifecycleTest {
     leader.launch();
     leader.advance(Simulation.TO_COMPLETION);
     assertThat(leader.lifecycle().refusal().detail())
-        .contains("was copied", "`pawl recover --yes`");
+        .contains("was copied", "To resume, call `Node.recover`");
 
     handle(node, new Event.Initialize(Optional.empty(), List.of()));
     failWith(LogError.LOG_ENTRY_ALTERED);
-    assertThat(refusal()).contains("no other member", "`pawl init --from`");
+    assertThat(refusal()).contains("no other member", "`Node.restore`");
   }
 
   @ParameterizedTest

@@ -1,10 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.peers;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
 import io.pawl.core.internal.protocol.Problem;
+import io.pawl.core.internal.protocol.json.Json;
+import io.pawl.domain.fault.Kind;
+import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.log.Member;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import org.junit.jupiter.api.Test;
 
 final class HttpPeersTest {
@@ -16,5 +24,37 @@ final class HttpPeersTest {
 
     assertThat(peers.status(member)).isCompletedExceptionally();
     assertThat(peers.digest(member, 1)).isCompletedExceptionally();
+  }
+
+  @Test
+  void an_error_of_the_frontend_keeps_its_sentinel() throws IOException {
+    byte[] problem = Json.write(Problem.of(FrontendError.OUT_OF_PAPER.fault(""))).getBytes(UTF_8);
+    HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    server.createContext(
+        "/",
+        request -> {
+          request.sendResponseHeaders(503, problem.length);
+          request.getResponseBody().write(problem);
+          request.close();
+        });
+    server.start();
+    try {
+      HttpPeers peers = new HttpPeers(null, Problem.NODE_SENTINELS.with(FrontendError.values()));
+
+      assertThatThrownBy(peers.keyRing("127.0.0.1:" + server.getAddress().getPort())::join)
+          .cause()
+          .hasMessageStartingWith("OUT_OF_PAPER");
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  private enum FrontendError implements Sentinel {
+    OUT_OF_PAPER;
+
+    @Override
+    public Definition definition() {
+      return new Definition(Kind.NOT_SERVING, "The tray is empty.", "Use another member.");
+    }
   }
 }

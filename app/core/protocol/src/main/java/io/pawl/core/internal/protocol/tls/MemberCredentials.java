@@ -5,6 +5,7 @@ import static io.pawl.domain.fault.RequestError.CERTIFICATE_UNUSABLE;
 
 import com.google.common.collect.Comparators;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.refusal.Advice;
 import io.pawl.domain.writer.NodeName;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -148,9 +149,10 @@ public final class MemberCredentials {
     if (authorityKeys(trust).stream()
         .anyMatch(key -> publicChain.stream().anyMatch(it -> TrustedCas.isSignedBy(it, key)))) {
       throw CERTIFICATE_UNUSABLE.fault(
-          "The CA of --public-cert, or of one that this process loaded earlier, is in --tls-ca or"
-              + " --members-ca, so it could issue an operator's or a member's certificate. Use"
-              + " separate CAs for those.");
+          "The CA of the public certificate, or of one that this process loaded earlier, is also"
+              + " trusted for clients or members, so it could issue an operator's or a member's"
+              + " certificate. "
+              + Advice.SEPARATE_PUBLIC_CA.text());
     }
   }
 
@@ -165,8 +167,9 @@ public final class MemberCredentials {
     }
     if (!Collections.disjoint(authorityKeys(members), authorityKeys(clients))) {
       throw CERTIFICATE_UNUSABLE.fault(
-          "--members-ca and --tls-ca share a CA, so any client could join the cluster and read"
-              + " everything. Use a separate CA for members.");
+          "Members and clients share a CA, so any client could join the cluster and read"
+              + " everything. "
+              + Advice.SEPARATE_MEMBERS_CA.text());
     }
     // Outside the validity period, which readiness reports, a handshake says nothing lasting.
     Optional<String> invalid = members.problemAt(Instant.now());
@@ -195,7 +198,8 @@ public final class MemberCredentials {
                     .map(
                         reason ->
                             format.formatted(host, reason)
-                                + " Reissue it, or correct --members-ca on every node."))
+                                + " "
+                                + Advice.REISSUE_CERTIFICATE.text()))
         .toList();
   }
 

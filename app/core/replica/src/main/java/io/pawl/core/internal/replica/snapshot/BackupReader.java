@@ -8,6 +8,7 @@ import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.machine.WriteLimits;
+import io.pawl.domain.refusal.Advice;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.seal.Sealer;
@@ -112,8 +113,8 @@ public final class BackupReader implements AutoCloseable {
     } catch (Fault fault) {
       throw fault.sentinel() == CoreError.INTEGRITY
           ? CoreError.INTEGRITY.fault(
-              "A version of %s in the backup is damaged. `pawl init --from` restores the rest.",
-              envelope.owner())
+              "A version of %s in the backup is damaged. %s",
+              envelope.owner(), Advice.RESTORE_AROUND_DAMAGE.text())
           : fault;
     } finally {
       Arrays.fill(plaintext, (byte) 0);

@@ -11,6 +11,7 @@ import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.api.error.GroupError;
 import io.pawl.secrets.api.error.KvError;
 import io.pawl.secrets.api.error.LoginError;
+import io.pawl.secrets.api.error.OperatorAdvice;
 import io.pawl.secrets.api.error.TransitError;
 import io.pawl.secrets.server.http.Call;
 import io.pawl.secrets.server.http.Response;
@@ -63,7 +64,8 @@ final class VaultErrors {
     }
     return isAbsence(call, error)
         ? Response.json(404, new Errors(List.of()))
-        : Response.json(status(call, error), new Errors(List.of(message(fault))));
+        : Response.json(
+            status(call, error), new Errors(List.of(OperatorAdvice.reword(message(fault)))));
   }
 
   /** Whether Vault reports this as a missing resource, without a message. */

@@ -168,7 +168,7 @@ final class MountApiTest {
     admin.post("sys/mounts/team", "type", "notes").expect(204);
     admin.get("sys/auth").expect(200);
     admin.get("sys/mounts/auth/ci").expect(200);
-    admin.get("sys/auth/ci").expect(403);
+    admin.get("sys/auth/ci").expect(403, "`pawl access explain`");
     admin.post("sys/auth/other", "type", "badge").expect(403);
     admin.post("sys/auth/ci/tune").expect(403);
     admin.send("DELETE", "sys/auth/ci", "").expect(403);

@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.api.error;
+
+import com.google.common.collect.ImmutableMap;
+import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.KekError;
+import io.pawl.domain.fault.LogError;
+import io.pawl.domain.fault.RequestError;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.StoreError;
+import io.pawl.domain.refusal.Advice;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Replaces the core's advice, which names Java methods, with advice that names {@code pawl}
+ * commands and options. The secret store applies it wherever a message reaches a user: in
+ * responses, in a member's status, in the server log, in the client's exceptions and on the command
+ * line.
+ *
+ * <p>It works on text, because an error is often quoted in another message by then, such as the
+ * reason why a member is not ready. The core always quotes a remedy or an {@link Advice} whole, and
+ * the phrases to look for come from the core's constants, so the two cannot drift apart.
+ */
+public final class OperatorAdvice {
+  private static final List<Map.Entry<String, String>> REMEDIES =
+      List.of(
+          remedy(CoreError.KEY_ID_RESERVED, "Use an id that `pawl keys list` shows."),
+          remedy(
+              CoreError.CLUSTER_TOO_OLD,
+              "Run Pawl 3.0 on every member, run `pawl upgrade`, and wait until `pawl members list`"
+                  + " shows cluster version 4 for each. Then install this release."),
+          remedy(
+              CoreError.RESTORE_REQUIRED,
+              "Use the application that owns the data. It must take a backup on Pawl 3.0, and"
+                  + " restore it on this release with empty data directories."),
+          remedy(
+              CoreError.UPGRADE_REQUIRED,
+              "Install the new release on every member, then run `pawl upgrade`."),
+          remedy(
+              CoreError.KEY_UNKNOWN,
+              "Use an id that `pawl keys list` shows. Data that another cluster encrypted must be"
+                  + " decrypted there."),
+          remedy(
+              CoreError.KEY_IN_USE,
+              "Retry when `pawl keys list` shows no ciphertexts under it. If the count stops"
+                  + " falling, the leader's server log says why."),
+          remedy(CoreError.KEY_RING_FULL, "Retire old keys with `pawl keys retire`."),
+          remedy(CoreError.KEY_RING_CHANGED, "Run `pawl kek replace` again."),
+          remedy(
+              CoreError.ALREADY_BOOTSTRAPPED,
+              "No action is needed. To generate a new key, run `pawl rotate --purpose storage`."),
+          remedy(
+              CoreError.NOT_BOOTSTRAPPED,
+              "The first leader generates them. Check with `pawl members list` that there is a"
+                  + " leader, then retry."),
+          remedy(
+              LogError.NO_LEADER,
+              "The request had no effect. Check with `pawl members list` that a majority is up,"
+                  + " then retry."),
+          remedy(
+              LogError.LOG_NOT_PURGED,
+              "Wait until `pawl members list` shows that the member has caught up, then retry. If"
+                  + " that fails, restart the member."),
+          remedy(
+              LogError.VOTE_LOST,
+              "The member rejoins its cluster automatically. If a majority is affected, run `pawl"
+                  + " recover`."),
+          remedy(
+              LogError.LOG_DAMAGED,
+              "The member rejoins its cluster automatically. If it is the only member, restore a"
+                  + " backup, or salvage what is readable with `pawl recover --force`."),
+          remedy(
+              LogError.MEMBERS_CHANGING,
+              "Wait for it to finish. `pawl members list` shows the result."),
+          remedy(
+              LogError.MEMBER_REMOVED,
+              "Check with `pawl members list` that the removal was intended. If it was not, keep"
+                  + " this data directory, which may be the only good copy. If it was, the node can rejoin"
+                  + " with an empty one."),
+          remedy(
+              LogError.SNAPSHOT_EMPTY,
+              "Wait until `pawl members list` shows an applied entry, then retry."),
+          remedy(
+              StoreError.STORE_UNSUPPORTED,
+              "Select an available engine with --store, which rebuilds the store, or run the"
+                  + " version that wrote it."),
+          remedy(
+              StoreError.DISK_SPACE_LOW,
+              "Free up disk space on that member, or delete values with their history and then run"
+                  + " `pawl snapshot` on each member. If the snapshot does not fit, delete more values and"
+                  + " try again."),
+          remedy(
+              StoreError.ROW_LIMIT_REACHED,
+              "Restart that member with a larger heap (-Xmx), delete values with their history, or"
+                  + " remove a mount."),
+          remedy(KekError.KEK_REQUIRED, "Pass the cluster's KEK with --kek."),
+          remedy(
+              KekError.KEK_MALFORMED,
+              "Use a file created by `pawl kek generate`, without a trailing newline."),
+          remedy(
+              KekError.KEK_MISMATCH,
+              "Use the KEK that wrapped the keys. While replacing a KEK, pass both: --kek NEW"
+                  + " --old-kek OLD."),
+          remedy(
+              ClusterError.NOT_INITIALIZED,
+              "A node that was given members to join does so by itself. Only if there is no cluster"
+                  + " yet, run `pawl init` on one node."),
+          remedy(
+              ClusterError.RECOVERY_UNSAFE,
+              "Start every node that still has its data, and recover from the one that `pawl"
+                  + " recover` names."),
+          remedy(
+              ClusterError.MEMBER_SUSPENDED,
+              "Send requests to another member. `pawl members list` shows the state of each."),
+          remedy(
+              ClusterError.REMOVAL_UNCONFIRMED,
+              "Start the members that are down, and compare `pawl members list` on both nodes. If"
+                  + " this one was removed or replaced, stop it. If nobody did that, the other may have"
+                  + " split off."),
+          remedy(
+              ClusterError.UPGRADE_BLOCKED,
+              "Upgrade, start or remove those members, then run `pawl upgrade` again."),
+          remedy(
+              ClusterError.KEY_IN_LOG,
+              "Start or remove any member that `pawl members list` shows as down, run `pawl"
+                  + " compact`, and retry."),
+          remedy(
+              RequestError.TLS_REQUIRED,
+              "Use https addresses, and configure TLS on the client and the node. `pawl certs"
+                  + " generate` creates certificates."),
+          remedy(
+              RequestError.NOT_PERMITTED,
+              "An operator can find the cause with `pawl access explain`, and change the policies."));
+
+  /** From the core's phrase to the secret store's. */
+  private static final ImmutableMap<String, String> REPLACEMENTS =
+      Stream.concat(
+              REMEDIES.stream(),
+              Stream.of(Advice.values()).map(it -> Map.entry(it.text(), wordingOf(it))))
+          .collect(ImmutableMap.toImmutableMap(Map.Entry::getKey, Map.Entry::getValue));
+
+  private OperatorAdvice() {}
+
+  /** Returns a message with the secret store's advice in place of the core's. Idempotent. */
+  public static String reword(String message) {
+    String reworded = message;
+    for (Map.Entry<String, String> phrase : REPLACEMENTS.entrySet()) {
+      reworded = reworded.replace(phrase.getKey(), phrase.getValue());
+    }
+    return reworded;
+  }
+
+  /** Returns a fault with the secret store's advice in its detail and its remedy. */
+  public static Fault reword(Fault fault) {
+    return fault.reworded(OperatorAdvice::reword);
+  }
+
+  private static Map.Entry<String, String> remedy(Sentinel error, String remedy) {
+    return Map.entry(error.remedy(), remedy);
+  }
+
+  private static String wordingOf(Advice advice) {
+    return switch (advice) {
+      case ROTATE_STORAGE_KEY -> "Run `pawl rotate --purpose storage`.";
+      case ROTATE_RAFT_KEY -> "Run `pawl rotate --purpose raft`.";
+      case RESTORE_WITHOUT_NEW_KEYS ->
+          "Run `pawl init` on an empty node, and then `pawl restore --force` with a backup.";
+      case RESTORE_AROUND_DAMAGE -> "`pawl init --from` restores the rest.";
+      case INITIALIZE_WITHOUT_PEERS ->
+          "Started without --join. To initialize a new cluster, run `pawl init`.";
+      case CHECK_PEERS ->
+          "None of the --join nodes is in a cluster with a leader. Check that --join lists the"
+              + " --http addresses of members.";
+      case LIST_MEMBERS -> "See `pawl members list`.";
+      case CONSIDER_RECOVERY -> "If the quorum is lost for good, see `pawl recover`.";
+      case RESUME_ALONE -> "To resume, run `pawl recover --yes`.";
+      case RECOVER_AGAIN -> "If the recovery has failed, run `pawl recover` again.";
+      case RESTORE_OR_SALVAGE ->
+          "Otherwise, restore a backup with `pawl init --from` on a node with an empty data"
+              + " directory, or salvage what is still readable with `pawl recover --force`.";
+      case KEEP_FEWER_BACKUPS -> "Delete old backups and lower --backup-keep, or use another disk.";
+      case ADVERTISE_REACHABLE_ADDRESSES ->
+          "Set --advertise-listen and --advertise-http to addresses that others can connect to.";
+      case REISSUE_CERTIFICATE -> "Reissue it, or correct --members-ca on every node.";
+      case TRUST_THE_ISSUER -> "a member's issuer must itself be in --members-ca";
+      case SEPARATE_MEMBERS_CA -> "Use separate CAs for --members-ca and --tls-ca.";
+      case SEPARATE_PUBLIC_CA -> "Keep the CA of --public-cert out of --tls-ca and --members-ca.";
+    };
+  }
+}

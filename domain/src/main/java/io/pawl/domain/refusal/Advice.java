@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.refusal;
+
+import io.pawl.domain.fault.Sentinel;
+
+/**
+ * What to do in a situation that is more specific than a {@linkplain Sentinel#remedy sentinel's
+ * remedy}, or that has no sentinel, such as a warning.
+ *
+ * <p>The core names a method or a setting only in a remedy or in one of these phrases, and always
+ * quotes them whole. A product with another interface, such as a command line, can therefore find
+ * them in any message and replace them with its own.
+ */
+public enum Advice {
+  ROTATE_STORAGE_KEY("Rotate the storage key with `Keys.rotate`."),
+  ROTATE_RAFT_KEY("Rotate the Raft key with `Keys.rotate`."),
+  RESTORE_WITHOUT_NEW_KEYS("Pass `Node.restore` a backup from before the key ring was full."),
+  RESTORE_AROUND_DAMAGE("`Node.restore` restores the rest."),
+  INITIALIZE_WITHOUT_PEERS(
+      "No other peers are configured. To start a new cluster, call `Node.initialize`."),
+  CHECK_PEERS(
+      "None of the peers is in a cluster with a leader. Check that `NodeBuilder.peers`"
+          + " lists the addresses at which members serve requests, not those for Raft."),
+  LIST_MEMBERS("`Database.members` shows the state of each member."),
+  CONSIDER_RECOVERY("If the quorum is lost for good, see `Node.recover`."),
+  RESUME_ALONE("To resume, call `Node.recover`."),
+  RECOVER_AGAIN("If the recovery has failed, call `Node.recover` again."),
+  RESTORE_OR_SALVAGE(
+      "Otherwise, restore a backup with `Node.restore` on a node with an empty data"
+          + " directory, or salvage what is still readable with a forced `Node.recover`."),
+  KEEP_FEWER_BACKUPS(
+      "Delete old backups and keep fewer with `NodeBuilder.backups`, or use another disk."),
+  ADVERTISE_REACHABLE_ADDRESSES("Pass `NodeBuilder.advertise` addresses that others can connect to."),
+  REISSUE_CERTIFICATE("Reissue it, or correct the CA file of `NodeBuilder.tls` on every node."),
+  /** A clause without a period, because it is quoted within other sentences. */
+  TRUST_THE_ISSUER("a member's issuer must itself be in the CA file of `NodeBuilder.tls`"),
+  SEPARATE_MEMBERS_CA("Give the members a CA of their own."),
+  SEPARATE_PUBLIC_CA("Do not trust that CA for clients or members.");
+
+  private final String text;
+
+  Advice(String text) {
+    this.text = text;
+  }
+
+  /** Returns the advice for an application that calls the core's Java API. */
+  public String text() {
+    return text;
+  }
+}
