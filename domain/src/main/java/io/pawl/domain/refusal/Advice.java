@@ -30,7 +30,8 @@ public enum Advice {
           + " directory, or salvage what is still readable with a forced `Node.recover`."),
   KEEP_FEWER_BACKUPS(
       "Delete old backups and keep fewer with `NodeBuilder.backups`, or use another disk."),
-  ADVERTISE_REACHABLE_ADDRESSES("Pass `NodeBuilder.advertise` addresses that others can connect to."),
+  ADVERTISE_REACHABLE_ADDRESSES(
+      "Pass `NodeBuilder.advertise` addresses that others can connect to."),
   REISSUE_CERTIFICATE("Reissue it, or correct the CA file of `NodeBuilder.tls` on every node."),
   /** A clause without a period, because it is quoted within other sentences. */
   TRUST_THE_ISSUER("a member's issuer must itself be in the CA file of `NodeBuilder.tls`"),

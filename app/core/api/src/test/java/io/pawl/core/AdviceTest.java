@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.core.internal.protocol.Problem;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.refusal.Advice;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Checks that an application can follow the core's advice. */
+final class AdviceTest {
+  private static final Pattern METHOD = Pattern.compile("\\b[A-Z]\\w+\\.[a-z]\\w*");
+
+  @Test
+  void every_method_that_advice_names_is_in_the_api() {
+    Stream<String> advice =
+        Stream.concat(
+            Problem.NODE_SENTINELS.stream().map(Sentinel::remedy),
+            Stream.of(Advice.values()).map(Advice::text));
+    List<String> api =
+        Stream.of(Node.class, NodeBuilder.class, KekSource.class, Database.class, Keys.class)
+            .flatMap(AdviceTest::publicMethods)
+            .toList();
+
+    assertThat(advice.flatMap(text -> METHOD.matcher(text).results()).map(MatchResult::group))
+        .isNotEmpty()
+        .isSubsetOf(api);
+  }
+
+  private static Stream<String> publicMethods(Class<?> type) {
+    return Stream.of(type.getMethods()).map(it -> type.getSimpleName() + "." + it.getName());
+  }
+}
