@@ -151,7 +151,7 @@ public enum CoreError implements Sentinel {
   KEY_IN_USE(
       Kind.CONFLICT,
       "Stored data is still encrypted under the key.",
-      "Retry when `Keys.list` shows no ciphertexts under it. If the count stops falling,"
+      "Retry when `Keys.list` shows no rows under it. If the count stops falling,"
           + " the leader's server log says why."),
   KEY_RING_FULL(
       Kind.CONFLICT,

@@ -78,7 +78,7 @@ public enum LogError implements Sentinel {
   SNAPSHOT_EMPTY(
       Kind.CONFLICT,
       "The member has not applied any entries, so there is nothing to snapshot.",
-      "Wait until `Database.members` shows an applied entry, then retry."),
+      "Wait until `Database.members` shows a revision above 0, then retry."),
   STATE_MISMATCH(
       Kind.CONFLICT,
       "The data directory belongs to another node or cluster.",
