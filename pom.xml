@@ -31,6 +31,7 @@
     <module>app/core/node</module>
     <module>app/core/api</module>
     <module>app/core/simulation</module>
+    <module>app/core</module>
     <module>app/secrets/api</module>
     <module>app/secrets/server</module>
     <module>app/secrets/features</module>
@@ -571,6 +572,7 @@
             <includes>
               <include>*/src/*/java/**/*.java</include>
               <include>app/*/*/src/*/java/**/*.java</include>
+              <include>app/core/src/*/java/**/*.java</include>
               <include>app/secrets/console/*/src/*/java/**/*.java</include>
               <include>docs/getting-started/notebook/src/*/java/**/*.java</include>
               <include>docs/how-to/sqlite-engine/src/*/java/**/*.java</include>
@@ -805,6 +807,15 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+
+    <!-- Builds the Javadoc of the core's API in app/core/target/apidocs, and runs no other test. -->
+    <profile>
+      <id>javadoc</id>
+      <properties>
+        <test>ApiJavadocTest</test>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
     </profile>
 
     <!-- Measures the coverage of the tests. Processes that they start are not measured. -->

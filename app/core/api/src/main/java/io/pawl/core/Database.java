@@ -93,7 +93,7 @@ public final class Database {
     return Results.map(cluster.members(), reports -> reports.stream().map(Member::of).toList());
   }
 
-  /** Removes a member for good, by its {@linkplain Member#id id}. It may be down. */
+  /** Removes a member for good, by its {@linkplain Member#id() id}. It may be down. */
   public CompletableFuture<Void> removeMember(String id) {
     return cluster.removeMember(id);
   }

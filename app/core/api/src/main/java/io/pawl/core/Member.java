@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param id the node's name with a random suffix. A node that loses its data gets a new id
  * @param name the node's name
- * @param address the node's advertised HTTP address, as in {@link NodeBuilder#peers}
+ * @param address the node's advertised HTTP address, as in {@link NodeBuilder#peers(String...)}
  * @param status empty if the member is unreachable
  */
 public record Member(String id, String name, String address, Optional<Status> status) {
@@ -20,7 +20,7 @@ public record Member(String id, String name, String address, Optional<Status> st
    * What a member reports about itself.
    *
    * @param isLeader whether it believes that it leads the cluster
-   * @param release what it has passed to {@link NodeBuilder#release}
+   * @param release what it has passed to {@link NodeBuilder#release(String)}
    * @param clusterVersion the version that it has applied. See {@link Database#upgrade}
    * @param revision counts the changes that it has applied. It lags if another member's is higher
    * @param problem why it is not ready, or empty if it is

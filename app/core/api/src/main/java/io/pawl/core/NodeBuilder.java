@@ -93,7 +93,7 @@ public final class NodeBuilder {
 
   /**
    * Required. The addresses for Raft and for other requests between members, as {@code HOST:PORT}.
-   * Without {@link #tls}, both must be loopback addresses.
+   * Without {@link #tls(Path, Path, Path)}, both must be loopback addresses.
    */
   public NodeBuilder listen(String raft, String http) {
     this.bound = new Addresses(parse(raft), parse(http));

@@ -6,7 +6,10 @@
  * Failures are a {@link io.pawl.domain.fault.Fault}, and the package of that class is the only
  * other one that an application imports.
  */
+@Api(Audience.APPLICATIONS)
 @NullMarked
 package io.pawl.core;
 
+import io.pawl.domain.visibility.Api;
+import io.pawl.domain.visibility.Audience;
 import org.jspecify.annotations.NullMarked;

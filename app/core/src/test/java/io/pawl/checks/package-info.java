@@ -1,0 +1,6 @@
+// SPDX-License-Identifier: Apache-2.0
+/** Checks the core's declared API, and builds its Javadoc. Start with {@code ApiTest}. */
+@NullMarked
+package io.pawl.checks;
+
+import org.jspecify.annotations.NullMarked;
