@@ -23,6 +23,7 @@ import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
+import io.pawl.domain.machine.RestoreSurvivor;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.refusal.Advice;
 import io.pawl.domain.refusal.CoreRefusal;
@@ -38,7 +39,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A change to the key ring. {@link KeyChangeCodec} describes the encoding. */
-public sealed interface KeyChange extends Command {
+public sealed interface KeyChange extends Command, RestoreSurvivor {
   /** The raft key that this command would add. It has no revision yet. */
   default Optional<RingKey> addedRaftKey() {
     return Optional.empty();

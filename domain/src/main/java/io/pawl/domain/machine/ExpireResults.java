@@ -23,7 +23,7 @@ import java.util.Optional;
  *     a result that is stored in its own entry
  */
 public record ExpireResults(long refuseBefore, long removeBefore)
-    implements Command, Weighted, Prioritized {
+    implements Command, Weighted, Prioritized, RestoreSurvivor {
   static final int OPCODE = 0x1f;
 
   /**

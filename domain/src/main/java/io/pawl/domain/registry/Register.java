@@ -29,7 +29,7 @@ public record Register(Registration registration) implements Command {
 
   @Override
   public StoredResult decide(CommandTransaction tx) {
-    if (keyOwners(tx).findAny().isEmpty()) {
+    if (keyOwners(tx).findFirst().isEmpty()) {
       return unknownKey();
     }
 

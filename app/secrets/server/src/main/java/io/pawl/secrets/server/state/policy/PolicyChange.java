@@ -10,6 +10,7 @@ import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
+import io.pawl.domain.machine.RestoreSurvivor;
 import io.pawl.domain.machine.Revocation;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.ByteWriter;
@@ -28,7 +29,7 @@ import io.pawl.secrets.server.state.Rules;
 public sealed interface PolicyChange extends Command {
 
   /** Creates or replaces a policy, for every token and certificate that names it. */
-  record Put(Policy policy) implements PolicyChange, Prioritized {
+  record Put(Policy policy) implements PolicyChange, Prioritized, RestoreSurvivor {
     public static final int OPCODE = 0x0a;
 
     @Override
@@ -47,6 +48,11 @@ public sealed interface PolicyChange extends Command {
     @Override
     public void writeTo(ByteWriter out) {
       PolicyCodec.write(CommandHeader.write(out, OPCODE), policy);
+    }
+
+    @Override
+    public boolean survivesRestore() {
+      return policy.suspendsOwner();
     }
 
     @Override

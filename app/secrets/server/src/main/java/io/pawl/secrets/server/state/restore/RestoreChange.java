@@ -15,6 +15,7 @@ import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.EnvelopeCarrier;
 import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
+import io.pawl.domain.machine.RestoreSurvivor;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.Weighted;
 import io.pawl.domain.reencryption.EnvelopeOwner;
@@ -43,7 +44,7 @@ import java.util.function.Function;
  *           merge 4   id u64 | id u64 of each kept mount; from cluster version 4
  * </pre>
  */
-public sealed interface RestoreChange extends Command, Prioritized {
+public sealed interface RestoreChange extends Command, Prioritized, RestoreSurvivor {
   int OPCODE = 0x1b;
 
   @Override

@@ -4,26 +4,22 @@ package io.pawl.secrets.server.state.restore;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.machine.ExpireResults;
 import io.pawl.domain.machine.Gate;
-import io.pawl.domain.machine.Noop;
+import io.pawl.domain.machine.RestoreSurvivor;
 import io.pawl.domain.machine.Restorer;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.reencryption.EnvelopeOwner;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.Rules;
-import io.pawl.secrets.server.state.policy.PolicyChange;
 import io.pawl.secrets.server.state.restore.Restore.Phase;
 import io.pawl.secrets.server.state.succession.SuccessionSlice;
 import java.util.Optional;
@@ -50,23 +46,15 @@ public final class RestoreSlice implements Slice, Gate, Restorer, EnvelopeOwner 
   private static boolean admits(Phase phase, Command command, State state) {
     boolean stopsWrites = phase == Phase.FROZEN || phase.isCommitted();
     return !(command instanceof RestoreChange.Begin)
-        && (!stopsWrites || outlastsRestore(command, state));
+        && (!stopsWrites
+            || RestoreSurvivor.survives(command)
+            || registersUnderRingKey(command, state));
   }
 
-  /** Whether a restore would keep a command's effect, and so need not hold the command back. */
-  private static boolean outlastsRestore(Command command, State state) {
-    if (command instanceof Register register) {
-      // A restore keeps the key ring, but replaces all other keys.
-      return KeyTable.get(state, register.registration().dek()).isPresent();
-    }
-    if (command instanceof PolicyChange.Put put) {
-      return put.policy().suspendsOwner();
-    }
-    return command instanceof RestoreChange
-        || command instanceof KeyChange
-        || command instanceof Upgrade
-        || command instanceof Noop
-        || command instanceof ExpireResults;
+  /** A restore keeps the key ring and its writers, but replaces all other keys. */
+  private static boolean registersUnderRingKey(Command command, State state) {
+    return command instanceof Register register
+        && KeyTable.get(state, register.registration().dek()).isPresent();
   }
 
   @Override
