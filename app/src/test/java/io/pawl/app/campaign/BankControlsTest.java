@@ -68,7 +68,7 @@ final class BankControlsTest {
             "The unique emails"),
         argumentSet(
             "a removal is dropped",
-            Patch.of("database/Run", "recorded.addWrite(storedKey, Optional.empty());", ""),
+            Patch.of("database/Run", "recorded.addWrite(key, Optional.empty());", ""),
             NO_OUTAGE,
             "The index on"),
         argumentSet(
@@ -79,8 +79,8 @@ final class BankControlsTest {
         argumentSet(
             "a retired key stays in a snapshot",
             Patch.of(
-                "database/Keys",
-                "member.cluster().compactAll().thenApply(all -> result)",
+                "KeyCalls",
+                "new ClusterCalls(calls)\n        .compact()",
                 "completedFuture(result)"),
             RETIREMENT,
             "Retired keys in the snapshot"),
