@@ -49,7 +49,7 @@ public final class WriteLimits {
   }
 
   /** Returns the refusal for changes that are too many, or too large together. */
-  public static Optional<Refusal> checkTotal(int changes, long bytes) {
+  static Optional<Refusal> checkTotal(int changes, long bytes) {
     return changes > MAX_CHANGES || bytes > MAX_TOTAL_BYTES
         ? Optional.of(Refusal.of(CoreRefusal.CHANGES_TOO_LARGE, MAX_CHANGES, MAX_TOTAL_BYTES))
         : Optional.empty();

@@ -26,7 +26,7 @@ import io.pawl.domain.writer.NodeSlot;
  *     only in memory
  */
 public record Nonce(NodeSlot slot, LocalEpoch epoch, long counter) {
-  public static final int LENGTH = XaesGcm.NONCE_LENGTH;
+  static final int LENGTH = XaesGcm.NONCE_LENGTH;
 
   public static Decoded<Nonce> decode(Bytes bytes) {
     return Decoded.parse(bytes, CoreError.NONCE_SIZE, Nonce::read);

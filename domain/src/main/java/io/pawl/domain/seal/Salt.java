@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
  * salt, so a repeated nonce is harmless if the salts differ.
  */
 public record Salt(long high, int low) {
-  public static final int LENGTH = Long.BYTES + Integer.BYTES;
+  static final int LENGTH = Long.BYTES + Integer.BYTES;
 
   /** Returns the salt that consists of the first 12 bytes of the array. */
   static Salt fromPrefix(byte[] bytes) {

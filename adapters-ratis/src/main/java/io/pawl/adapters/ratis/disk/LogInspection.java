@@ -172,7 +172,7 @@ public final class LogInspection {
   }
 
   /** Returns the index up to which the member has every entry, or its effects. */
-  public long last() {
+  long last() {
     return usable.isEmpty() ? held : usable.get(usable.size() - 1).last();
   }
 
@@ -186,7 +186,7 @@ public final class LogInspection {
   }
 
   /** Returns whether the member has every entry that it is known to have synced. */
-  public boolean isComplete() {
+  boolean isComplete() {
     return last() >= synced();
   }
 

@@ -32,7 +32,7 @@ public final class RaftState {
   }
 
   /** Returns the last entry of the log or the snapshot. */
-  public TermIndex lastEntry() throws IOException {
+  TermIndex lastEntry() throws IOException {
     return RatisMethod.GET_LAST_ENTRY.call(state) instanceof TermIndex last
         ? last
         : TermIndex.INITIAL_VALUE;

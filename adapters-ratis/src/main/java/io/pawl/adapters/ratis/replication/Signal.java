@@ -16,7 +16,7 @@ import org.apache.ratis.util.JavaUtils;
 public final class Signal extends AwaitForSignal {
   private final Semaphore signals = new Semaphore(0);
 
-  public Signal(String name) {
+  Signal(String name) {
     super(name);
   }
 

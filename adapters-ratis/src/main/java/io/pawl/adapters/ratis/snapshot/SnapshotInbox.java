@@ -32,7 +32,7 @@ public record SnapshotInbox(Path groupDirectory) {
   }
 
   /** Returns the snapshot whose last chunk Ratis has just written, with its verified digest. */
-  public FileInfo received() throws IOException {
+  FileInfo received() throws IOException {
     Path file = files().stream().collect(MoreCollectors.onlyElement());
     return new FileInfo(file, MD5FileUtil.readStoredMd5ForFile(file.toFile()));
   }

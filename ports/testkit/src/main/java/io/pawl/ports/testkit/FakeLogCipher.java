@@ -20,19 +20,19 @@ import java.util.function.BinaryOperator;
  * masks the plaintext. It treats every registration as a prerequisite. Thread-safe.
  */
 public class FakeLogCipher implements LogCipher {
-  public static final DekId FIRST_KEY = new DekId(7);
+  static final DekId FIRST_KEY = new DekId(7);
 
   private volatile DekId active = FIRST_KEY;
   private volatile DekId oldest = FIRST_KEY;
   private volatile boolean canSeal = true;
 
   /** Seals under the next key from now on. */
-  public void rotate() {
+  void rotate() {
     active = new DekId(active.value() + 1);
   }
 
   /** Rejects every key before the active one from now on. */
-  public void retireOldKeys() {
+  void retireOldKeys() {
     oldest = active;
   }
 

@@ -10,7 +10,7 @@ import java.util.Arrays;
 
 /** The PIN of a PKCS#11 token. It is read on demand and never printed. */
 @FunctionalInterface
-public interface Pin {
+interface Pin {
   int MAX_LENGTH = 256;
 
   /** Returns a copy of the PIN, which the caller must zero. */

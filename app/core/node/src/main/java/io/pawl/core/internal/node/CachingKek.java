@@ -24,7 +24,7 @@ final class CachingKek implements Kek {
   private record Request(OpaqueBinding binding, WrappedDek wrapped) {}
 
   /** Takes ownership of the delegate. */
-  public CachingKek(Kek delegate) {
+  CachingKek(Kek delegate) {
     this.delegate = delegate;
   }
 

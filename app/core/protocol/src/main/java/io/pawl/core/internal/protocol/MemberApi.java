@@ -138,7 +138,7 @@ public final class MemberApi {
           status.backups());
     }
 
-    public static Member down(io.pawl.ports.log.Member member) {
+    static Member down(io.pawl.ports.log.Member member) {
       return new Member(
           member.node(),
           member.id(),

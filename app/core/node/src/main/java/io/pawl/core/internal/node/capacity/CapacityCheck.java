@@ -47,7 +47,7 @@ import java.util.stream.Stream;
  */
 public final class CapacityCheck {
   /** How many missed surveys expire a member's report, so that a dead member cannot stop writes. */
-  public static final int MAX_MISSED_SURVEYS = 20;
+  static final int MAX_MISSED_SURVEYS = 20;
 
   /** The smallest default reserve. It allows for bursts of writes by an engine or a snapshot. */
   private static final long MIN_DEFAULT_BYTES = 512L << 20;

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What a node requires of the file system before it uses a data directory. */
-public final class FileSystemChecks {
+final class FileSystemChecks {
   private static final Logger LOG = LoggerFactory.getLogger(FileSystemChecks.class);
   private static final Set<PosixFilePermission> OWNER =
       PosixFilePermissions.fromString("rwx------");
@@ -26,7 +26,7 @@ public final class FileSystemChecks {
   private FileSystemChecks() {}
 
   /** Probes the file system in the directory, or in its nearest existing ancestor. */
-  public static void requireDurableRename(Path root) {
+  static void requireDurableRename(Path root) {
     Path existing = root;
     while (!Files.isDirectory(existing) && existing.getParent() != null) {
       existing = existing.getParent();
@@ -45,7 +45,7 @@ public final class FileSystemChecks {
    * Rejects a symbolic link anywhere in a directory tree, which need not exist. Ratis and RocksDB
    * follow links, so a planted one could overwrite or delete any file of the service user.
    */
-  public static void requireNoLinks(Path tree) throws IOException {
+  static void requireNoLinks(Path tree) throws IOException {
     requireNotLink(tree);
     if (Files.isDirectory(tree)) {
       for (Path entry : MoreFiles.listFiles(tree)) {
@@ -58,7 +58,7 @@ public final class FileSystemChecks {
    * Removes the permissions of other users from a directory, unless it is missing or a link. A
    * failure is only logged, because some volumes have fixed permissions or another owner.
    */
-  public static void restrictToOwner(Path directory) {
+  static void restrictToOwner(Path directory) {
     if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
       return;
     }
@@ -77,7 +77,7 @@ public final class FileSystemChecks {
     }
   }
 
-  public static void requireNotLink(Path path) {
+  static void requireNotLink(Path path) {
     if (Files.isSymbolicLink(path)) {
       throw ClusterError.SYMLINK_FOUND.fault("%s is a symbolic link.", path);
     }

@@ -32,7 +32,7 @@ public final class Damage {
   }
 
   /** Whether a restart either repairs the damage or finds it again. */
-  public static boolean isCheckedAtStartup(Fault fault) {
+  static boolean isCheckedAtStartup(Fault fault) {
     return CHECKED_AT_STARTUP.contains(fault.sentinel());
   }
 }

@@ -10,7 +10,7 @@ import org.slf4j.event.Level;
  * One call to the {@link Platform}. A node may crash between any two effects, and then knows only
  * what is in its manifest and its members' files.
  */
-public sealed interface Effect {
+sealed interface Effect {
 
   /** An effect whose result is the next event. It is the last one of its transition. */
   sealed interface Query extends Effect {

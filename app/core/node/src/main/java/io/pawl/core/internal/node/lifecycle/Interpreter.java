@@ -58,7 +58,7 @@ public final class Interpreter {
   }
 
   /** Returns why the last event was refused, or why the node has halted. */
-  public Optional<Fault> refusal() {
+  Optional<Fault> refusal() {
     return lifecycle.state() instanceof NodeState.Halted halted
         ? Optional.of(halted.reason())
         : refusal;

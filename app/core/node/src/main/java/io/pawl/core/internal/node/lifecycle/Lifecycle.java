@@ -66,7 +66,7 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
   public record Settings(String listen, boolean hasJoinAddresses, Duration probation) {}
 
   /** The lifecycle after an event, and the transition that led there. */
-  public record Step(Lifecycle next, Transition transition) {}
+  record Step(Lifecycle next, Transition transition) {}
 
   /** Returns the lifecycle of a node that has just been launched. */
   public static Lifecycle of(Settings settings) {
@@ -78,7 +78,7 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
    *
    * @throws IllegalStateException if the event cannot occur in this state
    */
-  public Step next(Event event) {
+  Step next(Event event) {
     Transition transition = transitionFor(event);
     return new Step(
         new Lifecycle(settings, transition.next(), repairsAfter(event, transition)), transition);

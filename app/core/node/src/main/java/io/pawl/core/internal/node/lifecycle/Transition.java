@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param effects are performed in order. If one fails, the rest are skipped
  * @param refusal the response to the request that is being handled, if that is refused
  */
-public record Transition(NodeState next, List<Effect> effects, Optional<Fault> refusal) {
+record Transition(NodeState next, List<Effect> effects, Optional<Fault> refusal) {
 
   static Transition to(NodeState next, Effect... effects) {
     return new Transition(next, List.of(effects), Optional.empty());

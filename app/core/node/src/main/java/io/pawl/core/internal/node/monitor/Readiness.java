@@ -41,7 +41,7 @@ public record Readiness(
   }
 
   /** The problems that the member knows of without contacting another. */
-  public List<String> known() {
+  List<String> known() {
     // Use the stored state, because probes must respond while a snapshot is being installed.
     State state = replica.storedState();
     MemberStatus status = replica.cluster().self().get();

@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class TrustedClock {
   /** How long a clock must be steady and undisputed to be trusted again without confirmation. */
-  public static final Duration SETTLING_TIME = Duration.ofSeconds(30);
+  static final Duration SETTLING_TIME = Duration.ofSeconds(30);
 
   private static final long TOLERANCE_MILLIS = TOLERANCE.toMillis();
 

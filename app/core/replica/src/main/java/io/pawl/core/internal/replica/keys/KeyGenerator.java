@@ -51,7 +51,7 @@ public record KeyGenerator(
   }
 
   /** Rewraps every key with this node's current KEK. Empty if no key needs it. */
-  public Optional<Rewrap> rewrap(State state) {
+  Optional<Rewrap> rewrap(State state) {
     List<RingKey> ring = KeyTable.ring(state).map(KeyRing::keys).orElse(List.of());
     Kek current = keys.kek().all().get(0);
     return ring.stream().allMatch(key -> current.canUnwrap(keys.binding(key), key.wrapped()))

@@ -67,7 +67,7 @@ public record StorageCipher(
   }
 
   /** Unwraps every key of the ring. */
-  public CompletableFuture<?> loadAll(Threads threads) {
+  CompletableFuture<?> loadAll(Threads threads) {
     return threads.blocking(
         () -> {
           KeyRing ring = ring();

@@ -88,7 +88,7 @@ public final class WriterSessions {
    * Returns the sealer for a key, opening a session if necessary. The future fails with a {@link
    * Fault} if the registry does not confirm the epoch, in which case the next call tries again.
    */
-  public CompletableFuture<Sealer> sealer(DekId key) {
+  CompletableFuture<Sealer> sealer(DekId key) {
     CompletableFuture<Sealer> existing = sealers.get(key);
     return existing != null && !existing.isCompletedExceptionally()
         ? existing

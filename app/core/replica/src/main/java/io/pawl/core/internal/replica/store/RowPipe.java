@@ -32,7 +32,7 @@ final class RowPipe implements AutoCloseable {
   private long batchBytes;
   private boolean hasThrown;
 
-  public RowPipe(BiConsumer<Bytes, Bytes> consumer) {
+  RowPipe(BiConsumer<Bytes, Bytes> consumer) {
     this.consumer = consumer;
   }
 
