@@ -1417,7 +1417,7 @@ components:
     RowCount:
       description: The number of rows in a member's store.
       type: object
-      required: [count, limit, overhead]
+      required: [count, limit]
       properties:
         count: {type: integer, format: int64, description: The rows of data and credentials.}
         limit:
