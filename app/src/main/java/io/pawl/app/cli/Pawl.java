@@ -33,7 +33,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.secrets.api.error.OperatorAdvice;
+import io.pawl.secrets.api.OperatorAdvice;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.PrintStream;

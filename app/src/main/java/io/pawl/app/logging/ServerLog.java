@@ -9,7 +9,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.secrets.api.error.OperatorAdvice;
+import io.pawl.secrets.api.OperatorAdvice;
 import io.pawl.secrets.server.audit.AuditMarkers;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

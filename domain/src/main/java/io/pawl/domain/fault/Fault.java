@@ -3,7 +3,6 @@ package io.pawl.domain.fault;
 
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,13 +58,11 @@ public final class Fault extends RuntimeException {
   }
 
   /**
-   * Returns a copy whose detail and remedy have passed through {@code wording}. An application can
-   * use this to name its own commands in place of the Java methods that they call.
+   * Returns a fault with the same sentinel and cause, whose detail and remedy have passed through
+   * {@code wording}. An application can use this to name its own commands in place of the Java
+   * methods that they call.
    */
   public Fault reworded(UnaryOperator<String> wording) {
-    Fault copy = new Fault(sentinel, wording.apply(detail), wording.apply(remedy), getCause());
-    copy.setStackTrace(getStackTrace());
-    Stream.of(getSuppressed()).forEach(copy::addSuppressed);
-    return copy;
+    return new Fault(sentinel, wording.apply(detail), wording.apply(remedy), getCause());
   }
 }

@@ -54,7 +54,7 @@ class SentinelTest {
   }
 
   @Test
-  void a_reworded_fault_differs_only_in_its_detail_and_its_remedy() {
+  void a_reworded_fault_keeps_its_sentinel_and_its_cause() {
     Fault original = OtherError.OUT_OF_PAPER.fault(new Exception(), "No paper in tray %s.", 2);
 
     Fault reworded = original.reworded(text -> text.replace("paper", "labels"));
@@ -64,7 +64,6 @@ class SentinelTest {
         .hasCause(original.getCause());
     assertThat(reworded.sentinel()).isEqualTo(OtherError.OUT_OF_PAPER);
     assertThat(reworded.remedy()).isEqualTo("Add labels.");
-    assertThat(reworded.getStackTrace()).isEqualTo(original.getStackTrace());
   }
 
   @Test

@@ -7,7 +7,7 @@ import com.google.common.base.CharMatcher;
 import com.google.common.net.HostAndPort;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.internal.kek.KekLocation;
-import io.pawl.secrets.api.error.OperatorAdvice;
+import io.pawl.secrets.api.OperatorAdvice;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,8 +5,8 @@ import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.ExitCode;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.secrets.api.OperatorAdvice;
 import io.pawl.secrets.api.Problems;
-import io.pawl.secrets.api.error.OperatorAdvice;
 import java.util.List;
 
 /** A defect found in the scanned files, or an error that prevented reading them completely. */

@@ -11,7 +11,6 @@ import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.api.error.GroupError;
 import io.pawl.secrets.api.error.KvError;
 import io.pawl.secrets.api.error.LoginError;
-import io.pawl.secrets.api.error.OperatorAdvice;
 import io.pawl.secrets.api.error.TransitError;
 import java.net.http.HttpResponse;
 

@@ -8,7 +8,7 @@ import com.google.common.base.Splitter;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
-import io.pawl.secrets.api.error.OperatorAdvice;
+import io.pawl.secrets.api.OperatorAdvice;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

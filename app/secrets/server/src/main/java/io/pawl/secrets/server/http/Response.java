@@ -13,7 +13,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.Api;
-import io.pawl.secrets.api.error.OperatorAdvice;
+import io.pawl.secrets.api.OperatorAdvice;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;

@@ -6,7 +6,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.ClusterApi;
-import io.pawl.secrets.api.error.OperatorAdvice;
+import io.pawl.secrets.api.OperatorAdvice;
 import io.pawl.secrets.server.http.Call;
 import io.pawl.secrets.server.http.Response;
 import io.pawl.secrets.server.http.Routes;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.api.error;
+package io.pawl.secrets.api;
 
 import com.google.common.collect.ImmutableMap;
 import io.pawl.domain.fault.ClusterError;
