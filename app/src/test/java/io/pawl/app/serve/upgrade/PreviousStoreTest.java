@@ -84,7 +84,10 @@ final class PreviousStoreTest {
       node.release = Release.previous();
       node.launch();
       Deadline.await(node.http()::isUp);
-      var unusedCluster = pawl.cluster().init(backup, /* keepTokens= */ true);
+      // A client refuses any cluster but the one that it first talked to.
+      try (PawlClient newClient = node.http().pawlClient()) {
+        var unusedCluster = newClient.cluster().init(backup, /* keepTokens= */ true);
+      }
 
       node.awaitReady();
       names.assertInEffect(node.http());
