@@ -12,6 +12,7 @@ import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.log.Member;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +30,8 @@ final class HttpPeersTest {
   @Test
   void an_error_of_the_frontend_keeps_its_sentinel() throws IOException {
     byte[] problem = Json.write(Problem.of(FrontendError.OUT_OF_PAPER.fault(""))).getBytes(UTF_8);
-    HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
         "/",
         request -> {
