@@ -36,7 +36,7 @@ class NewerServerTest {
   void an_unknown_capability_is_reported_by_name() {
     String response =
         """
-        {"principal": "app", "policies": [], "denied": false, "matches": [
+        {"principal": "app", "kind": "application", "policies": [], "denied": false, "matches": [
           {"rule": {"path": "a", "capabilities": ["read", "subscribe"]}, "policies": []}]}
         """;
 

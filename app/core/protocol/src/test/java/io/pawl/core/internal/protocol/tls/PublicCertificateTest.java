@@ -7,6 +7,7 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.domain.refusal.Advice;
 import io.pawl.domain.writer.NodeName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,9 +78,10 @@ final class PublicCertificateTest {
   @Test
   void its_ca_cannot_become_a_ca_of_clients_or_members() throws IOException {
     for (TestCa trusted : List.of(clients, members)) {
-      assertThatThrownBy(() -> load(trusted.issue("www"))).hasMessageContaining("Use separate CAs");
+      assertThatThrownBy(() -> load(trusted.issue("www")))
+          .hasMessageContaining(Advice.SEPARATE_PUBLIC_CA.text());
       assertThatThrownBy(() -> load(trusted.issue("old", Duration.ofDays(-1))))
-          .hasMessageContaining("Use separate CAs");
+          .hasMessageContaining(Advice.SEPARATE_PUBLIC_CA.text());
     }
     MemberCredentials tls = load(corporate.issue("www"));
 
