@@ -53,7 +53,7 @@ final class EarlierReleaseTest {
 
       assertThatThrownBy(() -> nodes.start(0))
           .hasMessageStartingWith("RESTORE_REQUIRED")
-          .hasMessageContainingAll("node.backUp", "empty data directories", "node.restore");
+          .hasMessageContainingAll("Node.backUp", "empty data directories", "Node.restore");
       assertThat(TestDirectories.listRecursively(data)).hasSameElementsAs(paths);
       assertThat(TestDirectories.hashes(data)).isEqualTo(hashes);
 
