@@ -893,7 +893,6 @@ paths:
       parameters:
         - name: index
           in: query
-          required: true
           description: The log index.
           schema: {type: integer, format: int64}
       responses:

@@ -61,6 +61,7 @@ final class PeerRoutesTest {
     assertGet("/v1/status", OK);
     assertGet("/v1/members", OK);
     assertGet("/v1/digest?index=1", OK);
+    assertGet("/v1/digest", OK);
     assertGet("/v1/digest?index=x", "INPUT_MALFORMED");
     assertGet("/v1/keys/ring", OK);
     assertGet("/v1/keys/needed?key=1&member=" + self.id(), OK);
@@ -73,7 +74,7 @@ final class PeerRoutesTest {
     assertPost("/v1/members", "{}", "INPUT_MALFORMED");
     assertPost("/v1/cluster/promise", promise(self.cluster().orElseThrow()), "RECOVERY_REFUSED");
     assertPost("/v1/cluster/promise", promise(OTHER_CLUSTER), "STATE_MISMATCH");
-    assertThat(node.http().get("/v1/digest").body()).contains("?index must be a number.");
+    assertThat(node.http().get("/v1/digest?index=x").body()).contains("?index must be a number.");
   }
 
   @ParameterizedTest

@@ -86,7 +86,7 @@ public enum PeerRoute {
   DIGEST("GET", "/v1/digest", Needs.MEMBER) {
     @Override
     public PeerCall parse(HttpInput request, LocalNode node) {
-      long index = request.requiredNumber("index");
+      long index = request.number("index").orElse(0L);
       PeerCall.Work lookUp =
           threads -> completedFuture(new MemberApi.Digest(node.member().applier().digestAt(index)));
       return PeerCall.of("digest", lookUp).with(ROUTINE);
