@@ -73,6 +73,10 @@ public final class Replica implements AutoCloseable {
   /** How often to call {@link #maintainKeys}. */
   public static final Duration KEY_CHECK_INTERVAL = Duration.ofMillis(100);
 
+  /** Why a member that is replaying old entries cannot serve. */
+  public static final String BELOW_MINIMUM_VERSION =
+      "This member has not reached cluster version %s.".formatted(ClusterVersion.MINIMUM);
+
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
 
   private static final Duration JOB_INTERVAL = Duration.ofSeconds(1);
@@ -206,7 +210,11 @@ public final class Replica implements AutoCloseable {
 
   private CompletableFuture<?> nextKeyStep() {
     return KeyTable.ring(stored).isEmpty() && isLeader()
-        ? raftCipher.bootstrap().map(this::proposeOwn).orElse(completedFuture(null))
+        ? raftCipher
+            .bootstrap()
+            .map(this::newProposal)
+            .map(log::propose)
+            .orElse(completedFuture(null))
         : adoptLatestKeys();
   }
 
@@ -252,17 +260,25 @@ public final class Replica implements AutoCloseable {
   /**
    * Makes one attempt to append a proposal. A command that needs a higher cluster version never
    * leaves this member, because an older release could not decode it.
+   *
+   * <p>Nor does any command while this member is below the minimum version. Either it is replaying
+   * old entries, or its whole cluster is too old, and then the node is about to halt.
    */
   public CompletableFuture<Result> propose(Proposal proposal) {
+    if (ClusterVersion.MINIMUM.isAfter(applier.clusterVersion())) {
+      return completedFuture(new Result.Refused(LogError.OVERLOADED, BELOW_MINIMUM_VERSION));
+    }
     return StateMachine.gate(state(), proposal)
-        // The cluster has reached the minimum, even if this member has yet to apply that.
-        .filter(refusal -> proposal.since().isAfter(ClusterVersion.MINIMUM))
         .map(CompletableFuture::completedFuture)
         .orElseGet(() -> log.propose(proposal));
   }
 
   private CompletableFuture<Result> proposeOwn(Command command) {
-    return propose(new Proposal(ports.entropy().requestId(state().revision()), command));
+    return propose(newProposal(command));
+  }
+
+  private Proposal newProposal(Command command) {
+    return new Proposal(ports.entropy().requestId(state().revision()), command);
   }
 
   /** Creates the jobs that expire results, rotate keys and re-encrypt. Call this once. */

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.domain.keyring.KeyTable;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Restorer;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.refusal.Advice;
@@ -55,8 +56,8 @@ public record Readiness(
       problems.add("No leader is known. " + Advice.LIST_MEMBERS.text());
     }
     if (status.notReadyReason().isEmpty()) {
-      // Report a missing key only if no other problem, such as loading a snapshot, may explain it.
-      missingKey(state).ifPresent(problems::add);
+      // Report this only if no other problem, such as loading a snapshot, may explain it.
+      incompleteState(state).ifPresent(problems::add);
     }
     if (log.applied() + MAX_LAG < log.committed()) {
       problems.add("Applied %s of %s log entries.".formatted(log.applied(), log.committed()));
@@ -68,9 +69,12 @@ public record Readiness(
     return problems;
   }
 
-  private Optional<String> missingKey(State state) {
+  private Optional<String> incompleteState(State state) {
     if (KeyTable.activeStorageKey(state).isEmpty()) {
       return Optional.of("The cluster has no keys yet.");
+    }
+    if (ClusterVersion.MINIMUM.isAfter(state.clusterVersion())) {
+      return Optional.of(Replica.BELOW_MINIMUM_VERSION);
     }
     return replica.raftCipher().canSeal()
         ? Optional.empty()

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.domain.fault.LogError;
+import io.pawl.domain.keyring.KeyChange;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Noop;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Upgrade;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A member cannot tell whether it is replaying old entries, or its whole cluster is too old. */
+final class OldClusterTest {
+  private final ScriptedReplica member = new ScriptedReplica(TestStates.CATALOG);
+
+  @Test
+  void a_member_proposes_nothing_until_it_has_applied_the_minimum_version() {
+    KeyChange.Bootstrap keys = member.replica.generator().bootstrap(member.state());
+    member.commit(
+        new KeyChange.Bootstrap(
+            keys.createdAt(), keys.storage(), keys.raft(), keys.cohort(), ClusterVersion.V3));
+    long revision = member.state().revision();
+
+    assertThat(propose())
+        .isInstanceOfSatisfying(
+            Result.Refused.class, it -> assertThat(it.sentinel()).isEqualTo(LogError.OVERLOADED));
+    assertThat(member.state().revision()).isEqualTo(revision);
+
+    member.commit(new Upgrade(ClusterVersion.MINIMUM, List.of()));
+
+    assertThat(propose()).isInstanceOf(Result.Done.class);
+  }
+
+  private Result propose() {
+    return member.await(
+        member.replica.propose(new Proposal(TestStates.ENTROPY.requestId(0), new Noop())));
+  }
+}
