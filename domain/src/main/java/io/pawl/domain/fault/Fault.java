@@ -63,6 +63,11 @@ public final class Fault extends RuntimeException {
    * methods that they call.
    */
   public Fault reworded(UnaryOperator<String> wording) {
-    return new Fault(sentinel, wording.apply(detail), wording.apply(remedy), getCause());
+    Fault copy = new Fault(sentinel, wording.apply(detail), wording.apply(remedy), getCause());
+    copy.setStackTrace(getStackTrace());
+    for (Throwable suppressed : getSuppressed()) {
+      copy.addSuppressed(suppressed);
+    }
+    return copy;
   }
 }

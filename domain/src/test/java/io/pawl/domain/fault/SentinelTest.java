@@ -54,7 +54,7 @@ class SentinelTest {
   }
 
   @Test
-  void a_reworded_fault_keeps_its_sentinel_and_its_cause() {
+  void a_reworded_fault_keeps_its_sentinel_its_cause_and_its_stack_trace() {
     Fault original = OtherError.OUT_OF_PAPER.fault(new Exception(), "No paper in tray %s.", 2);
 
     Fault reworded = original.reworded(text -> text.replace("paper", "labels"));
@@ -62,6 +62,7 @@ class SentinelTest {
     assertThat(reworded)
         .hasMessage("OUT_OF_PAPER: No labels in tray 2. Add labels.")
         .hasCause(original.getCause());
+    assertThat(reworded.getStackTrace()).isEqualTo(original.getStackTrace());
     assertThat(reworded.sentinel()).isEqualTo(OtherError.OUT_OF_PAPER);
     assertThat(reworded.remedy()).isEqualTo("Add labels.");
   }
