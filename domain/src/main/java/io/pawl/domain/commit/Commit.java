@@ -68,7 +68,7 @@ public record Commit(List<Read> reads, List<Write> writes, int applyWeight)
 
   /**
    * A leader refuses routine commands while a member is short of space. A commit that only removes
-   * rows has a higher priority, so that an application can make room.
+   * rows has the higher priority of a cleanup, {@code SWEEP}, so that an application can make room.
    */
   @Override
   public Priority priority() {
@@ -80,6 +80,7 @@ public record Commit(List<Read> reads, List<Write> writes, int applyWeight)
     return ClusterVersion.V5;
   }
 
+  /** Lets the offline checks find the nonces that this command contains. */
   @Override
   public List<BoundEnvelope> envelopes() {
     return writes.stream().flatMap(write -> write.bound().stream()).toList();

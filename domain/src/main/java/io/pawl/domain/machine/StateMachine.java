@@ -64,11 +64,6 @@ public final class StateMachine {
     return pending.writes();
   }
 
-  /** Applies a log entry, and records a lineage of 0, which stands for none. */
-  public List<Result> apply(LogPosition position, List<Proposal> entry) {
-    return apply(position, 0, entry);
-  }
-
   /**
    * Applies a log entry. Each proposal sees the effects of those before it.
    *
@@ -88,6 +83,11 @@ public final class StateMachine {
     return results;
   }
 
+  /** Applies a log entry that has no lineage. */
+  public List<Result> apply(LogPosition position, List<Proposal> entry) {
+    return apply(position, 0, entry);
+  }
+
   /** Applies one proposal, without advancing the log position. */
   public Result apply(Proposal proposal) {
     return resultWithoutDeciding(state, proposal).orElseGet(() -> decide(proposal));
@@ -98,7 +98,8 @@ public final class StateMachine {
    * reasons are, in this order:
    *
    * <ol>
-   *   <li>Its {@link Guard}, a precondition that the proposer has attached, no longer holds.
+   *   <li>Its {@link Guard}, a precondition that the proposer has attached, no longer holds. Only
+   *       the secret store uses guards, to check that a request is still authorized.
    *   <li>Its command is newer than the cluster version, so some member may not support it.
    *   <li>An earlier attempt was decided, and that result is returned again.
    *   <li>A {@link Gate} has paused such commands for a while.
@@ -269,7 +270,7 @@ public final class StateMachine {
    *
    * @param adapt activates the new keys, and makes any other changes that must precede serving
    * @param keepCredentials whether the backup's credentials stay valid, although some may have been
-   *     revoked since it was taken
+   *     revoked since it was taken. Only the secret store has tables of credentials
    * @see Slice#restore
    */
   public void restore(Consumer<CommandTransaction> adapt, boolean keepCredentials) {

@@ -13,7 +13,7 @@ import io.pawl.domain.writer.NodeSlot;
  * The 12 bytes that must never repeat under one data encryption key (DEK).
  *
  * <pre>
- * slot u16 | epoch u16 | write_count u64
+ * slot u16 | epoch u16 | counter u64
  * </pre>
  *
  * Constructing a nonce does not allow encrypting with it. A {@link Sealer}, which does the
