@@ -15,8 +15,12 @@ public enum ClusterError implements Sentinel {
   ALREADY_INITIALIZED(
       Kind.CONFLICT,
       "The cluster is already initialized.",
-      "To create another cluster, start a node with an empty data directory and no members"
-          + " to join."),
+      "To create another cluster, or to restore a backup, start all of its nodes with empty data"
+          + " directories."),
+  NODE_NOT_READY(
+      Kind.NOT_SERVING,
+      "The node did not become ready in time.",
+      "Resolve those problems, or allow more time. The node keeps trying."),
   ALREADY_RECOVERED(
       Kind.CONFLICT,
       "Another node has already recovered this cluster.",
@@ -79,7 +83,8 @@ public enum ClusterError implements Sentinel {
   COMPACTION_INCOMPLETE(
       Kind.CONFLICT,
       "Some members have not compacted their logs, so they may still hold old keys.",
-      "Start or repair those members, then retry. Keep an old KEK until it" + " succeeds.");
+      "Start or repair those members, then retry. If you are replacing the KEK, keep the old"
+          + " one until that succeeds.");
 
   private final Definition definition;
 

@@ -25,13 +25,13 @@ public enum CoreError implements Sentinel {
   EPOCH_EXHAUSTED(
       Kind.CONFLICT,
       "This node has used all of its epochs under this key.",
-      "The leader rotates such a key. If it has not, its server log says why."),
+      "The leader rotates such a key. If it has not, its log messages say why."),
   OUTCOME_UNKNOWN(
       Kind.UNRESOLVED,
       "The response was lost.",
       "The change may have been committed, or may still be, even if a read does not show it yet."
-          + " Retry only if a duplicate is harmless, as it is for a request with the same"
-          + " idempotency key, or a transaction that detects its own earlier commit."),
+          + " Retry only if a duplicate is harmless, as it is for a transaction that"
+          + " detects its own earlier commit."),
   REQUEST_FORGOTTEN(
       Kind.NOT_ADMITTED,
       "The cluster no longer retains the result for this idempotency key.",
@@ -74,8 +74,9 @@ public enum CoreError implements Sentinel {
   CLUSTER_TOO_OLD(
       Kind.CONFLICT,
       "The cluster version is too old for this release of Pawl.",
-      "Run Pawl 3.0 on every member, call `Database.upgrade`, and wait until"
-          + " `Database.members` shows cluster version 4 for each. Then install this release."),
+      "Run Pawl 3.0 on this node until its cluster version is 4, which may take a call of"
+          + " `Database.upgrade` with every member on 3.0. If the other members are already above"
+          + " version 4, start this node with an empty data directory instead."),
   RESTORE_REQUIRED(
       Kind.CONFLICT,
       "The data is from an application with its own commands, which this release cannot"
@@ -114,7 +115,7 @@ public enum CoreError implements Sentinel {
   INTERNAL_ERROR(
       Kind.BUG,
       "Internal error.",
-      "This is a bug in Pawl. Please report it with the surrounding lines of the server log."),
+      "This is a bug in Pawl. Please report it with the surrounding log messages."),
   REGISTRY_KEY_MALFORMED(
       Kind.CORRUPT,
       "A writer registry key in the store is malformed.",
@@ -152,7 +153,7 @@ public enum CoreError implements Sentinel {
       Kind.CONFLICT,
       "Stored data is still encrypted under the key.",
       "Retry when `Keys.list` shows no rows under it. If the count stops falling,"
-          + " the leader's server log says why."),
+          + " the leader's log messages say why."),
   KEY_RING_FULL(
       Kind.CONFLICT,
       "The key ring has reached the maximum number of keys.",

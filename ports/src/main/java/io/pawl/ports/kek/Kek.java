@@ -24,7 +24,11 @@ public interface Kek extends AutoCloseable {
    * through {@link java.util.ServiceLoader}.
    */
   interface Provider {
-    /** Returns what this provider's locators have before their first colon, such as {@code hsm}. */
+    /**
+     * Returns the URI scheme of this provider's locators, such as {@code hsm}. It has at least two
+     * characters. A provider is never asked for the built-in schemes {@code arn}, {@code http},
+     * {@code https} and {@code pkcs11}.
+     */
     String scheme();
 
     /**

@@ -93,7 +93,10 @@ public final class Database {
     return Results.map(cluster.members(), reports -> reports.stream().map(Member::of).toList());
   }
 
-  /** Removes a member for good, by its {@linkplain Member#id() id}. It may be down. */
+  /**
+   * Removes a member for good, by its {@linkplain Member#id() id}. It may be down. Fails with
+   * {@link IllegalArgumentException} if no member has that id.
+   */
   public CompletableFuture<Void> removeMember(String id) {
     return cluster.removeMember(id);
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 import static java.util.Objects.requireNonNull;
 
@@ -11,6 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Where a node finds the key encryption key (KEK), which protects all of the cluster's other keys.
@@ -18,10 +21,19 @@ import java.util.function.Supplier;
  * node starts. Immutable.
  */
 public final class KekSource {
+  /** At least two characters, because a single letter is a drive on Windows. */
+  private static final Pattern SCHEME = Pattern.compile("([A-Za-z][A-Za-z0-9+.-]+):");
+
   private final Supplier<? extends Kek> opener;
+  private final boolean isReplacement;
 
   KekSource(Supplier<? extends Kek> opener) {
+    this(opener, /* isReplacement= */ false);
+  }
+
+  private KekSource(Supplier<? extends Kek> opener, boolean isReplacement) {
     this.opener = opener;
+    this.isReplacement = isReplacement;
   }
 
   /** A file that {@link #generate} has written. Only its owner may have access to it. */
@@ -46,31 +58,63 @@ public final class KekSource {
    * key, as described in {@code docs/how-to/kek.md}. A {@link Kek.Provider} on the class path can
    * add a scheme of its own.
    *
-   * @throws IllegalArgumentException if a URI is malformed or incomplete
+   * @throws IllegalArgumentException if a URI is malformed or incomplete, or no provider has its
+   *     scheme
    */
   public static KekSource parse(String locator) {
+    checkArgument(!locator.isEmpty(), "The KEK's locator is empty. Pass a path or a URI.");
+    Matcher scheme = SCHEME.matcher(locator);
+    if (!scheme.lookingAt() || KekLocation.SCHEMES.contains(scheme.group(1))) {
+      return new KekSource(KekLocation.parse(locator)::open);
+    }
+    Kek.Provider provider = providerOf(scheme.group(1));
+    return new KekSource(
+        () ->
+            requireNonNull(
+                provider.open(locator),
+                provider.getClass().getName() + " has returned null. It must throw instead."));
+  }
+
+  /** The messages quote only the scheme, because the rest of a locator may contain a secret. */
+  private static Kek.Provider providerOf(String scheme) {
     List<Kek.Provider> providers =
         ServiceLoader.load(Kek.Provider.class).stream()
             .map(ServiceLoader.Provider::get)
-            .filter(provider -> locator.startsWith(provider.scheme() + ":"))
+            .filter(provider -> provider.scheme().equals(scheme))
             .toList();
+    checkArgument(
+        !providers.isEmpty(),
+        "No KEK provider has the scheme '%s'. Built in: %s. Another must be listed in"
+            + " META-INF/services/%s on the class path. For a file, start the path with ./ instead.",
+        scheme,
+        String.join(", ", KekLocation.SCHEMES),
+        Kek.Provider.class.getName());
     checkState(
-        providers.size() <= 1,
+        providers.size() == 1,
         "Several KEK providers have the same scheme: %s. Remove all but one from the class path.",
         providers.stream().map(provider -> provider.getClass().getName()).toList());
-    return providers.isEmpty()
-        ? new KekSource(KekLocation.parse(locator)::open)
-        : new KekSource(() -> providers.get(0).open(locator));
+    return providers.get(0);
   }
 
   /**
    * Returns this KEK as the successor of another, which may be of a different kind. To replace a
-   * KEK, restart every node with both, call {@link Keys#rewrap}, and then restart every node with
-   * only the new one.
+   * KEK:
+   *
+   * <ol>
+   *   <li>Restart every node with {@code newKek.replacing(oldKek)}.
+   *   <li>Call {@link Keys#rewrap} until it succeeds.
+   *   <li>Restart every node with only {@code newKek}. <b>Keep the old KEK until all of them have
+   *       started without it,</b> and for as long as you keep earlier backups.
+   * </ol>
+   *
+   * @throws IllegalArgumentException if either KEK is itself a replacement
    */
   public KekSource replacing(KekSource old) {
-    requireNonNull(old);
-    return new KekSource(() -> KekLocation.Replacing.openBoth(this::open, old::open));
+    checkArgument(
+        !isReplacement && !old.isReplacement,
+        "A node can have only one old KEK. Finish one replacement before you start the next.");
+    return new KekSource(
+        () -> KekLocation.Replacing.openBoth(this::open, old::open), /* isReplacement= */ true);
   }
 
   Kek open() {

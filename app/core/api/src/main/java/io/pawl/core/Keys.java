@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.pawl.core.internal.replica.database.KeyCalls;
 import io.pawl.core.internal.replica.keys.KeyLifecycle.KeyUsage;
 import io.pawl.domain.key.CreatedAt;
@@ -31,6 +33,9 @@ import java.util.concurrent.CompletableFuture;
  * }</pre>
  */
 public final class Keys {
+  /** Far below the epochs at which the leader rotates a key. */
+  private static final int MAX_EPOCH = 1000;
+
   private final KeyCalls calls;
 
   /** How the writer registry has accepted a {@linkplain #registerWriter registration}. */
@@ -65,8 +70,16 @@ public final class Keys {
     return Results.map(calls.rotate(toDomain(purpose)), key -> key.id().value());
   }
 
-  /** Sets the age at which the leader rotates both keys: at least an hour, or zero for never. */
+  /**
+   * Sets the age at which the leader rotates both keys.
+   *
+   * @throws IllegalArgumentException unless the period is at least an hour, or zero for never
+   */
   public CompletableFuture<Void> scheduleRotation(Duration period) {
+    checkArgument(
+        period.isZero() || period.toHours() >= 1,
+        "The rotation period must be at least an hour, or zero for never, not %s.",
+        period);
     return Results.withoutValue(calls.scheduleRotation(period));
   }
 
@@ -78,33 +91,42 @@ public final class Keys {
   /**
    * Destroys a key that is no longer active, once nothing needs it. This waits for re-encryption
    * while that makes progress, and has every member compact its log, so all must be running.
-   * Earlier backups still contain the key. Idempotent.
+   * Earlier backups still contain the key.
+   *
+   * <p>Idempotent. After a failure or a cancellation, call it again even if the key is no longer
+   * listed, because the members' files may still contain the key.
    */
   public CompletableFuture<Void> retire(long id) {
     return Results.withoutValue(calls.retire(new DekId(id)));
   }
 
   /**
-   * Wraps all keys with the new KEK, once every node runs with {@linkplain KekSource#replacing both
-   * KEKs}. After this has succeeded, only earlier backups need the old KEK. Idempotent.
+   * Wraps all keys with the new KEK, as the second step of {@linkplain KekSource#replacing
+   * replacing a KEK}. Fails with {@code MEMBERS_NOT_READY} unless this node has two KEKs, and every
+   * node has the new one. Idempotent.
+   *
+   * @return how many keys this call has rewrapped. It is 0 if the new KEK had already wrapped all
+   *     of them. Unless an earlier call explains that, the two KEKs are probably swapped
    */
-  public CompletableFuture<Void> rewrap() {
-    return Results.withoutValue(calls.rewrap());
+  public CompletableFuture<Integer> rewrap() {
+    return Results.map(calls.rewrap(), rewrapped -> rewrapped.keys());
   }
 
   /**
    * Asks the writer registry for an epoch under the active storage key, as a member does before it
    * encrypts. This is for studying the registry. Members register their own epochs, and the caller
-   * gains no key and no nonce.
+   * gains no key and no nonce. The registration is real, however: the writer keeps its slot, one of
+   * 65,536, until the key is retired.
    *
    * <p>Fails with {@code SLOT_TAKEN}, {@code EPOCH_ROLLBACK} or {@code WRITER_CLONED} if the
    * registry refuses the epoch.
    *
    * @param writer a name like that of a node
-   * @param epoch from 0 to 65,535
+   * @param epoch from 0 to 1,000
    * @param incarnation identifies the writer's process, and so tells a retry from a clone
    */
   public CompletableFuture<Registered> registerWriter(String writer, int epoch, UUID incarnation) {
+    checkArgument(epoch <= MAX_EPOCH, "The epoch must be at most %s, not %s.", MAX_EPOCH, epoch);
     return Results.map(
         calls.registerWriter(
             NodeId.of(new NodeName(writer)),

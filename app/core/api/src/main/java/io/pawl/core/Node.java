@@ -25,7 +25,8 @@ import java.util.List;
  * }
  * }</pre>
  *
- * <p>The methods of this class block, and throw a {@link Fault} that says what to do.
+ * <p>The methods of this class block. If the cluster or the machine prevents an operation, it
+ * throws a {@link Fault} that says what to do.
  */
 public final class Node implements AutoCloseable {
   private final RunningNode node;
@@ -51,6 +52,8 @@ public final class Node implements AutoCloseable {
    * cluster if there is none. It is safe to call on every node at every start: only the peer whose
    * address sorts first starts a cluster, and only once all others have responded that they have
    * none. A node that has lost its data therefore rejoins.
+   *
+   * @throws Fault {@code NODE_NOT_READY} once the timeout has passed, with the reasons
    */
   public void initialize(Duration timeout) {
     node.initialize(timeout);
@@ -69,6 +72,8 @@ public final class Node implements AutoCloseable {
   /**
    * Writes an encrypted backup with every acknowledged write to a new file, which appears once it
    * is verified.
+   *
+   * @throws IllegalArgumentException if the file exists, or its directory does not
    */
   public void backUp(Path file) {
     node.backUp(file);

@@ -46,13 +46,18 @@ public final class NodeBuilder {
   private @Nullable List<HostAndPort> peers;
   private @Nullable TlsFiles tls;
   private @Nullable BackupSchedule backups;
-  private Supplier<Engine> engine = Engines::only;
+  private Supplier<Engine> engine = NodeBuilder::onlyEngine;
   private LogEngine log = new RatisEngine();
   private Limits limits = Limits.DEFAULT;
   private String release = "unversioned";
   private Consumer<Fault> onHalt = reason -> LOG.error("This node cannot continue.", reason);
 
-  private record Addresses(HostAndPort raft, HostAndPort http) {}
+  private record Addresses(HostAndPort raft, HostAndPort http) {
+    Addresses {
+      checkArgument(
+          !raft.equals(http), "Raft and HTTP cannot share %s. Use two different ports.", raft);
+    }
+  }
 
   NodeBuilder() {}
 
@@ -198,7 +203,8 @@ public final class NodeBuilder {
    * Starts the node, which resumes as a member or looks for a cluster to join.
    *
    * @throws Fault if it cannot start. Everything that it has opened is closed
-   * @throws IllegalStateException if a required setting is missing
+   * @throws IllegalStateException if a required setting or a storage engine is missing
+   * @throws IllegalArgumentException if an address is unusable, or the peers omit this node
    */
   public Node start() {
     NodeSettings settings = settings();
@@ -214,6 +220,10 @@ public final class NodeBuilder {
   }
 
   private NodeSettings settings() {
+    checkState(
+        !Engines.installed().isEmpty(),
+        "The class path has no storage engine. Add a dependency on io.pawl:pawl-adapters-rocksdb"
+            + " or io.pawl:pawl-adapters-mvstore.");
     NodeName self = required(name, "name");
     Addresses local = required(bound, "listen");
     Addresses remote = requireNonNullElse(advertised, local);
@@ -227,6 +237,15 @@ public final class NodeBuilder {
         tls,
         limits,
         backups);
+  }
+
+  private static Engine onlyEngine() {
+    List<String> names = Engines.names();
+    checkState(
+        names.size() == 1,
+        "Call store(...) on the builder to select a storage engine, because there are several: %s.",
+        String.join(", ", names));
+    return Engines.named(names.get(0));
   }
 
   private static <T> T required(@Nullable T value, String method) {

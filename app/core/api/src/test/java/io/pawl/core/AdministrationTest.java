@@ -4,15 +4,21 @@ package io.pawl.core;
 import static io.pawl.core.DataKey.Purpose.RAFT;
 import static io.pawl.core.DataKey.Purpose.STORAGE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.pawl.core.internal.replica.ScriptedReplica;
+import io.pawl.core.internal.replica.TestStates;
 import io.pawl.domain.commit.CommitSlice;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.kek.KekReplacement;
 import io.pawl.ports.log.MemberRole;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -64,6 +70,44 @@ final class AdministrationTest {
     member.advance(Duration.ofSeconds(1));
 
     assertThat(member.ring().keys()).hasSize(2);
+  }
+
+  @Test
+  void a_canceled_retirement_is_not_retried() {
+    long old = member.await(keys.active(RAFT));
+    member.await(keys.rotate(RAFT));
+    member.log.hasQuorum = false;
+    CompletableFuture<Void> retirement = keys.retire(old);
+    member.advance(Duration.ofSeconds(1));
+
+    retirement.cancel(false);
+    member.log.hasQuorum = true;
+    member.advance(Duration.ofSeconds(1));
+
+    assertThat(member.ring().keys()).hasSize(3);
+  }
+
+  @Test
+  void a_rewrap_is_refused_unless_the_node_has_two_different_keks() {
+    for (Kek kek : List.of(TestStates.KEK, new KekReplacement(TestStates.KEK, TestStates.KEK))) {
+      member.restart(kek);
+
+      assertThatThrownBy(() -> member.await(keys.rewrap()))
+          .hasMessageContainingAll("MEMBERS_NOT_READY", "only one KEK");
+    }
+  }
+
+  @Test
+  void a_period_that_would_round_to_zero_does_not_turn_rotation_off() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> keys.scheduleRotation(Duration.ofNanos(5)));
+  }
+
+  /** The leader rotates a key once any writer has few epochs left. */
+  @Test
+  void a_registration_cannot_use_up_the_epochs_of_a_key() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> keys.registerWriter("n1", 65_535, new UUID(0, 1)));
   }
 
   @Test

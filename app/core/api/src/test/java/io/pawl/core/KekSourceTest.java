@@ -2,6 +2,7 @@
 package io.pawl.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.ports.kek.Kek;
@@ -38,6 +39,26 @@ public final class KekSourceTest {
 
   public static final class SecondTwin extends FirstTwin {}
 
+  public static final class Usurper extends Seeded {
+    @Override
+    public String scheme() {
+      return "pkcs11";
+    }
+  }
+
+  public static final class ReturnsNull implements Kek.Provider {
+    @Override
+    public String scheme() {
+      return "null";
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // That is the mistake under test.
+    public Kek open(String locator) {
+      return null;
+    }
+  }
+
   @Test
   void a_generated_kek_is_found_by_its_path_and_is_never_overwritten() {
     Path file = directory.resolve("kek");
@@ -54,6 +75,37 @@ public final class KekSourceTest {
     assertThat(idsOf(KekSource.parse("seeded:7"))).containsExactly(new InMemoryKek(7).id());
     assertThatThrownBy(() -> idsOf(KekSource.parse("seeded7")))
         .hasMessageStartingWith("KEK_UNAVAILABLE");
+  }
+
+  @Test
+  void a_locator_without_a_provider_is_refused_and_not_quoted() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> KekSource.parse("hsm://user:s3cret@host/key"))
+        .withMessageContainingAll("'hsm'", "META-INF/services")
+        .withMessageNotContaining("s3cret");
+    assertThatIllegalArgumentException().isThrownBy(() -> KekSource.parse(""));
+  }
+
+  @Test
+  void a_provider_cannot_take_over_a_built_in_scheme() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> KekSource.parse("pkcs11:7"))
+        .withMessageContaining("The KEK's URI");
+  }
+
+  @Test
+  void a_provider_that_returns_null_is_named() {
+    assertThatThrownBy(KekSource.parse("null:7")::open).hasMessageContaining("ReturnsNull");
+  }
+
+  /** With three KEKs, two would count as the new one, and a rewrap would skip their keys. */
+  @Test
+  void a_replacement_has_exactly_two_keks() {
+    KekSource single = KekSource.parse("seeded:3");
+    KekSource both = KekSource.parse("seeded:2").replacing(KekSource.parse("seeded:1"));
+
+    assertThatIllegalArgumentException().isThrownBy(() -> both.replacing(single));
+    assertThatIllegalArgumentException().isThrownBy(() -> single.replacing(both));
   }
 
   @Test

@@ -65,6 +65,7 @@ final class NodeTest {
       nodes.wipe(0);
 
       assertThatThrownBy(() -> nodes.start(0).initialize(Duration.ZERO))
+          .hasMessageStartingWith("NODE_NOT_READY")
           .hasMessageContaining("is unreachable, and may have a cluster");
       nodes.startAll();
 
@@ -138,7 +139,8 @@ final class NodeTest {
           .hasMessageContaining("n1 does not have the new KEK");
 
       nodes.start(1, nodes.builder(1).kek(both)).awaitReady(TIMEOUT);
-      join(keys.rewrap());
+      assertThat(join(keys.rewrap())).isEqualTo(2);
+      assertThat(join(keys.rewrap())).isZero();
       nodes.startAll(node -> nodes.builder(node).kek(new KekSource(() -> new InMemoryKek(2))));
 
       assertHasEntry(nodes, 0, 1);
@@ -241,6 +243,8 @@ final class NodeTest {
           .hasMessageContaining("Use HOST:PORT");
       assertThatThrownBy(nodes.builder(0).listen("192.0.2.1:7001", nodes.http(0))::start)
           .hasMessageStartingWith("TLS_REQUIRED");
+      assertThatThrownBy(() -> nodes.builder(0).listen(nodes.http(0), nodes.http(0)))
+          .hasMessageContaining("Use two different ports");
       assertThatThrownBy(nodes.builder(0).store("rockdb")::start)
           .hasMessageContaining("Unknown storage engine 'rockdb'. Available: mvstore, rocksdb.");
       assertThatThrownBy(nodes.builderWithoutEngine(0)::start)

@@ -31,8 +31,18 @@ public final class OperatorAdvice {
           remedy(CoreError.KEY_ID_RESERVED, "Use an id that `pawl keys list` shows."),
           remedy(
               CoreError.CLUSTER_TOO_OLD,
-              "Run Pawl 3.0 on every member, run `pawl upgrade`, and wait until `pawl members list`"
-                  + " shows cluster version 4 for each. Then install this release."),
+              "Run Pawl 3.0 on this node until `pawl members list` shows cluster version 4 for it,"
+                  + " which may take a `pawl upgrade` with every member on 3.0. If the other members are"
+                  + " already above version 4, start this node with an empty data directory instead."),
+          remedy(
+              CoreError.OUTCOME_UNKNOWN,
+              "The change may have been committed, or may still be, even if a read does not show it"
+                  + " yet. Retry only if a duplicate is harmless, as it is for a request with the same"
+                  + " idempotency key."),
+          remedy(
+              ClusterError.ALREADY_INITIALIZED,
+              "To create another cluster, start a node with an empty data directory and no members"
+                  + " to join."),
           remedy(
               CoreError.RESTORE_REQUIRED,
               "Use the application that owns the data. It must take a backup on Pawl 3.0, and"

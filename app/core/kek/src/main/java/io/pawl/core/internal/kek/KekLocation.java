@@ -4,6 +4,7 @@ package io.pawl.core.internal.kek;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.CharMatcher;
+import com.google.common.collect.ImmutableList;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
@@ -17,6 +18,8 @@ import java.util.function.Supplier;
 
 /** The location of a KEK. Nothing is read until {@link #open} is called. */
 public sealed interface KekLocation {
+  /** The schemes that {@link #parse} knows. It takes any other locator for a path. */
+  ImmutableList<String> SCHEMES = ImmutableList.of("arn", "http", "https", "pkcs11");
 
   /**
    * Parses the path of a file, a {@code pkcs11:} URI, the URL of a transit key or the ARN of a KMS

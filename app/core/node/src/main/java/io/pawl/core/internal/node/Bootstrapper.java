@@ -5,8 +5,8 @@ import com.google.common.base.Stopwatch;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.core.internal.node.frontend.Initializer;
 import io.pawl.core.internal.node.lifecycle.NodeState;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
@@ -64,7 +64,7 @@ record Bootstrapper(NodeResources node, Supervisor supervisor, Initializer setup
         return;
       }
       if (elapsed.elapsed().compareTo(timeout) >= 0) {
-        throw LogError.NO_LEADER.fault(
+        throw ClusterError.NODE_NOT_READY.fault(
             "This node is not ready after %s. %s", elapsed, String.join(" ", problems));
       }
       Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);

@@ -23,21 +23,6 @@ public final class Engines {
                     name, String.join(", ", names())));
   }
 
-  /** Returns the installed storage engine, for a node that names none. */
-  public static Engine only() {
-    List<Engine> engines = installed();
-    if (engines.isEmpty()) {
-      throw StoreError.STORE_UNSUPPORTED.fault(
-          "The class path has no storage engine, such as pawl-adapters-rocksdb or"
-              + " pawl-adapters-mvstore.");
-    }
-    if (engines.size() > 1) {
-      throw StoreError.STORE_UNSUPPORTED.fault(
-          "No storage engine is selected, and there are several: %s.", String.join(", ", names()));
-    }
-    return engines.get(0);
-  }
-
   /** Returns their names in alphabetical order. */
   public static List<String> names() {
     return installed().stream().map(Engine::name).sorted().toList();

@@ -115,6 +115,22 @@ public final class Calls {
     return result;
   }
 
+  /** Like {@code thenCompose}, but canceling the result stops the retries of either call. */
+  static <T, R> CompletableFuture<R> sequence(
+      CompletableFuture<T> first, Function<T, CompletableFuture<R>> second) {
+    CompletableFuture<Void> end = new CompletableFuture<>();
+    CompletableFuture<R> result =
+        canceledAt(end, first).thenCompose(value -> canceledAt(end, second.apply(value)));
+    var unused = result.whenComplete((value, thrown) -> end.complete(null));
+    return result;
+  }
+
+  private static <T> CompletableFuture<T> canceledAt(
+      CompletableFuture<?> end, CompletableFuture<T> call) {
+    var unused = end.thenRun(() -> call.cancel(false));
+    return call;
+  }
+
   /** Fails all current and future calls. The node calls this when it stops. */
   public void abort(Fault reason) {
     abortReason = Optional.of(reason);

@@ -16,16 +16,16 @@ public record ClusterCalls(Calls calls) {
   }
 
   public CompletableFuture<Void> removeMember(String id) {
-    return members()
-        .thenCompose(
-            members -> {
-              checkArgument(
-                  members.stream().anyMatch(it -> it.member().id().equals(id)),
-                  "No member has the id %s. Take one from members().",
-                  id);
-              return calls.run(
-                  (member, call) -> call.stepOutsideLog(() -> member.cluster().remove(id)));
-            });
+    return Calls.sequence(
+        members(),
+        members -> {
+          checkArgument(
+              members.stream().anyMatch(it -> it.member().id().equals(id)),
+              "No member has the id %s. Take one from members().",
+              id);
+          return calls.run(
+              (member, call) -> call.stepOutsideLog(() -> member.cluster().remove(id)));
+        });
   }
 
   /** Has every member write a snapshot and purge its log, and returns their names. */

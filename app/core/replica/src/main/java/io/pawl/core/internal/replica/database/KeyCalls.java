@@ -20,6 +20,7 @@ import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.Registration;
 import io.pawl.domain.writer.RegistrationOutcome;
+import io.pawl.ports.kek.Kek;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -69,16 +70,27 @@ public record KeyCalls(Calls calls) {
               isInLogs ? member.cluster().compactAll() : completedFuture(key);
           return call.resume(compacted).thenCompose(done -> member.retirement().retire(key, call));
         };
-    return calls
-        .runLong(Set.of(CoreError.KEY_IN_USE, ClusterError.KEY_IN_LOG), attempt)
-        .thenCompose(this::compact);
+    return Calls.sequence(
+        calls.runLong(Set.of(CoreError.KEY_IN_USE, ClusterError.KEY_IN_LOG), attempt),
+        this::compact);
   }
 
   /** Wraps all keys with the new KEK, and has every member compact its log. */
   public CompletableFuture<KeyLifecycle.Rewrapped> rewrap() {
-    return calls
-        .<KeyLifecycle.Rewrapped>run((member, call) -> member.keyLifecycle().rewrap(call))
-        .thenCompose(this::compact);
+    Call.Body<KeyLifecycle.Rewrapped> attempt =
+        (member, call) -> {
+          requireTwoKeks(member.ports().kek());
+          return member.keyLifecycle().rewrap(call);
+        };
+    return Calls.sequence(calls.run(attempt), this::compact);
+  }
+
+  /** Otherwise, the call would succeed without a change, and the caller might destroy the KEK. */
+  private static void requireTwoKeks(Kek kek) {
+    if (kek.all().stream().map(Kek::id).distinct().count() < 2) {
+      throw ClusterError.MEMBERS_NOT_READY.fault(
+          "This node has only one KEK. It needs both the new one and the one to replace.");
+    }
   }
 
   /** Registers an epoch under the active storage key, for a writer outside the cluster. */
