@@ -84,8 +84,8 @@ final class KekCommand extends PawlCommand {
         "Rewrap all data encryption keys with a new KEK.",
         "First restart every node with both the new KEK and the old one (--old-kek)."
             + " The data encryption keys themselves do not change. Every member"
-            + " then takes a snapshot and compacts its log. Keep the old KEK until this command"
-            + " succeeds. It is idempotent."
+            + " then takes a snapshot and compacts its log. Keep the old KEK until every node"
+            + " has restarted without it. This command is idempotent."
       },
       footer = "pawl kek replace")
   static final class Replace extends ClusterCommand {
@@ -95,9 +95,11 @@ final class KekCommand extends PawlCommand {
       public String toString() {
         String rewrap =
             keys == 0
-                ? "unchanged: all keys are already wrapped with the new KEK"
+                ? "unchanged: all keys are already wrapped with the nodes' --kek"
                 : "rewrapped: %s keys, revision %s".formatted(keys, revision);
-        return "%s\nThe old KEK is no longer needed by %s. Earlier backups still need it."
+        // Only a restart shows that the nodes had the intended KEK, and not the old one, as --kek.
+        return ("%s\nNow restart %s with only the new KEK. Keep the old one until that has succeeded,"
+                + " and for as long as you keep earlier backups.")
             .formatted(rewrap, String.join(", ", members));
       }
     }

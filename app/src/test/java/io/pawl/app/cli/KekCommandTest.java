@@ -54,7 +54,7 @@ final class KekCommandTest {
       String[] replace = {"kek", "replace", "--addr", node.http().url(), Output.UNTIL_DEADLINE};
       assertThat(Output.of(replace).out())
           .startsWith("rewrapped: 2 keys, revision ")
-          .contains("The old KEK is no longer needed by n1.");
+          .contains("Now restart n1 with only the new KEK. Keep the old one until that has");
       assertThat(TestDirectories.listRecursively(node.data))
           .map(file -> file.getFileName().toString())
           .filteredOn(name -> name.matches("log_.*|snapshot\\.\\d+_\\d+"))
