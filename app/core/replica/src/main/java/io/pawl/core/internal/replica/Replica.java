@@ -73,10 +73,6 @@ public final class Replica implements AutoCloseable {
   /** How often to call {@link #maintainKeys}. */
   public static final Duration KEY_CHECK_INTERVAL = Duration.ofMillis(100);
 
-  /** Why a member that is replaying old entries cannot serve. */
-  public static final String BELOW_MINIMUM_VERSION =
-      "This member has not reached cluster version %s.".formatted(ClusterVersion.MINIMUM);
-
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
 
   private static final Duration JOB_INTERVAL = Duration.ofSeconds(1);
@@ -89,6 +85,7 @@ public final class Replica implements AutoCloseable {
   private final UnwrappedKeys keys;
   private final KeyGenerator generator;
   private final StoreApplier applier;
+  private final ClusterVersion minimumVersion;
   private final RaftCipher raftCipher;
   private final RunningLog log;
   private final WriterSessions sessions;
@@ -171,6 +168,7 @@ public final class Replica implements AutoCloseable {
             keys::find,
             settings.reservedBytes(),
             settings.beforeUpgrade());
+    minimumVersion = settings.catalog().minimumVersion();
     raftCipher = RaftCipher.of(settings.catalog(), keys, stored);
 
     // Never bootstrap from a store that has keys but no applied position: it has lost that row.
@@ -265,12 +263,18 @@ public final class Replica implements AutoCloseable {
    * old entries, or its whole cluster is too old, and then the node is about to halt.
    */
   public CompletableFuture<Result> propose(Proposal proposal) {
-    if (ClusterVersion.MINIMUM.isAfter(applier.clusterVersion())) {
-      return completedFuture(new Result.Refused(LogError.OVERLOADED, BELOW_MINIMUM_VERSION));
-    }
-    return StateMachine.gate(state(), proposal)
+    return versionProblem()
+        .<Result>map(problem -> new Result.Refused(LogError.OVERLOADED, problem))
+        .or(() -> StateMachine.gate(state(), proposal))
         .map(CompletableFuture::completedFuture)
         .orElseGet(() -> log.propose(proposal));
+  }
+
+  /** Present until this member has applied the lowest cluster version that it can serve at. */
+  public Optional<String> versionProblem() {
+    return minimumVersion.isAfter(applier.clusterVersion())
+        ? Optional.of("This member has not reached cluster version %s.".formatted(minimumVersion))
+        : Optional.empty();
   }
 
   private CompletableFuture<Result> proposeOwn(Command command) {

@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.domain.keyring.KeyTable;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Restorer;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.refusal.Advice;
@@ -56,8 +55,8 @@ public record Readiness(
       problems.add("No leader is known. " + Advice.LIST_MEMBERS.text());
     }
     if (status.notReadyReason().isEmpty()) {
-      // Report this only if no other problem, such as loading a snapshot, may explain it.
-      incompleteState(state).ifPresent(problems::add);
+      // Report these only if no other problem, such as loading a snapshot, may explain them.
+      missingKey(state).or(replica::versionProblem).ifPresent(problems::add);
     }
     if (log.applied() + MAX_LAG < log.committed()) {
       problems.add("Applied %s of %s log entries.".formatted(log.applied(), log.committed()));
@@ -69,12 +68,9 @@ public record Readiness(
     return problems;
   }
 
-  private Optional<String> incompleteState(State state) {
+  private Optional<String> missingKey(State state) {
     if (KeyTable.activeStorageKey(state).isEmpty()) {
       return Optional.of("The cluster has no keys yet.");
-    }
-    if (ClusterVersion.MINIMUM.isAfter(state.clusterVersion())) {
-      return Optional.of(Replica.BELOW_MINIMUM_VERSION);
     }
     return replica.raftCipher().canSeal()
         ? Optional.empty()
