@@ -21,8 +21,11 @@ import java.util.regex.Pattern;
  * node starts. Immutable.
  */
 public final class KekSource {
-  /** At least two characters, because a single letter is a drive on Windows. */
-  private static final Pattern SCHEME = Pattern.compile("([A-Za-z][A-Za-z0-9+.-]+):");
+  /**
+   * Lenient, so that a mistyped URI is not taken for a path, which errors quote. A single letter is
+   * a drive on Windows.
+   */
+  private static final Pattern SCHEME = Pattern.compile("([^/\\\\:]{2,}):");
 
   private final Supplier<? extends Kek> opener;
   private final boolean isReplacement;

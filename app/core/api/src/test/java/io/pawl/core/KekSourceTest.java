@@ -83,7 +83,11 @@ public final class KekSourceTest {
         .isThrownBy(() -> KekSource.parse("hsm://user:s3cret@host/key"))
         .withMessageContainingAll("'hsm'", "META-INF/services")
         .withMessageNotContaining("s3cret");
-    assertThatIllegalArgumentException().isThrownBy(() -> KekSource.parse(""));
+    for (String mistyped : List.of("", "my_hsm:s3cret", " https://s3cret", "\"pkcs11:s3cret\"")) {
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> KekSource.parse(mistyped))
+          .withMessageNotContaining("s3cret");
+    }
   }
 
   @Test
