@@ -20,7 +20,7 @@ public enum ClusterError implements Sentinel {
   NODE_NOT_READY(
       Kind.NOT_SERVING,
       "The node did not become ready in time.",
-      "Resolve those problems, or allow more time. The node keeps trying."),
+      "Resolve those problems, or allow more time, and repeat the call."),
   ALREADY_RECOVERED(
       Kind.CONFLICT,
       "Another node has already recovered this cluster.",

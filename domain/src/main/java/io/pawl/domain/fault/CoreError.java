@@ -30,8 +30,8 @@ public enum CoreError implements Sentinel {
       Kind.UNRESOLVED,
       "The response was lost.",
       "The change may have been committed, or may still be, even if a read does not show it yet."
-          + " Retry only if a duplicate is harmless, as it is for a transaction that"
-          + " detects its own earlier commit."),
+          + " Retry only if a duplicate is harmless, as it is for a request with the same"
+          + " idempotency key, or a transaction that detects its own earlier commit."),
   REQUEST_FORGOTTEN(
       Kind.NOT_ADMITTED,
       "The cluster no longer retains the result for this idempotency key.",

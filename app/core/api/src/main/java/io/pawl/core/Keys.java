@@ -105,8 +105,11 @@ public final class Keys {
    * replacing a KEK}. Fails with {@code MEMBERS_NOT_READY} unless this node has two KEKs, and every
    * node has the new one. Idempotent.
    *
-   * @return how many keys this call has rewrapped. It is 0 if the new KEK had already wrapped all
-   *     of them. Unless an earlier call explains that, the two KEKs are probably swapped
+   * <p>The call cannot tell if the two KEKs are swapped, so keep both until every node has started
+   * with only the new one.
+   *
+   * @return how many keys the last attempt has rewrapped. It is 0 if the new KEK had already
+   *     wrapped all of them, for example in an attempt whose response was lost
    */
   public CompletableFuture<Integer> rewrap() {
     return Results.map(calls.rewrap(), rewrapped -> rewrapped.keys());

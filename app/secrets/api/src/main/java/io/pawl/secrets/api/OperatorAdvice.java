@@ -35,11 +35,6 @@ public final class OperatorAdvice {
                   + " which may take a `pawl upgrade` with every member on 3.0. If the other members are"
                   + " already above version 4, start this node with an empty data directory instead."),
           remedy(
-              CoreError.OUTCOME_UNKNOWN,
-              "The change may have been committed, or may still be, even if a read does not show it"
-                  + " yet. Retry only if a duplicate is harmless, as it is for a request with the same"
-                  + " idempotency key."),
-          remedy(
               ClusterError.ALREADY_INITIALIZED,
               "To create another cluster, start a node with an empty data directory and no members"
                   + " to join."),

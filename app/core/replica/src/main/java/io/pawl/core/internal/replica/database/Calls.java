@@ -115,7 +115,7 @@ public final class Calls {
     return result;
   }
 
-  /** Like {@code thenCompose}, but canceling the result stops the retries of either call. */
+  /** Like {@code thenCompose}, but canceling the result also cancels the futures of both steps. */
   static <T, R> CompletableFuture<R> sequence(
       CompletableFuture<T> first, Function<T, CompletableFuture<R>> second) {
     CompletableFuture<Void> end = new CompletableFuture<>();
