@@ -50,7 +50,7 @@ final class Signatures {
     return Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
   }
 
-  /** A user cannot name a package-private supertype, but can use the members that it passes on. */
+  /** A user cannot name a package-private supertype, but can use the members inherited from it. */
   static Stream<Class<?>> withHiddenSupertypes(Class<?> type) {
     return Stream.concat(
         Stream.of(type),

@@ -24,7 +24,9 @@ public interface Schema {
   /** Declares tables that the slice writes. */
   void tables(List<TableSpec> declared);
 
-  /** Declares tables that all hold something other than {@linkplain Table.Content#DATA data}. */
+  /**
+   * Declares tables that all hold something other than {@linkplain TableSpec.Content#DATA data}.
+   */
   default void tables(TableSpec.Content content, List<TableSpec> declared) {
     tables(declared.stream().map(table -> table.holding(content)).toList());
   }

@@ -2,6 +2,7 @@
 package io.pawl.secrets.server.state;
 
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 
@@ -16,7 +17,7 @@ public interface Restorable {
   }
 
   /**
-   * Adds a surviving or restored row to the slice's {@linkplain Table.Content#DERIVED derived}
+   * Adds a surviving or restored row to the slice's {@linkplain TableSpec.Content#DERIVED derived}
    * counters. Tables are cleared in key order, so a counter must sort before a row that survives.
    */
   default void countRestored(CommandTransaction tx, Bytes key, Bytes row) {}
