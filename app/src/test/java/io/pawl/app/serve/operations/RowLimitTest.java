@@ -96,7 +96,8 @@ final class RowLimitTest {
       post(LOGIN, credential);
     }
     Deadline.await(
-        () -> "logins stop", () -> !http.status().writesRefused().orElseThrow().contains("logins"));
+        () -> "logins stop",
+        () -> !http.status().writesRefused().orElseThrow().contains("credentials"));
     assertThat(http.send("POST", LOGIN, Json.write(credential)).statusCode()).isEqualTo(507);
     String backup = directory.resolve("backup").toString();
     pawl("backup", "create", backup);
