@@ -188,6 +188,6 @@ final class TestReplica implements SystemUnderTest {
 
   @Override
   public int minimumRestoredVersion() {
-    return 3;
+    return 4;
   }
 }
