@@ -78,6 +78,7 @@ final class SimulatedNode {
         Replica.open(
             new Replica.Settings(
                 catalog,
+                catalog.minimumVersion(),
                 CLUSTER,
                 self.name(),
                 isFirst,

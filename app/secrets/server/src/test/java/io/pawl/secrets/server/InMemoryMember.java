@@ -95,6 +95,8 @@ public final class InMemoryMember {
           Replica.Settings settings =
               new Replica.Settings(
                   Server.catalogOf(features),
+                  // Some tests create the data of older clusters.
+                  ClusterVersion.INITIAL,
                   CLUSTER,
                   self.name(),
                   self.node().equals("n1"),

@@ -165,6 +165,7 @@ final class RunningMember implements AutoCloseable {
             && identity.clusterId().isInitializedBy(node.settings().name().value());
     return new Replica.Settings(
         node.catalog(),
+        node.catalog().minimumVersion(),
         identity.clusterId(),
         self.name(),
         isFirstMember,

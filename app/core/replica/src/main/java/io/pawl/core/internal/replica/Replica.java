@@ -101,6 +101,7 @@ public final class Replica implements AutoCloseable {
   /**
    * What a replica needs apart from its store and its log.
    *
+   * @param minimumVersion the member proposes nothing below this cluster version
    * @param name under which it registers its epochs
    * @param isFirstMember whether it initializes the cluster, as opposed to joining it
    * @param reservedBytes the disk space that snapshots must leave free for the log
@@ -111,6 +112,7 @@ public final class Replica implements AutoCloseable {
    */
   public record Settings(
       Catalog catalog,
+      ClusterVersion minimumVersion,
       ClusterId cluster,
       NodeName name,
       boolean isFirstMember,
@@ -168,7 +170,7 @@ public final class Replica implements AutoCloseable {
             keys::find,
             settings.reservedBytes(),
             settings.beforeUpgrade());
-    minimumVersion = settings.catalog().minimumVersion();
+    minimumVersion = settings.minimumVersion();
     raftCipher = RaftCipher.of(settings.catalog(), keys, stored);
 
     // Never bootstrap from a store that has keys but no applied position: it has lost that row.
@@ -265,9 +267,15 @@ public final class Replica implements AutoCloseable {
   public CompletableFuture<Result> propose(Proposal proposal) {
     return versionProblem()
         .<Result>map(problem -> new Result.Refused(LogError.OVERLOADED, problem))
-        .or(() -> StateMachine.gate(state(), proposal))
+        .or(() -> refusalIfTooNew(proposal))
         .map(CompletableFuture::completedFuture)
         .orElseGet(() -> log.propose(proposal));
+  }
+
+  private Optional<Result> refusalIfTooNew(Proposal proposal) {
+    return proposal.since().isAfter(ClusterVersion.MINIMUM)
+        ? StateMachine.gate(state(), proposal)
+        : Optional.empty();
   }
 
   /** Present until this member has applied the lowest cluster version that it can serve at. */

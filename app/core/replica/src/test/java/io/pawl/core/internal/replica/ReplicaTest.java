@@ -136,6 +136,7 @@ final class ReplicaTest {
     Replica.Settings settings =
         new Replica.Settings(
             CATALOG,
+            CATALOG.minimumVersion(),
             new ClusterId(1, 2),
             member.name(),
             member.equals(N1),

@@ -78,6 +78,7 @@ public final class ScriptedReplica {
     Replica.Settings settings =
         new Replica.Settings(
             catalog,
+            catalog.minimumVersion(),
             TestStates.CLUSTER,
             peers.n1.member.name(),
             /* isFirstMember= */ true,
