@@ -13,7 +13,7 @@ import io.pawl.domain.writer.NodeSlot;
  * The 12 bytes that must never repeat under one data encryption key (DEK).
  *
  * <pre>
- * slot u16 | epoch u16 | counter u64
+ * slot u16 | epoch u16 | write_count u64
  * </pre>
  *
  * Constructing a nonce does not allow encrypting with it. A {@link Sealer}, which does the
@@ -22,8 +22,8 @@ import io.pawl.domain.writer.NodeSlot;
  *
  * @param slot identifies the writer. It is a hash of the writer's name
  * @param epoch distinguishes the processes that have used the slot
- * @param counter counts the messages that the process has encrypted. It is unsigned, and exists
- *     only in memory
+ * @param counter is the {@code write_count}: how many messages the process has encrypted. It is
+ *     unsigned, and exists only in memory
  */
 public record Nonce(NodeSlot slot, LocalEpoch epoch, long counter) {
   static final int LENGTH = XaesGcm.NONCE_LENGTH;
