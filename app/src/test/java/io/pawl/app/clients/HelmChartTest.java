@@ -114,6 +114,28 @@ final class HelmChartTest {
     assertThat(shell.run("! " + RENDER + "--set " + value)).contains("schema", hint);
   }
 
+  /** Kubernetes and Helm have units and formats that {@code pawl serve} does not accept. */
+  @ParameterizedTest
+  @CsvSource({
+    "auditLogSize, 1Gi, 1g",
+    "auditLogSize, none, ''",
+    "backups.interval, 1h30m, 90m",
+    "config.audit-log-size, 1.5g, 1500m",
+    "config.backup-interval, daily, 1d",
+    "config.backup-keep, 0, 1",
+    "config.reserve, 512Mi, 536870912",
+    "config.scrub-interval, 0s, 1s",
+    "config.shutdown-delay, 10, 10s",
+    "config.shutdown-delay, 0, 0s",
+    "config.snapshot-every, 100k, 100000"
+  })
+  void a_malformed_quantity_is_rejected(String key, String malformed, String valid) {
+    String render = RENDER + "--set " + key + "=";
+
+    assertThat(shell.run("! " + render + malformed)).contains("schema");
+    assertThat(shell.run(render + valid)).contains("kind: StatefulSet");
+  }
+
   @Test
   void the_plain_port_stays_inside_the_cluster() {
     assertThat(shell.run("! " + RENDER + "--set plainHttp=true,service.type=NodePort"))
