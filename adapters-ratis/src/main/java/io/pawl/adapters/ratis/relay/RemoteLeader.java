@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.relay;
 
+import com.google.common.base.Throwables;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.adapters.ratis.relay.RelayProtocol.Join;
 import io.pawl.adapters.ratis.relay.RelayProtocol.RelayRequest;
@@ -19,6 +20,7 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.Member;
 import java.net.ConnectException;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -155,7 +157,8 @@ public final class RemoteLeader implements Leader, AutoCloseable {
   }
 
   private static boolean wasNeverSent(Throwable failure) {
-    return Status.fromThrowable(failure).getCause() instanceof ConnectException;
+    return Status.fromThrowable(failure).getCause() instanceof ConnectException
+        || Throwables.getRootCause(failure) instanceof UnknownHostException;
   }
 
   /**

@@ -98,6 +98,25 @@ final class RelayTest {
     }
   }
 
+  /** A pod has no DNS record while it is being replaced. */
+  @Test
+  void a_write_is_refused_if_the_name_of_the_leader_does_not_resolve() {
+    // The label is too long for DNS, so the lookup fails without waiting for a server.
+    String address = "x".repeat(64) + ".invalid:7000";
+    try (RemoteLeader leader =
+        new RemoteLeader(
+            new TestCluster(directory, 1).settings("n1", null),
+            new Catalog(List.of()),
+            () -> Optional.of(new Member("n2-1", address, "http")),
+            () -> 1,
+            TestCluster.NETWORK_THREADS)) {
+      assertThat(leader.propose(proposal(1)).join())
+          .isInstanceOfSatisfying(
+              Result.Refused.class,
+              refused -> assertThat(refused.sentinel()).isEqualTo(LogError.NO_LEADER));
+    }
+  }
+
   /** The socket accepts connections and never responds, like a paused process. */
   @Test
   void calls_to_an_unresponsive_leader_time_out() throws IOException {
