@@ -202,13 +202,23 @@ public final class ClusterAdmin {
   }
 
   private ClusterApi.InitResponse initialize(Call call) {
-    ClusterApi.InitResponse response =
-        transport.readWithoutFailover(ClusterApi.InitResponse.class, call);
-    transport.await(
-        this::hasOwnKeys,
-        "Cluster %s was created, but its leader has not generated its keys yet."
-            .formatted(response.cluster()));
-    return response;
+    try {
+      ClusterApi.InitResponse response =
+          transport.readWithoutFailover(ClusterApi.InitResponse.class, call);
+      transport.await(
+          this::hasOwnKeys,
+          "Cluster %s was created, but its leader has not generated its keys yet."
+              .formatted(response.cluster()));
+      return response;
+    } catch (Fault fault) {
+      // The usual advice relies on an idempotency key, which this request does not have.
+      throw fault.reworded(
+          text ->
+              text.replace(
+                  CoreError.OUTCOME_UNKNOWN.remedy(),
+                  "Check with `pawl status` whether the node serves. If it does not, retry on the"
+                      + " same node, because another one could start a second cluster."));
+    }
   }
 
   private boolean hasOwnKeys() {

@@ -2,6 +2,7 @@
 package io.pawl.secrets.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Iterators;
 import com.google.common.io.ByteStreams;
@@ -71,6 +72,17 @@ class ClusterAdminTest {
       } finally {
         init.cancel(/* mayInterruptIfRunning= */ true);
       }
+    }
+  }
+
+  @Test
+  void init_says_where_to_retry_if_its_response_is_lost() {
+    try (ScriptedMember node = ScriptedMember.start(ScriptedMember::disconnect);
+        PawlClient pawl = PawlClient.connect(node.address())) {
+      assertThatThrownBy(pawl.cluster()::init)
+          .hasMessageStartingWith("OUTCOME_UNKNOWN")
+          .hasMessageContaining("retry on the same node")
+          .hasMessageNotContaining("idempotency");
     }
   }
 
