@@ -82,6 +82,7 @@ final class SystemdUnitTest {
     assertThat(setting("Type")).containsExactly("notify");
     assertThat(notifications.take()).isEqualTo("READY=1");
     assertThat(output()).contains("The client port uses BoringSSL.");
+    assertThat(output()).contains("Found no data in " + root.resolve("var/lib/pawl/data"));
     assertThat(client.send("POST", "/v1/cluster?from=new", "").statusCode()).isEqualTo(200);
     client.awaitReady();
 

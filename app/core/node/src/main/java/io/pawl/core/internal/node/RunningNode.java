@@ -107,6 +107,11 @@ public final class RunningNode implements AutoCloseable {
     frontend.listen(closeables);
     calls = startCalls(node);
 
+    if (!settings.isStandalone() && node.directory().identity().isEmpty()) {
+      LOG.info(
+          "Found no data in {}. If this node was already a member, stop it and check that path.",
+          settings.data());
+    }
     membership.start();
     closeables.add(new NodeObserver(supervisor::observe, supervisor::crash)).start();
     closeables.add(() -> withdraw(frontend));
