@@ -20,7 +20,7 @@ public enum ClusterError implements Sentinel {
   NODE_NOT_READY(
       Kind.NOT_SERVING,
       "The node did not become ready in time.",
-      "Resolve those problems, or allow more time, and repeat the call."),
+      "Resolve the reported problems, or allow more time, and repeat the call."),
   ALREADY_RECOVERED(
       Kind.CONFLICT,
       "Another node has already recovered this cluster.",
@@ -35,19 +35,19 @@ public enum ClusterError implements Sentinel {
       Kind.CONFLICT,
       "Recovering from this node could lose acknowledged writes.",
       "Start every node that still has its data, and call `Node.recover` on the one with"
-          + " the newest log. Forcing the recovery there accepts the loss of what only unreachable"
-          + " or damaged members have."),
+          + " the newest log. Forcing the recovery there accepts the loss of any writes that exist"
+          + " only on unreachable or damaged members."),
   MEMBER_SUSPENDED(
       Kind.NOT_SERVING,
-      "This member has stopped serving, because it is damaged, is a copy, or has left its"
-          + " cluster.",
+      "This member has stopped serving, because it is damaged, runs on a copied data directory, or"
+          + " has left its cluster.",
       "Send requests to another member. `Database.members` shows the state of each."),
   REMOVAL_UNCONFIRMED(
       Kind.NOT_SERVING,
       "A node reports that this member was removed, but too few members confirm it.",
       "Start the members that are down, and compare `Database.members` on both nodes. If"
-          + " this one was removed or replaced, stop it. If nobody did that, the other may have"
-          + " split off."),
+          + " this one was removed or replaced, stop it. Otherwise, the reporting node may have"
+          + " split off from the cluster."),
   CLOCK_UNTRUSTED(
       Kind.NOT_SERVING,
       "The member's clock may be wrong.",
@@ -56,7 +56,7 @@ public enum ClusterError implements Sentinel {
   UPGRADE_BLOCKED(
       Kind.CONFLICT,
       "Not every member is known to support the new cluster version, so it was not raised.",
-      "Upgrade, start or remove those members, then call `Database.upgrade` again."),
+      "Upgrade, start or remove the listed members, then call `Database.upgrade` again."),
   MEMBER_LOST_DATA(
       Kind.CORRUPT,
       "This member's log lacks entries that it has acknowledged.",

@@ -70,7 +70,7 @@ public enum CoreError implements Sentinel {
   RELEASE_TOO_OLD(
       Kind.CONFLICT,
       "This release of Pawl is too old for the cluster version.",
-      "Install a release that supports that cluster version. It cannot be lowered."),
+      "Install a release that supports that cluster version. A cluster version cannot be lowered."),
   CLUSTER_TOO_OLD(
       Kind.CONFLICT,
       "The cluster version is too old for this release of Pawl.",

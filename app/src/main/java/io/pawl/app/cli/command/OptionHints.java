@@ -23,7 +23,7 @@ public final class OptionHints {
           ApiError.TLS_FAILED,
           "Check --addr, --tls-ca (such as members-ca.pem) and --tls-cert.",
           ClusterError.RECOVERY_UNSAFE,
-          "On that node, --force accepts the loss of what only unreachable or damaged members have.",
+          "On that node, --force accepts the loss of any writes that exist only on unreachable or damaged members.",
           KvError.CONDITION_REQUIRED,
           "On the command line, pass --if-version.",
           StoreError.DISK_SPACE_LOW,

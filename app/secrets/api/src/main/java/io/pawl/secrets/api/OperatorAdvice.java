@@ -112,7 +112,7 @@ public final class OperatorAdvice {
                   + " --old-kek OLD."),
           remedy(
               ClusterError.NOT_INITIALIZED,
-              "A node that was given members to join does so by itself. Only if there is no cluster"
+              "A node with --join enters an existing cluster by itself. Only if there is no cluster"
                   + " yet, run `pawl init` on one node."),
           remedy(
               ClusterError.RECOVERY_UNSAFE,
@@ -124,11 +124,11 @@ public final class OperatorAdvice {
           remedy(
               ClusterError.REMOVAL_UNCONFIRMED,
               "Start the members that are down, and compare `pawl members list` on both nodes. If"
-                  + " this one was removed or replaced, stop it. If nobody did that, the other may have"
-                  + " split off."),
+                  + " this one was removed or replaced, stop it. Otherwise, the reporting node may"
+                  + " have split off from the cluster."),
           remedy(
               ClusterError.UPGRADE_BLOCKED,
-              "Upgrade, start or remove those members, then run `pawl upgrade` again."),
+              "Upgrade, start or remove the listed members, then run `pawl upgrade` again."),
           remedy(
               ClusterError.KEY_IN_LOG,
               "Start or remove any member that `pawl members list` shows as down, run `pawl"

@@ -29,7 +29,7 @@ public enum AccessError implements Sentinel {
   PEOPLE_FULL(
       Kind.CONFLICT,
       "The login method has reached its limit for people.",
-      "Retry in a minute, when some who are signed out have been evicted. If it persists, ask an operator to revoke tokens or shorten their TTL."),
+      "Retry in a minute, when Pawl has deleted the records of some people who are signed out. If it persists, ask an operator to revoke tokens or shorten their TTL."),
   POLICY_UNKNOWN(
       Kind.NOT_FOUND, "There is no such policy.", "List the policies with `pawl policy list`."),
   POLICIES_FULL(

@@ -24,7 +24,7 @@ public enum AdminError implements Sentinel {
       Kind.CONFLICT,
       "The restore would destroy transit keys, and make their ciphertexts unreadable.",
       "To recover single secrets instead, use `pawl backup get`. To accept the loss, add"
-          + " --destroy-keys and keep the file that the restore saves.");
+          + " --destroy-keys and keep the backup that the restore takes first.");
 
   private final Definition definition;
 

@@ -23,7 +23,7 @@ public enum ApiError implements Sentinel {
   AUDIT_FAILED(
       Kind.NOT_SERVING,
       "The audit log cannot be written.",
-      "Use another member: this one only revokes access until it can write its audit log."
+      "Use another member. This one accepts only revocations until it can write its audit log."
           + " Check that file and the free space on its disk."),
   AUDIT_THROTTLED(
       Kind.OVERLOADED,
