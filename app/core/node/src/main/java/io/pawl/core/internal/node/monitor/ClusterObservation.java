@@ -12,6 +12,7 @@ import io.pawl.domain.key.RingKey;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.refusal.Advice;
 import io.pawl.ports.log.Member;
+import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Report;
 import java.util.Comparator;
@@ -24,10 +25,18 @@ import org.slf4j.event.Level;
 /**
  * What a running member knows about its cluster at one moment.
  *
+ * @param members empty unless this node is one of them
  * @param survey the latest status reports, which may predate a change to {@code members}
  */
 public record ClusterObservation(
     MemberStatus self, List<Member> members, List<Report> survey, Optional<KeyRing> ring) {
+
+  public ClusterObservation {
+    // A joining node replays old configurations, which say nothing about the cluster as it is now.
+    if (self.log().role() == MemberRole.JOINING) {
+      members = List.of();
+    }
+  }
 
   /** A line for the server log. */
   record Change(Level level, String message) {}

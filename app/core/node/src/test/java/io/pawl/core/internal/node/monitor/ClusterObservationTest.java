@@ -11,6 +11,10 @@ import io.pawl.domain.key.RingKey;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.peers.DiskSpace;
+import io.pawl.ports.peers.Report;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -35,6 +39,22 @@ final class ClusterObservationTest {
             "Key 1 was retired.");
     assertThat(changesTo(RING.rewrapped(List.of(wrapped(11), wrapped(12)))))
         .containsExactly("The keys were rewrapped with a new KEK.");
+  }
+
+  @Test
+  void aJoiningNodeDoesNotReportTheConfigurationsThatItReplays() {
+    Member self = new Member("n3-1", "n3:1", "n3:2");
+    Member removed = new Member("n1-1", "n1:1", "n1:2");
+    ClusterObservation replaying =
+        new ClusterObservation(
+            TestStatuses.of(self, MemberRole.JOINING, new DiskSpace(0, 0)),
+            List.of(removed),
+            List.of(new Report(removed, Optional.empty())),
+            Optional.empty());
+
+    assertThat(replaying.changesSince(Optional.empty()))
+        .singleElement()
+        .satisfies(change -> assertThat(change.message()).startsWith("Running Pawl"));
   }
 
   private static Stream<String> changesTo(KeyRing ring) {

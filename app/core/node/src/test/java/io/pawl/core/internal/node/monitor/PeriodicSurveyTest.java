@@ -3,14 +3,11 @@ package io.pawl.core.internal.node.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.core.internal.replica.TestStates;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.log.ReplicatedLog;
 import io.pawl.ports.peers.DiskSpace;
-import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Report;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,26 +85,6 @@ class PeriodicSurveyTest {
 
   private static Report report(DiskSpace disk) {
     Member member = new Member("n2-1", "127.0.0.1:1", "127.0.0.1:2");
-    MemberStatus status =
-        new MemberStatus(
-            member,
-            TestStates.CLUSTER,
-            new ReplicatedLog.Status(MemberRole.FOLLOWER, 1, 1, 1, new LogPosition(1, 1)),
-            Optional.empty(),
-            1,
-            "memory",
-            new MemberStatus.Versions("test", ClusterVersion.SUPPORTED, ClusterVersion.SUPPORTED),
-            "memory",
-            List.of(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            disk,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
-    return new Report(member, Optional.of(status));
+    return new Report(member, Optional.of(TestStatuses.of(member, MemberRole.FOLLOWER, disk)));
   }
 }
