@@ -109,7 +109,7 @@ public final class RunningNode implements AutoCloseable {
 
     if (!settings.isStandalone() && node.directory().identity().isEmpty()) {
       LOG.info(
-          "Found no data in {}. If this node was already a member, stop it and check that path.",
+          "Found no data in {}. Check that path, unless this node or its disk is new.",
           settings.data());
     }
     membership.start();
