@@ -629,7 +629,9 @@ paths:
       tags: [cluster]
       operationId: initializeCluster
       summary: Initialize a cluster with this node as its first member
-      description: With TLS, this requires an operator's certificate.
+      description: >-
+        With TLS, this requires an operator's certificate. Unless `from` is `data`, it fails with `NODE_NOT_READY` until
+        every node in `--join` confirms that it has no cluster.
       security: [{}]
       parameters:
         - name: from

@@ -298,8 +298,8 @@ final class MemberCommands {
       description = {
         "Initialize a new cluster, either empty or from a backup.",
         "Run this once. The first node in --addr becomes the first member and generates the"
-            + " cluster's keys. To restore a backup, the nodes need the original cluster's key"
-            + " encryption key (KEK)."
+            + " cluster's keys. Every node in its --join must be running. To restore a backup, the"
+            + " nodes need the original cluster's key encryption key (KEK)."
       },
       footer = "pawl init --from pawl.backup")
   static final class Init extends ClusterCommand {

@@ -54,8 +54,8 @@ final class HelmRelease implements AutoCloseable {
     created.add(() -> workstation.run("helm uninstall pawl -n pawl --ignore-not-found"));
     workstation.run(workstation.kubernetesGuide("helm install").strip() + ONE_NODE + options);
     // Provisioning a volume and pulling the image can take longer than a test's usual deadline.
-    kubectl("wait pod/pawl-0 --for create");
-    kubectl("wait pod/pawl-0 --for condition=Initialized --timeout 9m");
+    kubectl("wait pod/pawl-2 --for create");
+    kubectl("wait pods --all --for condition=Initialized --timeout 9m");
     operate(workstation.kubernetesGuide("export PAWL_ADDR"));
     runInNewNamespace("billing", workstation.kubernetesGuide("create namespace billing"));
   }

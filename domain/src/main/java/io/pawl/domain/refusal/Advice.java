@@ -20,6 +20,7 @@ public enum Advice {
       "No other peers are configured. To start a new cluster, call `Node.initialize`."),
   INITIALIZE_PEERS(
       "No peer has a cluster yet. To start one, call `Node.initialize` on every peer."),
+  START_EVERY_PEER("Start every peer, so that it can confirm that it has no cluster."),
   CHECK_PEERS(
       "None of the peers is in a cluster with a leader. Check that `NodeBuilder.peers`"
           + " lists the addresses at which members serve requests, not those for Raft."),

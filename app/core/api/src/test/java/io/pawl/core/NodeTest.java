@@ -66,7 +66,7 @@ final class NodeTest {
 
       assertThatThrownBy(() -> nodes.start(0).initialize(Duration.ZERO))
           .hasMessageStartingWith("NODE_NOT_READY")
-          .hasMessageContaining("is unreachable, and may have a cluster");
+          .hasMessageContainingAll("is unreachable", "may have a cluster");
       nodes.startAll();
 
       assertHasEntry(nodes, 0, 1, 2);

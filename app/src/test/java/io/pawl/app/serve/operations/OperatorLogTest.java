@@ -84,7 +84,9 @@ final class OperatorLogTest {
       node.launch();
       await(node, "", "This node is not ready. NOT_INITIALIZED", nobody + ": cannot connect.");
 
-      node.initializeIfNeeded();
+      node.stop();
+      node.join = List.of();
+      node.start();
       await(node, "", "The key ring has 2 keys", "This node is ready.");
       Output rotation = Output.of("rotate", "--purpose", "storage", "--addr", node.http().url());
       assertThat(rotation.code()).as(rotation.err()).isZero();

@@ -58,6 +58,7 @@ final class SystemdUnitTest {
     Files.writeString(
         etc.resolve("pawl.conf"),
         readRelocated("pawl.conf")
+            .replaceFirst("(?m)^join = .*", "") // The other two nodes never start.
             .replaceAll("10\\.0\\.0\\.", "127.0.0.")
             .replace(":7000", ":" + TestHttpClient.freePort())
             .replace(":8000", ":" + port));

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.client;
 
+import com.google.common.base.Stopwatch;
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
@@ -11,9 +13,12 @@ import io.pawl.domain.log.LogPosition;
 import io.pawl.secrets.api.ClusterApi;
 import io.pawl.secrets.api.KeyApi;
 import io.pawl.secrets.api.OperatorAdvice;
+import io.pawl.secrets.api.Problems;
 import io.pawl.secrets.api.error.AdminError;
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +28,9 @@ import java.util.Set;
 public final class ClusterAdmin {
   private static final String BACKUP = "/v1/cluster/backup";
   private static final String WRITERS = "/v1/writers";
+
+  /** A restore's timeout can be hours, which is too long to hide that a peer is down. */
+  private static final Duration MAX_WAIT_FOR_PEERS = Duration.ofMinutes(2);
 
   private final HttpTransport transport;
 
@@ -116,6 +124,9 @@ public final class ClusterAdmin {
   /**
    * Initializes a new cluster, with the node at the first address as its only member. It starts at
    * the highest cluster version that the node supports.
+   *
+   * @throws Fault {@code NODE_NOT_READY} if one of the node's {@code --join} addresses has not
+   *     confirmed that it has no cluster, within the timeout or two minutes, whichever is shorter
    */
   public ClusterApi.InitResponse init() {
     return initialize("new");
@@ -204,7 +215,7 @@ public final class ClusterAdmin {
   private ClusterApi.InitResponse initialize(Call call) {
     try {
       ClusterApi.InitResponse response =
-          transport.readWithoutFailover(ClusterApi.InitResponse.class, call);
+          Problems.bodyOrThrow(ClusterApi.InitResponse.class, sendUntilPeersRespond(call));
       transport.await(
           this::hasOwnKeys,
           "Cluster %s was created, but its leader has not generated its keys yet."
@@ -216,9 +227,22 @@ public final class ClusterAdmin {
           text ->
               text.replace(
                   CoreError.OUTCOME_UNKNOWN.remedy(),
-                  "Check with `pawl status` whether the node serves. If it does not, retry on the"
-                      + " same node, because another one could start a second cluster."));
+                  "The node may still be working. Check its log, and `pawl members list` on the"
+                      + " same node. Never retry on another, which could start a second cluster."));
     }
+  }
+
+  /** Repeats a request that the node refuses because its peers, which may be starting, are down. */
+  private HttpResponse<byte[]> sendUntilPeersRespond(Call call) {
+    Stopwatch waiting = Stopwatch.createStarted();
+    return transport.repeatWhile(
+        () -> transport.sendWithoutFailover(call),
+        response -> isNotReady(response) && waiting.elapsed().compareTo(MAX_WAIT_FOR_PEERS) < 0);
+  }
+
+  private static boolean isNotReady(HttpResponse<byte[]> response) {
+    return HttpTransport.RETRYABLE.contains(response.statusCode())
+        && Problems.fromResponse(response).sentinel() == ClusterError.NODE_NOT_READY;
   }
 
   private boolean hasOwnKeys() {

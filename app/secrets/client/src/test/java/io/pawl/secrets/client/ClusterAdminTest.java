@@ -76,12 +76,12 @@ class ClusterAdminTest {
   }
 
   @Test
-  void init_says_where_to_retry_if_its_response_is_lost() {
+  void init_warns_against_a_second_cluster_if_its_response_is_lost() {
     try (ScriptedMember node = ScriptedMember.start(ScriptedMember::disconnect);
         PawlClient pawl = PawlClient.connect(node.address())) {
       assertThatThrownBy(pawl.cluster()::init)
           .hasMessageStartingWith("OUTCOME_UNKNOWN")
-          .hasMessageContaining("retry on the same node")
+          .hasMessageContaining("Never retry on another")
           .hasMessageNotContaining("idempotency");
     }
   }

@@ -3,8 +3,8 @@ package io.pawl.core.internal.node;
 
 import com.google.common.base.Stopwatch;
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.core.internal.node.frontend.Initializer;
 import io.pawl.core.internal.node.lifecycle.NodeState;
+import io.pawl.core.internal.node.lifecycle.Platform;
 import io.pawl.core.internal.node.lifecycle.Suspension;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * so two rules prevent a second one. Only the node whose address sorts first may initialize a
  * cluster, and only after every peer has responded that it has none.
  */
-record Bootstrapper(NodeResources node, Supervisor supervisor, Initializer setup) {
+record Bootstrapper(NodeResources node, Supervisor supervisor, ClusterSetup setup) {
   private static final Logger LOG = LoggerFactory.getLogger(Bootstrapper.class);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final int CHUNK_BYTES = 1 << 20;
@@ -69,7 +69,7 @@ record Bootstrapper(NodeResources node, Supervisor supervisor, Initializer setup
     if (obstacle.isEmpty()) {
       node.directory().requireNoUnrecordedMember();
       LOG.info("Starting an empty cluster in {}.", node.settings().data());
-      var unused = setup.initialize();
+      setup.initializeUnopposed(/* backup= */ Optional.empty());
     }
     return obstacle.or(() -> Optional.of("The new cluster is starting."));
   }
@@ -172,7 +172,8 @@ record Bootstrapper(NodeResources node, Supervisor supervisor, Initializer setup
       for (long offset = 0; offset <= Files.size(backup); offset += CHUNK_BYTES) {
         setup.receiveBackup(offset, Bytes.wrap(in.readNBytes(CHUNK_BYTES)));
       }
-      var unused = setup.restore(/* keepCredentials= */ false, state -> List.of());
+      setup.initializeUnopposed(
+          Optional.of(new Platform.Backup(/* keepCredentials= */ false, state -> List.of())));
     } catch (IOException e) {
       throw RequestError.FILE_UNREADABLE.fault(e, "%s: %s.", backup, e);
     } catch (Fault fault) {

@@ -13,12 +13,14 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.refusal.Advice;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Promise;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -39,8 +41,44 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements Initia
   }
 
   private ClusterId initialize(Optional<Platform.Backup> backup) {
+    Fault.throwIfPresent(supervisor.lifecycle().existingCluster());
     List<MemberStatus> others = node.peers().statuses(node.settings().otherNodes()).join();
-    return supervisor.request(new Event.Initialize(backup, others)).cluster().orElseThrow();
+    return supervisor.whileCreatingCluster(
+        () -> {
+          // If a peer has reported a cluster, the lifecycle refuses the request for good.
+          if (others.isEmpty()) {
+            requireNoObjection();
+          }
+          return supervisor.request(new Event.Initialize(backup, others)).cluster().orElseThrow();
+        });
+  }
+
+  /**
+   * Requires every peer to confirm that it has no cluster. This node may be a member that has lost
+   * its disk, and a peer that does not respond may still have the data.
+   */
+  private void requireNoObjection() {
+    List<CompletableFuture<Optional<String>>> responses =
+        node.settings().otherNodes().stream()
+            .map(peer -> node.peers().objectionToNewCluster(peer, /* peers= */ List.of()))
+            .toList();
+    // The list may name this node by an alias, in which case it receives its own objection.
+    String own = supervisor.creatingCluster().detail();
+    List<String> objections =
+        responses.stream()
+            .flatMap(it -> it.join().stream())
+            .filter(it -> !it.endsWith(own))
+            .toList();
+    if (!objections.isEmpty()) {
+      throw ClusterError.NODE_NOT_READY.fault(
+          "No cluster was created. %s %s",
+          String.join(" ", objections), Advice.START_EVERY_PEER.text());
+    }
+  }
+
+  /** Starts a cluster for the {@link Bootstrapper}, which has already asked every peer. */
+  void initializeUnopposed(Optional<Platform.Backup> backup) {
+    var unused = supervisor.request(new Event.Initialize(backup, /* others= */ List.of()));
   }
 
   /** Writes a chunk of the backup that {@link #restore} reads. Offset 0 starts a new upload. */

@@ -34,7 +34,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +57,7 @@ final class Supervisor implements Standby, AutoCloseable {
       Executors.newSingleThreadExecutor(
           new ThreadFactoryBuilder().setNameFormat("pawl-lifecycle").build());
 
+  private final AtomicInteger creationAttempts = new AtomicInteger();
   private volatile boolean isClosed;
 
   /** Null until {@link #open}, because creating a frontend takes this object. */
@@ -135,7 +138,29 @@ final class Supervisor implements Standby, AutoCloseable {
 
   @Override
   public Fault refusal() {
-    return isClosed ? shuttingDown() : lifecycle().refusal();
+    if (isClosed) {
+      return shuttingDown();
+    }
+    return creationAttempts.get() > 0 ? creatingCluster() : lifecycle().refusal();
+  }
+
+  /**
+   * Runs an attempt to create a cluster. Meanwhile, peers get {@link #creatingCluster} instead of a
+   * confirmation that this node has none. If two nodes ask each other within their attempts, at
+   * most one of them can therefore proceed.
+   */
+  <T> T whileCreatingCluster(Supplier<T> attempt) {
+    creationAttempts.incrementAndGet();
+    try {
+      return attempt.get();
+    } finally {
+      creationAttempts.decrementAndGet();
+    }
+  }
+
+  Fault creatingCluster() {
+    return ClusterError.NODE_NOT_READY.fault(
+        "The node at %s is trying to create a cluster.", node.settings().http().advertised());
   }
 
   /** Observes the serving member, or why there is none. May wait for a quorum or for the disk. */

@@ -13,7 +13,10 @@ import java.util.function.Function;
 
 /** Makes this node the first member of a new cluster. Its methods block. */
 public interface Initializer {
-  /** Starts an empty cluster. */
+  /**
+   * Starts an empty cluster. Like {@link #restore}, it fails with {@code NODE_NOT_READY} unless
+   * every peer confirms that it has no cluster.
+   */
   ClusterId initialize();
 
   /** Stores a part of the backup for {@link #restore}. */

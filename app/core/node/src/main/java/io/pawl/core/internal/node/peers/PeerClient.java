@@ -70,6 +70,8 @@ public final class PeerClient implements Peers {
   /**
    * Asks a node whether the given peers may start a cluster, and returns its objection, if any. The
    * node agrees only if it has no cluster, and is configured with the same peers. Never fails.
+   *
+   * @param peers empty to ask only whether the node has a cluster
    */
   public CompletableFuture<Optional<String>> objectionToNewCluster(
       String address, List<HostAndPort> peers) {
@@ -80,12 +82,14 @@ public final class PeerClient implements Peers {
     return transport
         .send(address, request, CLUSTER_TIMEOUT, MemberApi.Member.class)
         .thenApply(member -> Optional.of(address + " has a cluster."))
-        .exceptionally(failure -> objection(address, Throwables.getRootCause(failure)));
+        .exceptionally(failure -> objection(address, failure));
   }
 
   private static Optional<String> objection(String address, Throwable failure) {
-    if (!(failure instanceof Fault refusal)) {
-      return Optional.of(address + " is unreachable, and may have a cluster.");
+    if (!(Throwables.getRootCause(failure) instanceof Fault refusal)) {
+      return Optional.of(
+          "%s is unreachable (%s), and may have a cluster."
+              .formatted(address, PeerFailure.of(failure).reason()));
     }
     return refusal.sentinel() == ClusterError.NOT_INITIALIZED
         ? Optional.empty()
