@@ -32,6 +32,7 @@ public enum ExitCode {
       LogError.NO_LEADER,
       CliError.CLUSTER_UNREACHABLE,
       ClusterError.NOT_INITIALIZED,
+      ClusterError.NODE_NOT_READY,
       LogError.MEMBERS_CHANGING,
       LogError.MEMBERS_MISSING,
       ClusterError.MEMBER_SUSPENDED,

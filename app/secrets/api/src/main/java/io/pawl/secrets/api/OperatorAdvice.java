@@ -180,8 +180,8 @@ public final class OperatorAdvice {
       case INITIALIZE_PEERS ->
           "None of the --join nodes has a cluster yet. To initialize one, run `pawl init`.";
       case START_EVERY_PEER ->
-          "Start every --join node, so that it can confirm that it has no cluster. Only if one is"
-              + " lost for good, or does not exist yet, leave it out of --join until it is running.";
+          "Every --join node must confirm that it has no cluster, so start any that is down. Only if"
+              + " one is lost for good, or does not exist yet, leave it out of --join until it runs.";
       case CHECK_PEERS ->
           "None of the --join nodes is in a cluster with a leader. Check that --join lists the"
               + " --http addresses of members.";

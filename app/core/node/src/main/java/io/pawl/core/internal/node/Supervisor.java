@@ -160,7 +160,8 @@ final class Supervisor implements Standby, AutoCloseable {
 
   Fault creatingCluster() {
     return ClusterError.NODE_NOT_READY.fault(
-        "The node at %s is trying to create a cluster.", node.settings().http().advertised());
+        "%s at %s is trying to create a cluster.",
+        node.settings().name().value(), node.settings().http().advertised());
   }
 
   /** Observes the serving member, or why there is none. May wait for a quorum or for the disk. */

@@ -21,6 +21,9 @@ public record PeerFailure(String reason) {
   static PeerFailure of(Throwable failure) {
     for (Throwable cause : Throwables.getCausalChain(failure)) {
       if (cause instanceof Fault refusal) {
+        if (refusal.sentinel() == ClusterError.NODE_NOT_READY) {
+          return new PeerFailure("creating a cluster");
+        }
         return refusal.sentinel() == ClusterError.NOT_INITIALIZED
             ? NO_CLUSTER
             : new PeerFailure(refusal.sentinel().name());
