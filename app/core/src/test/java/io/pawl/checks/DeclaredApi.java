@@ -36,7 +36,7 @@ final class DeclaredApi {
       List.of("net.jqwik.api.", "org.junit.jupiter.api.");
 
   private static final Pattern QUALIFIED_NAME =
-      Pattern.compile("\\b(?:[a-z]\\w*\\.)+([A-Z][\\w$]*)");
+      Pattern.compile("\\b(?:[a-z]\\w*\\.)+([A-Z][\\w$]*(?:\\.[A-Z]\\w*)*)");
 
   /** In source code, a qualified name may be wrapped, and may end in a member or a wildcard. */
   private static final Pattern NAME_IN_SOURCE =
