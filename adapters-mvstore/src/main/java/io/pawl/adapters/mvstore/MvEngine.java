@@ -30,12 +30,12 @@ public final class MvEngine implements WriterRegistryStore.Engine {
     ResourceStack resources = new ResourceStack();
     try {
       H2Release.check();
-      resources.add(DirectoryLock.acquire(directory, LOCK));
+      DirectoryLock lock = resources.add(DirectoryLock.acquire(directory, LOCK));
       ShutdownMarker marker = new ShutdownMarker(directory, FILE);
       requireCleanShutdown(marker, directory.resolve(FILE));
       MVStore store = open(directory.resolve(FILE).toString());
       resources.add(store::closeImmediately);
-      return new GuardedStore(new MvStore(store, marker, resources));
+      return new GuardedStore(new MvStore(store, lock, marker, resources));
     } catch (MVStoreException e) {
       resources.closeAfter(e);
       throw MvStore.fault("open " + directory, e);

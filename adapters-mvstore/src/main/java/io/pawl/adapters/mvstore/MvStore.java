@@ -10,6 +10,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
+import io.pawl.ports.support.DirectoryLock;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.ShutdownMarker;
 import java.io.EOFException;
@@ -55,6 +56,7 @@ final class MvStore implements WriterRegistryStore {
   private static final int VERIFIED_BYTES_PER_READ = 1 << 16;
 
   private final MVStore store;
+  private final DirectoryLock lock;
   private final ShutdownMarker marker;
   private final ResourceStack resources;
   private final MVMap<byte[], byte[]> rows;
@@ -71,8 +73,9 @@ final class MvStore implements WriterRegistryStore {
   private volatile boolean corrupted;
 
   /** Takes ownership of {@code resources}, which must include the store. */
-  MvStore(MVStore store, ShutdownMarker marker, ResourceStack resources) {
+  MvStore(MVStore store, DirectoryLock lock, ShutdownMarker marker, ResourceStack resources) {
     this.store = store;
+    this.lock = lock;
     this.marker = marker;
     this.resources = resources;
     this.rows =
@@ -168,6 +171,9 @@ final class MvStore implements WriterRegistryStore {
   private void markOpen() {
     if (!isMarkedOpen) {
       try {
+        if (!lock.isInPlace()) {
+          throw StoreError.DIRECTORY_REPLACED.fault("%s has been replaced.", marker.directory());
+        }
         marker.markOpen();
       } catch (IOException e) {
         throw StoreError.STORE_UNAVAILABLE.fault(e, "Cannot record that MVStore is in use.");
@@ -214,6 +220,9 @@ final class MvStore implements WriterRegistryStore {
   @Override
   public void close() {
     try (resources) {
+      if (!lock.isInPlace()) {
+        return; // The marker would be written to another directory.
+      }
       if (corrupted) {
         markOpen();
       } else if (!inCommit) {

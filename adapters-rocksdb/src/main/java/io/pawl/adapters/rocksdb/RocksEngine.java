@@ -47,7 +47,7 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
     check();
     ResourceStack resources = new ResourceStack();
     try {
-      resources.add(DirectoryLock.acquire(directory, LOCK));
+      DirectoryLock lock = resources.add(DirectoryLock.acquire(directory, LOCK));
       ShutdownMarker marker = new ShutdownMarker(directory, MANIFEST);
       if (marker.verify() == ShutdownMarker.Verdict.CHANGED) {
         throw StoreError.STORE_CORRUPTED.fault(
@@ -56,7 +56,7 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
       RocksOptions options = resources.add(new RocksOptions());
       marker.markOpen();
       RocksDB db = resources.add(openDatabase(options, directory));
-      return new GuardedStore(new RocksStore(db, options, marker, resources));
+      return new GuardedStore(new RocksStore(db, options, lock, marker, resources));
     } catch (IOException e) {
       resources.closeAfter(e);
       throw new Fault(StoreError.STORE_UNAVAILABLE, "Cannot open " + directory + ".", e);

@@ -6,6 +6,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
+import io.pawl.ports.support.DirectoryLock;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.ShutdownMarker;
 import java.io.IOException;
@@ -34,6 +35,7 @@ import org.rocksdb.WriteBatch;
 final class RocksStore implements WriterRegistryStore {
   private final RocksDB db;
   private final RocksOptions options;
+  private final DirectoryLock lock;
   private final ShutdownMarker marker;
   private final ResourceStack resources;
 
@@ -41,9 +43,15 @@ final class RocksStore implements WriterRegistryStore {
   private volatile boolean corrupted;
 
   /** Takes ownership of {@code resources}, which must include the database and its options. */
-  RocksStore(RocksDB db, RocksOptions options, ShutdownMarker marker, ResourceStack resources) {
+  RocksStore(
+      RocksDB db,
+      RocksOptions options,
+      DirectoryLock lock,
+      ShutdownMarker marker,
+      ResourceStack resources) {
     this.db = db;
     this.options = options;
+    this.lock = lock;
     this.marker = marker;
     this.resources = resources;
   }
@@ -131,16 +139,50 @@ final class RocksStore implements WriterRegistryStore {
 
   @Override
   public void close() {
+    try {
+      if (isInPlace()) {
+        closeCleanly();
+      } else {
+        abandon();
+      }
+    } catch (RocksDBException e) {
+      throw failure("close", e);
+    } catch (IOException e) {
+      throw StoreError.STORE_UNAVAILABLE.fault(e, "Cannot record RocksDB's clean shutdown.");
+    }
+  }
+
+  private boolean isInPlace() {
+    try {
+      return lock.isInPlace();
+    } catch (IOException unknown) {
+      return false;
+    }
+  }
+
+  private void closeCleanly() throws RocksDBException, IOException {
     try (resources) {
       sync();
       db.closeE();
       if (!corrupted) {
         marker.markClosed();
       }
-    } catch (RocksDBException e) {
-      throw failure("close", e);
-    } catch (IOException e) {
-      throw StoreError.STORE_UNAVAILABLE.fault(e, "Cannot record RocksDB's clean shutdown.");
+    }
+  }
+
+  /**
+   * Stops using a store whose path now leads elsewhere. The log has the commits that were not
+   * flushed. If another store is at that path, closing would rewrite its manifest and delete its
+   * files, so the database then stays open, but idle, until the process exits.
+   */
+  private void abandon() throws RocksDBException, IOException {
+    if (Files.notExists(marker.directory())) {
+      resources.close();
+      return;
+    }
+    try (lock) {
+      db.disableFileDeletions();
+      db.pauseBackgroundWork();
     }
   }
 
@@ -153,7 +195,9 @@ final class RocksStore implements WriterRegistryStore {
     if (failure.sentinel() == StoreError.STORE_CORRUPTED) {
       corrupted = true;
       try {
-        marker.markCorrupted();
+        if (isInPlace()) {
+          marker.markCorrupted();
+        }
       } catch (IOException markerFailure) {
         failure.addSuppressed(markerFailure);
       }

@@ -26,14 +26,14 @@ public final class SqliteEngine implements WriterRegistryStore.Engine {
     Path file = directory.resolve(FILE);
     ResourceStack resources = new ResourceStack();
     try {
-      resources.add(DirectoryLock.acquire(directory, "pawl.lock"));
+      DirectoryLock lock = resources.add(DirectoryLock.acquire(directory, "pawl.lock"));
       // SQLite recovers from a crash by itself, but its pages have no checksums.
       ShutdownMarker marker = new ShutdownMarker(directory, FILE);
       if (marker.verify() == ShutdownMarker.Verdict.CHANGED) {
         throw new Fault(StoreError.STORE_CORRUPTED, file + " was modified or corrupted.");
       }
       marker.markOpen();
-      return new GuardedStore(new SqliteStore(file, marker, resources));
+      return new GuardedStore(new SqliteStore(file, lock, marker, resources));
     } catch (IOException | SQLException e) {
       resources.closeAfter(e);
       throw SqliteStore.fault("open", file, e);

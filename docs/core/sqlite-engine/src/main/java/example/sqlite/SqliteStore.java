@@ -5,6 +5,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
+import io.pawl.ports.support.DirectoryLock;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.ShutdownMarker;
@@ -37,6 +38,7 @@ final class SqliteStore implements WriterRegistryStore {
   private static final String DELETE = "DELETE FROM store WHERE key = ?";
 
   private final Path file;
+  private final DirectoryLock lock;
   private final ShutdownMarker marker;
   private final ResourceStack resources;
   private final Connection writer;
@@ -44,8 +46,10 @@ final class SqliteStore implements WriterRegistryStore {
   private volatile boolean corrupted;
 
   /** Opens or creates a database. Closing the store also closes {@code resources}. */
-  SqliteStore(Path file, ShutdownMarker marker, ResourceStack resources) throws SQLException {
+  SqliteStore(Path file, DirectoryLock lock, ShutdownMarker marker, ResourceStack resources)
+      throws SQLException {
     this.file = file;
+    this.lock = lock;
     this.marker = marker;
     this.resources = resources;
     this.writer = resources.add(connect());
@@ -148,7 +152,8 @@ final class SqliteStore implements WriterRegistryStore {
   public void close() {
     try (resources) {
       closeIdleReaders();
-      if (!corrupted && !writer.isClosed()) {
+      // After a mount on the directory, its path leads to files that are not this store's.
+      if (!corrupted && !writer.isClosed() && lock.isInPlace()) {
         sync();
         writer.close();
         marker.markClosed();
@@ -162,9 +167,15 @@ final class SqliteStore implements WriterRegistryStore {
   private synchronized Fault recordFailure(String action, Exception cause) {
     if (isCorruption(cause)) {
       corrupted = true;
-      ResourceStack.closeAfter(cause, marker::markCorrupted);
+      ResourceStack.closeAfter(cause, this::markCorrupted);
     }
     return fault(action, file, cause);
+  }
+
+  private void markCorrupted() throws IOException {
+    if (lock.isInPlace()) {
+      marker.markCorrupted();
+    }
   }
 
   static Fault fault(String action, Path file, Exception cause) {

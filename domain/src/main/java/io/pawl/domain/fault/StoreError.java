@@ -23,6 +23,11 @@ public enum StoreError implements Sentinel {
       Kind.CONFLICT,
       "Another process is using this data directory.",
       "Stop the other process, or choose another data directory."),
+  DIRECTORY_REPLACED(
+      Kind.STORE_FAILED,
+      "The data directory was moved, unmounted or mounted over while the node was using it.",
+      "Keep both directories. Put the one with the node's data in place, and start the node again."
+          + " Make its service wait for the volume to be mounted."),
   STORE_CLOSED(
       Kind.STORE_FAILED,
       "The store is closed.",

@@ -130,7 +130,8 @@ final class GoldenFilesTest {
     assertThat(new VoteFile(TestDirectories.largestFile(node.data, "raft-meta")).isIntact())
         .isTrue();
     assertThat(
-            VersionMarker.open(node.data.resolve("pawl.internal/version"), ClusterVersion.MINIMUM)
+            VersionMarker.open(
+                    () -> node.data.resolve("pawl.internal/version"), ClusterVersion.MINIMUM)
                 .get()
                 .value())
         .isEqualTo(golden.clusterVersion());

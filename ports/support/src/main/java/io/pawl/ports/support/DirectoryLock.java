@@ -10,9 +10,14 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -28,11 +33,15 @@ public final class DirectoryLock implements AutoCloseable {
   private static final Set<Path> LOCKED_BY_THIS_PROCESS = Sets.newConcurrentHashSet();
 
   private final Path directory;
+  private final Path file;
   private final FileChannel channel;
+  private final List<Optional<Object>> identity;
 
-  private DirectoryLock(Path directory, FileChannel channel) {
+  private DirectoryLock(Path directory, String fileName, FileChannel channel) throws IOException {
     this.directory = directory;
+    this.file = directory.resolve(fileName);
     this.channel = channel;
+    this.identity = currentIdentity();
   }
 
   /**
@@ -46,14 +55,14 @@ public final class DirectoryLock implements AutoCloseable {
       throw locked(realPath, "this process");
     }
     try {
-      return new DirectoryLock(realPath, lockedChannel(realPath, fileName));
+      return lock(realPath, fileName);
     } catch (IOException | RuntimeException | Error e) {
       LOCKED_BY_THIS_PROCESS.remove(realPath);
       throw e;
     }
   }
 
-  private static FileChannel lockedChannel(Path directory, String fileName) throws IOException {
+  private static DirectoryLock lock(Path directory, String fileName) throws IOException {
     FileChannel channel =
         FileChannel.open(
             directory.resolve(fileName),
@@ -65,7 +74,7 @@ public final class DirectoryLock implements AutoCloseable {
       if (lock == null) {
         throw locked(directory, "another process");
       }
-      return channel;
+      return new DirectoryLock(directory, fileName, channel);
     } catch (OverlappingFileLockException e) {
       ResourceStack.closeAfter(e, channel);
       throw locked(directory, "another part of this process");
@@ -77,6 +86,31 @@ public final class DirectoryLock implements AutoCloseable {
 
   private static Fault locked(Path directory, String holder) {
     return StoreError.STORE_LOCKED.fault("%s is locked by %s.", directory, holder);
+  }
+
+  /**
+   * Returns whether the path still leads to the directory that is locked. It does not once that
+   * directory has been moved, deleted, unmounted or mounted over. The path may then lead to someone
+   * else's files, so nothing may be written or deleted through it.
+   */
+  public boolean isInPlace() throws IOException {
+    try {
+      return currentIdentity().equals(identity);
+    } catch (NoSuchFileException gone) {
+      return false;
+    }
+  }
+
+  /**
+   * Returns the device and inode numbers of the directory and of the locked file. No other file can
+   * take the numbers of the latter while it is open.
+   */
+  private List<Optional<Object>> currentIdentity() throws IOException {
+    return List.of(keyOf(directory), keyOf(file));
+  }
+
+  private static Optional<Object> keyOf(Path path) throws IOException {
+    return Optional.ofNullable(Files.readAttributes(path, BasicFileAttributes.class).fileKey());
   }
 
   /** Releases the lock. */

@@ -29,7 +29,7 @@ public final class BackupSpool implements BackupService.Spool {
   private static final int MAX_PART_BYTES = 1 << 20;
   private static final long MAX_IDLE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-  private final Path file;
+  private final Supplier<Path> path;
   private final StoreApplier applier;
   private final Supplier<DiskSpace> disk;
 
@@ -40,8 +40,11 @@ public final class BackupSpool implements BackupService.Spool {
   private boolean isHeldByOperator;
   private long lastUsedNanos;
 
-  public BackupSpool(Path file, StoreApplier applier, Supplier<DiskSpace> disk) {
-    this.file = file;
+  /**
+   * @param path returns the file, or throws if its directory no longer belongs to this node
+   */
+  public BackupSpool(Supplier<Path> path, StoreApplier applier, Supplier<DiskSpace> disk) {
+    this.path = path;
     this.applier = applier;
     this.disk = disk;
   }
@@ -66,6 +69,7 @@ public final class BackupSpool implements BackupService.Spool {
     }
     isHeldByOperator = isForOperator;
     current = Optional.empty();
+    Path file = path.get();
     try {
       Files.deleteIfExists(file);
       applier.writeBackup(file, isForOperator ? disk.get().floor() : disk.get().margin());
@@ -77,7 +81,7 @@ public final class BackupSpool implements BackupService.Spool {
       throw DiskFaults.unavailable(file, e);
     } finally {
       if (current.isEmpty()) {
-        var unused = file.toFile().delete();
+        var unused = path.get().toFile().delete();
       }
     }
   }
@@ -103,6 +107,7 @@ public final class BackupSpool implements BackupService.Spool {
 
   private Bytes readPart(long offset) {
     lastUsedNanos = System.nanoTime();
+    Path file = path.get();
     try (SeekableByteChannel backup = Files.newByteChannel(file, LinkOption.NOFOLLOW_LINKS)) {
       checkArgument(
           offset >= 0 && offset <= backup.size(), "The offset must be within the backup.");
@@ -129,7 +134,7 @@ public final class BackupSpool implements BackupService.Spool {
     try {
       if (current.isPresent() && nowNanos - lastUsedNanos >= MAX_IDLE_NANOS) {
         current = Optional.empty();
-        var unused = file.toFile().delete();
+        var unused = path.get().toFile().delete();
       }
     } finally {
       lock.unlock();

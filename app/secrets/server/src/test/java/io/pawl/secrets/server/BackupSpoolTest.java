@@ -20,7 +20,8 @@ final class BackupSpoolTest {
   void an_abandoned_backup_is_deleted(@TempDir Path directory) {
     Path file = directory.resolve("backup");
     BackupSpool spool =
-        new BackupSpool(file, new ScriptedFollower(List.of()).leader, () -> new DiskSpace(0, 0));
+        new BackupSpool(
+            () -> file, new ScriptedFollower(List.of()).leader, () -> new DiskSpace(0, 0));
     String id = spool.write(true).id();
 
     spool.discardIfAbandoned(System.nanoTime());
@@ -36,7 +37,8 @@ final class BackupSpoolTest {
   void a_backup_is_not_read_through_a_symlink(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("backup");
     BackupSpool spool =
-        new BackupSpool(file, new ScriptedFollower(List.of()).leader, () -> new DiskSpace(0, 0));
+        new BackupSpool(
+            () -> file, new ScriptedFollower(List.of()).leader, () -> new DiskSpace(0, 0));
     String id = spool.write(true).id();
     Files.delete(file);
     Files.createSymbolicLink(file, Files.writeString(directory.resolve("kek"), "secret"));
@@ -48,7 +50,7 @@ final class BackupSpoolTest {
   void a_client_cannot_break_an_operators_download(@TempDir Path directory) {
     BackupSpool spool =
         new BackupSpool(
-            directory.resolve("backup"),
+            () -> directory.resolve("backup"),
             new ScriptedFollower(List.of()).leader,
             () -> new DiskSpace(0, 0));
     String id = spool.write(true).id();
@@ -64,7 +66,7 @@ final class BackupSpoolTest {
     CompletableFuture<DiskSpace> disk = new CompletableFuture<>();
     BackupSpool spool =
         new BackupSpool(
-            directory.resolve("backup"),
+            () -> directory.resolve("backup"),
             new ScriptedFollower(List.of()).leader,
             () -> Deadline.join(disk));
     var slow = CompletableFuture.supplyAsync(() -> spool.write(false));

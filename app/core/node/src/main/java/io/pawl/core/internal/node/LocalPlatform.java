@@ -76,8 +76,8 @@ final class LocalPlatform implements Platform {
   }
 
   @Override
-  public void cleanUp(MemberIdentity accepted) {
-    directory.deleteOtherMembers(accepted);
+  public void cleanUp() {
+    directory.deleteDisposableMembers();
     directory.deleteSource();
   }
 

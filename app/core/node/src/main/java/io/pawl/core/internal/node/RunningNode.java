@@ -57,6 +57,7 @@ import org.slf4j.LoggerFactory;
 public final class RunningNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);
   private static final Duration TLS_CHECK_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration DIRECTORY_CHECK_INTERVAL = Duration.ofMillis(100);
 
   /** Keeps a burst of functions that block from using up the threads of the process. */
   private static final int MAX_FUNCTION_THREADS = 512;
@@ -97,7 +98,7 @@ public final class RunningNode implements AutoCloseable {
             node.memberCredentials(),
             setup,
             supervisor,
-            node.directory().backup(),
+            node.directory()::backup,
             membership::foreignPeers);
     Frontend frontend = closeables.add(build.frontend().create(context));
     node.backups().ifPresent(closeables::add);
@@ -112,6 +113,7 @@ public final class RunningNode implements AutoCloseable {
           "Found no data in {}. Check that path, unless this node or its disk is new.",
           settings.data());
     }
+    closeables.add(node.scheduler().repeat(supervisor::checkDirectory, DIRECTORY_CHECK_INTERVAL));
     membership.start();
     closeables.add(new NodeObserver(supervisor::observe, supervisor::crash)).start();
     closeables.add(() -> withdraw(frontend));
@@ -147,8 +149,8 @@ public final class RunningNode implements AutoCloseable {
                     new ScheduledBackups(
                         schedule,
                         settings.name(),
-                        directory.scheduledBackup(),
-                        directory.backupLedger(),
+                        directory::scheduledBackup,
+                        directory::backupLedger,
                         scheduler)),
         () -> shutdownNotice);
   }

@@ -97,8 +97,18 @@ final class Supervisor implements Standby, AutoCloseable {
   /** Halts the node, because one of its threads has failed in a way that nothing handles. */
   void crash(Throwable failure) {
     if (!isClosed) {
-      halted.complete(Halts.faultOf(failure));
+      halt(Halts.faultOf(failure));
     }
+  }
+
+  /** Halts the node if its data directory has been replaced. Must be called periodically. */
+  void checkDirectory() {
+    node.directory().replacement().ifPresent(this::crash);
+  }
+
+  /** A replaced directory makes other operations fail too, and is then the real cause. */
+  private void halt(Fault reason) {
+    halted.complete(node.directory().replacement().orElse(reason));
   }
 
   /** Why the node cannot continue. It stays empty if the node is closed first. */
@@ -285,11 +295,11 @@ final class Supervisor implements Standby, AutoCloseable {
         interpreter.step();
       }
     } catch (RuntimeException | Error bug) {
-      halted.complete(Halts.faultOf(bug));
+      halt(Halts.faultOf(bug));
       throw bug;
     }
     if (lifecycle().state() instanceof NodeState.Halted state && !isClosed) {
-      halted.complete(state.reason());
+      halt(state.reason());
     }
     return lifecycle();
   }

@@ -25,7 +25,6 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +32,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -53,13 +53,13 @@ final class BackupSeries {
   private static final int FINGERPRINTED_BYTES = 64 << 10;
 
   private final Path directory;
-  private final Path ledger;
+  private final Supplier<Path> ledger;
   private final String prefix;
   private final Pattern names;
 
   record Entry(Path file, long sequence, Instant time) {}
 
-  BackupSeries(Path directory, Path ledger, NodeName node, ClusterId cluster) {
+  BackupSeries(Path directory, Supplier<Path> ledger, NodeName node, ClusterId cluster) {
     this.directory = directory;
     this.ledger = ledger;
     this.prefix = node.value() + "-" + cluster;
@@ -90,7 +90,7 @@ final class BackupSeries {
       // which is ignored.
       List<String> lines = new ArrayList<>(own().keySet());
       lines.add(fingerprint(source) + " " + target.getFileName());
-      DurableFile.replace(ledger, Bytes.utf8(String.join("\n", lines) + "\n"));
+      DurableFile.replace(ledger.get(), Bytes.utf8(String.join("\n", lines) + "\n"));
       Files.move(partial(), target, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.deleteIfExists(partial());
@@ -110,23 +110,6 @@ final class BackupSeries {
     }
   }
 
-  /**
-   * Deletes the oldest inherited backup if there are more than {@code keep} backups in total. A
-   * backup is inherited if it predates the ledger, as after the data disk was replaced.
-   *
-   * <p>Call this only once per new backup. An attacker can plant files that look inherited, and
-   * deleting more than one file could then reduce the number of good backups.
-   */
-  void pruneOneInherited(long keep) throws IOException {
-    Collection<Entry> own = own().values();
-    long first = own.stream().mapToLong(Entry::sequence).min().orElse(-1);
-    List<Entry> inherited =
-        all().stream().filter(it -> it.sequence() <= first && !own.contains(it)).toList();
-    if (!inherited.isEmpty() && own.size() + inherited.size() > keep) {
-      Files.deleteIfExists(inherited.get(0).file());
-    }
-  }
-
   private Path partial() {
     return directory.resolve("." + prefix + ".pawl-tmp");
   }
@@ -135,8 +118,9 @@ final class BackupSeries {
   private Map<String, Entry> own() throws IOException {
     List<Entry> files = all();
     Map<String, Entry> own = new LinkedHashMap<>();
+    Path file = ledger.get();
     // Every byte is valid in this charset, so damage only makes a line match no file.
-    String text = Files.exists(ledger) ? new String(SectorReader.readAll(ledger), ISO_8859_1) : "";
+    String text = Files.exists(file) ? new String(SectorReader.readAll(file), ISO_8859_1) : "";
     for (String line : text.lines().toList()) {
       files.stream().filter(it -> matches(line, it.file())).forEach(it -> own.put(line, it));
     }

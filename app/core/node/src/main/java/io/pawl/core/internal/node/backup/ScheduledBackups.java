@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,8 +40,8 @@ public final class ScheduledBackups implements AutoCloseable {
 
   private final BackupSchedule schedule;
   private final NodeName node;
-  private final Path staging;
-  private final Path ledger;
+  private final Supplier<Path> staging;
+  private final Supplier<Path> ledger;
   private final Scheduler clock;
 
   private volatile boolean isAbandoned;
@@ -88,12 +89,18 @@ public final class ScheduledBackups implements AutoCloseable {
   }
 
   /**
+   * The suppliers throw once the data directory has been replaced.
+   *
    * @param staging on the data disk, because the store cannot close while a backup is written from
    *     it
    * @param ledger the file on the data disk that lists the backups which this node has written
    */
   public ScheduledBackups(
-      BackupSchedule schedule, NodeName node, Path staging, Path ledger, Scheduler clock) {
+      BackupSchedule schedule,
+      NodeName node,
+      Supplier<Path> staging,
+      Supplier<Path> ledger,
+      Scheduler clock) {
     this.schedule = schedule;
     this.node = node;
     this.staging = staging;
@@ -189,15 +196,15 @@ public final class ScheduledBackups implements AutoCloseable {
       return Duration.between(now, due);
     }
     try {
-      source.write(staging);
+      source.write(staging.get());
       requireSpace(source);
-      Path published = series.publish(staging, now, copy -> approve(copy, source));
+      Path published = series.publish(staging.get(), now, copy -> approve(copy, source));
       LOG.info("Wrote and verified the backup {}.", published);
     } finally {
-      Files.deleteIfExists(staging);
+      Files.deleteIfExists(staging.get());
     }
     series.prune(schedule.keep());
-    series.pruneOneInherited(schedule.keep());
+
     succeed(now);
     return schedule.interval();
   }
@@ -231,11 +238,12 @@ public final class ScheduledBackups implements AutoCloseable {
   }
 
   private void requireSpace(Source source) throws IOException {
+    Path staged = staging.get();
     boolean isDataDisk =
-        Files.getAttribute(staging, "unix:dev")
+        Files.getAttribute(staged, "unix:dev")
             .equals(Files.getAttribute(schedule.directory(), "unix:dev"));
     if (isDataDisk
-        && staging.toFile().getUsableSpace() - Files.size(staging) < source.marginBytes()) {
+        && staged.toFile().getUsableSpace() - Files.size(staged) < source.marginBytes()) {
       throw new IOException("The data disk is nearly full. " + Advice.KEEP_FEWER_BACKUPS.text());
     }
   }

@@ -3,6 +3,7 @@ package io.pawl.core.internal.node.directory;
 
 import static io.pawl.core.internal.node.directory.MemberFiles.deleteTree;
 
+import com.google.common.collect.Sets;
 import com.google.common.io.MoreFiles;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.settings.NodeSettings;
@@ -10,6 +11,7 @@ import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
@@ -18,33 +20,26 @@ import io.pawl.ports.log.LogFiles;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.support.DirectoryLock;
 import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.SectorReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's data directory.
+ * A node's data directory, which it has locked.
  *
- * <pre>
- * ID/                         the {@link MemberFiles} of member ID
- * pawl.internal/node          the {@link NodeManifest}, which names the current member
- * pawl.internal/version       the cluster version, see {@link VersionMarker}
- * pawl.internal/created/ID    a {@link CopyMarker} for each member directory that Pawl created
- * pawl.internal/scratch/      temporary files, while a marker is being created
- * pawl.internal/backup        a backup that is being downloaded
- * pawl.internal/scheduled     a backup that is being copied to the backup directory
- * pawl.internal/published     the ledger of the scheduled backups that this node has written
- * pawl.internal/source        a backup that a new cluster is being built from
- * pawl.internal/lock          excludes other processes
- * </pre>
+ * <p>Pawl overwrites and deletes only the paths in the {@link Layout}. Operators keep their own
+ * files here too, so a name that looks like a member id is no proof of ownership.
  *
- * <p>Pawl overwrites and deletes only the paths above. Operators keep their own files here too, so
- * a name that looks like a member id is no proof of ownership; an entry in {@code created} is.
+ * <p>A path is no proof either, because a volume can be mounted on it at any time. Every method
+ * that uses or returns a path therefore throws {@code DIRECTORY_REPLACED} once the path no longer
+ * leads to the locked directory. Callers must ask for a path again each time that they use it.
  *
  * <p>Raft is safe only if no member forgets its log or its votes. An empty directory therefore
  * joins as a new member, and so does a copy. A copy keeps its old data until the cluster has
@@ -53,32 +48,28 @@ import org.slf4j.LoggerFactory;
 public final class DataDirectory implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
 
-  // Not a dotfile, or `rm -r *` would delete a member's log and votes but keep its identity.
-  private static final String INTERNAL = "pawl.internal";
-  private static final String CREATED = INTERNAL + "/created";
-  private static final String NODE = INTERNAL + "/node";
-  private static final String SCRATCH = INTERNAL + "/scratch";
-  private static final String VERSION = INTERNAL + "/version";
-  private static final String BACKUP = INTERNAL + "/backup";
-  private static final String SOURCE = INTERNAL + "/source";
-  private static final String SCHEDULED = INTERNAL + "/scheduled";
-  private static final String PUBLISHED = INTERNAL + "/published";
-
   private final NodeSettings settings;
   private final LogEngine logs;
   private final Path root;
   private final DirectoryLock lock;
+  private final Layout layout = new Layout(this::lockedRoot);
+  private final CreatedMembers members;
   private final VersionMarker version;
   private Optional<MemberIdentity> identity = Optional.empty();
   private Bytes manifest = Bytes.EMPTY;
 
   private DataDirectory(
-      NodeSettings settings, LogEngine logs, Path root, VersionMarker version, DirectoryLock lock) {
-    this.version = version;
+      NodeSettings settings,
+      LogEngine logs,
+      Path root,
+      DirectoryLock lock,
+      ClusterVersion minimum) {
     this.settings = settings;
     this.logs = logs;
     this.root = root;
     this.lock = lock;
+    this.members = new CreatedMembers(layout, settings.engine());
+    this.version = VersionMarker.open(layout::version, minimum);
   }
 
   /**
@@ -92,29 +83,24 @@ public final class DataDirectory implements AutoCloseable {
   public static DataDirectory open(NodeSettings settings, LogEngine logs, ClusterVersion minimum) {
     Path root = settings.data();
     try {
+      Layout unlocked = new Layout(() -> root);
       FileSystemChecks.requireWritable(root.toAbsolutePath());
-      FileSystemChecks.requireNoLinks(root.resolve(INTERNAL));
-      VersionMarker version = VersionMarker.open(root.resolve(VERSION), minimum);
-      requireMinimumVersion(root, version.get(), minimum);
+      FileSystemChecks.requireNoLinks(unlocked.internal());
+      requireMinimumVersion(unlocked, minimum);
       FileSystemChecks.requireDurableRename(root.toAbsolutePath());
-      DurableFile.createDirectories(root.resolve(CREATED));
+      DurableFile.createDirectories(unlocked.created());
       // Ratis names the files of a snapshot relative to its storage directory. The transfer fails
       // unless that path is absolute and normalized.
       Path real = root.toRealPath();
-      DataDirectory opened =
-          new DataDirectory(
-              settings, logs, real, version, DirectoryLock.acquire(real.resolve(INTERNAL), "lock"));
+      DirectoryLock lock = DirectoryLock.acquire(real.resolve(Layout.INTERNAL), Layout.LOCK);
       try {
-        opened.restrictToOwner();
-        opened.readIdentity();
-        Files.deleteIfExists(opened.backup()); // No transfer survives a restart.
-        Files.deleteIfExists(opened.source());
-        Files.deleteIfExists(opened.scheduledBackup());
+        DataDirectory opened = new DataDirectory(settings, logs, real, lock, minimum);
+        opened.prepare();
+        return opened;
       } catch (IOException | RuntimeException | Error e) {
-        opened.close();
+        ResourceStack.closeAfter(e, lock);
         throw e;
       }
-      return opened;
     } catch (IOException e) {
       throw DiskFaults.unavailable(root, e);
     }
@@ -125,14 +111,43 @@ public final class DataDirectory implements AutoCloseable {
    * file is missing or unreadable, the directory may be old, new or damaged. It then counts as old
    * only if its manifest has the old format, without a checksum.
    */
-  private static void requireMinimumVersion(
-      Path root, ClusterVersion marked, ClusterVersion minimum) throws IOException {
-    Path file = root.resolve(NODE);
+  private static void requireMinimumVersion(Layout layout, ClusterVersion minimum)
+      throws IOException {
+    ClusterVersion marked = VersionMarker.open(layout::version, minimum).get();
+    Path file = layout.manifest();
     if (marked.isAfter(ClusterVersion.INITIAL)
         || (Files.exists(file)
             && NodeManifest.predatesChecksum(Bytes.wrap(SectorReader.readAll(file))))) {
-      marked.requireMinimum("The data directory " + root, minimum);
+      marked.requireMinimum("The data directory " + layout.root().get(), minimum);
     }
+  }
+
+  private void prepare() throws IOException {
+    FileSystemChecks.restrictToOwner(layout.internal());
+    members.restrictToOwner();
+    readIdentity();
+    Files.deleteIfExists(backup()); // No transfer survives a restart.
+    Files.deleteIfExists(source());
+    Files.deleteIfExists(scheduledBackup());
+  }
+
+  /** Returns why this node must stop, if the directory's path no longer leads to it. */
+  public Optional<Fault> replacement() {
+    try {
+      return lock.isInPlace()
+          ? Optional.empty()
+          : Optional.of(
+              StoreError.DIRECTORY_REPLACED.fault(
+                  "%s is no longer the directory that this node opened. It was moved, deleted, unmounted or mounted over.",
+                  root));
+    } catch (IOException e) {
+      return Optional.of(DiskFaults.unavailable(root, e));
+    }
+  }
+
+  private Path lockedRoot() {
+    Fault.throwIfPresent(replacement());
+    return root;
   }
 
   private void readIdentity() throws IOException {
@@ -155,7 +170,7 @@ public final class DataDirectory implements AutoCloseable {
    * member's log has been erased, any member that {@link LostIdentity} finds takes precedence.
    */
   private Optional<MemberIdentity> findIdentity() throws IOException {
-    Path file = root.resolve(NODE);
+    Path file = layout.manifest();
     Optional<MemberIdentity> stored = Optional.empty();
     Optional<Fault> malformed = Optional.empty();
     try {
@@ -169,7 +184,7 @@ public final class DataDirectory implements AutoCloseable {
     if (stored.isPresent() && !logOf(stored.get()).isErased()) {
       return stored;
     }
-    Optional<MemberIdentity> lost = LostIdentity.find(this::filesOf, root.resolve(CREATED), logs);
+    Optional<MemberIdentity> lost = LostIdentity.find(layout, logs);
     if (lost.isPresent()) {
       LOG.warn("{} is damaged or missing. The files here belong to {}.", file, lost.get().id());
       return lost;
@@ -187,14 +202,6 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /** Removes others' access, which a copy or Kubernetes' fsGroup may have added. */
-  private void restrictToOwner() throws IOException {
-    FileSystemChecks.restrictToOwner(root.resolve(INTERNAL));
-    for (Path marker : MoreFiles.listFiles(root.resolve(CREATED))) {
-      FileSystemChecks.restrictToOwner(root.resolve(String.valueOf(marker.getFileName())));
-    }
-  }
-
   /** Returns the member stored here, even in a copied directory, or empty if there is none. */
   public Optional<MemberIdentity> identity() {
     return identity;
@@ -209,14 +216,10 @@ public final class DataDirectory implements AutoCloseable {
     return identity
         .filter(
             stored ->
-                !marker(stored.id()).matches(stored.fingerprint())
+                !layout.marker(stored.id()).matches(stored.fingerprint())
                     || (!stored.listen().equals(settings.listen().advertised().toString())
                         && logOf(stored).summarize().members().size() > 1))
         .isPresent();
-  }
-
-  private CopyMarker marker(String id) {
-    return new CopyMarker(root.resolve(CREATED).resolve(id));
   }
 
   /**
@@ -228,15 +231,15 @@ public final class DataDirectory implements AutoCloseable {
    */
   public void requireNoUnrecordedMember() {
     try {
-      for (Path entry : MoreFiles.listFiles(root)) {
+      for (Path entry : MoreFiles.listFiles(lockedRoot())) {
         String id = String.valueOf(entry.getFileName());
-        Path marker = marker(id).file();
+        Path marker = layout.marker(id).file();
         if (MemberIdentity.isValidId(id)
             && Files.notExists(marker)
-            && logs.findIn(filesOf(id).log()).isPresent()) {
+            && logs.findIn(layout.log(id)).isPresent()) {
           throw ClusterError.NODE_NOT_READY.fault(
               "%s has a member's log, but %s does not record it. Copy the whole data directory. If the rest is lost, create the empty file %s. To start without that data, move it away.",
-              entry, INTERNAL, marker);
+              entry, Layout.INTERNAL, marker);
         }
       }
     } catch (IOException e) {
@@ -247,80 +250,70 @@ public final class DataDirectory implements AutoCloseable {
   /** Allocates a new member identity, which takes effect once it is passed to {@link #adopt}. */
   public MemberIdentity allocateMember(ClusterId cluster, boolean isFirstMember) {
     String id = Member.id(settings.name(), new SecureRandom().nextInt());
-    Path scratch = root.resolve(SCRATCH);
-    String fingerprint;
+    String listen = settings.listen().advertised().toString();
     try {
-      deleteTree(scratch);
-      // Recorded before the directory exists, so that a crash cannot leave an unrecorded one.
-      fingerprint = marker(id).create(Files.createDirectory(scratch));
-      deleteTree(scratch);
+      return MemberIdentity.of(id, cluster, isFirstMember, listen, members.add(id));
     } catch (IOException e) {
       throw DiskFaults.unavailable(root, e);
     }
-    return MemberIdentity.of(
-        id, cluster, isFirstMember, settings.listen().advertised().toString(), fingerprint);
   }
 
-  /** Durably makes this the directory's current member. Does nothing if it is already. */
+  /**
+   * Durably makes this the directory's current member, and the members that it replaces disposable.
+   * Does nothing if it is the current member already.
+   */
   public void adopt(MemberIdentity member) {
     Bytes content = NodeManifest.encode(member);
     if (content.equals(manifest)) {
       return;
     }
     try {
-      DurableFile.replace(root.resolve(NODE), content);
+      for (String replaced : Sets.difference(idsOf(identity), idsOf(Optional.of(member)))) {
+        members.release(replaced);
+      }
+      DurableFile.replace(layout.manifest(), content);
       manifest = content;
       identity = Optional.of(member);
     } catch (IOException e) {
       if (!identity.equals(Optional.of(member))) {
         throw DiskFaults.unavailable(root, e);
       }
-      LOG.warn("Cannot add a checksum to {}. The node will retry. {}", NODE, e.toString());
+      LOG.warn(
+          "Cannot add a checksum to {}. The node will retry. {}", layout.manifest(), e.toString());
     }
+  }
+
+  /** Returns the ids of a member and of its predecessors. */
+  private static Set<String> idsOf(Optional<MemberIdentity> member) {
+    return member
+        .<Set<String>>map(it -> Sets.union(Set.of(it.id()), idsOf(it.predecessor())))
+        .orElse(Set.of());
   }
 
   /** Deletes the manifest, so that the directory counts as empty. */
   public void clear() {
-    DiskFaults.run(root, () -> Files.delete(root.resolve(NODE)));
+    DiskFaults.run(root, () -> Files.delete(layout.manifest()));
     manifest = Bytes.EMPTY;
     identity = Optional.empty();
   }
 
   /** Deletes the members that were replaced, and those that were never adopted. */
-  public void deleteOtherMembers(MemberIdentity kept) {
-    try {
-      for (Path entry : MoreFiles.listFiles(root.resolve(CREATED))) {
-        String id = String.valueOf(entry.getFileName());
-        if (!id.equals(kept.id())) {
-          deleteMember(id);
-        }
-      }
-    } catch (IOException e) {
-      throw DiskFaults.unavailable(root, e);
-    }
+  public void deleteDisposableMembers() {
+    DiskFaults.run(root, () -> members.deleteDisposable(idsOf(identity)));
   }
 
   /** Deletes a member that is not in the manifest. */
   public void discard(MemberIdentity unadopted) {
-    DiskFaults.run(root, () -> deleteMember(unadopted.id()));
+    DiskFaults.run(root, () -> members.delete(unadopted.id()));
   }
 
   /** Leaves a member's files to the operator. Pawl will neither use nor delete them. */
   public void disown(MemberIdentity member) {
-    DiskFaults.run(root, () -> Files.deleteIfExists(marker(member.id()).file()));
-  }
-
-  private void deleteMember(String id) throws IOException {
-    filesOf(id).delete();
-    Files.deleteIfExists(root.resolve(CREATED).resolve(id));
+    DiskFaults.run(root, () -> members.disown(member.id()));
   }
 
   public MemberFiles filesOf(MemberIdentity member) {
-    return filesOf(member.id());
-  }
-
-  private MemberFiles filesOf(String id) {
-    return new MemberFiles(root.resolve(id), settings.engine());
+    return members.filesOf(member.id());
   }
 
   /** The log of a member that is not running. */
@@ -333,7 +326,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   public Path source() {
-    return root.resolve(SOURCE);
+    return layout.source();
   }
 
   public void deleteSource() {
@@ -341,15 +334,15 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   public Path backup() {
-    return root.resolve(BACKUP);
+    return layout.backup();
   }
 
   public Path scheduledBackup() {
-    return root.resolve(SCHEDULED);
+    return layout.scheduledBackup();
   }
 
   public Path backupLedger() {
-    return root.resolve(PUBLISHED);
+    return layout.backupLedger();
   }
 
   @Override

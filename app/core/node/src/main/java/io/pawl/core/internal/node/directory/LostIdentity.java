@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Finds the member of a data directory whose manifest is damaged or missing. */
 final class LostIdentity {
@@ -19,19 +18,16 @@ final class LostIdentity {
   /**
    * Returns the newest member that has been part of a cluster. It has no fingerprint, so it counts
    * as a copy, and never runs under its id again.
-   *
-   * @param markers the directory that lists the members which Pawl has created
    */
-  static Optional<MemberIdentity> find(
-      Function<String, MemberFiles> files, Path markers, LogEngine logs) throws IOException {
+  static Optional<MemberIdentity> find(Layout layout, LogEngine logs) throws IOException {
     List<Path> newestFirst =
-        MoreFiles.listFiles(markers).stream()
+        MoreFiles.listFiles(layout.created()).stream()
             .sorted(Comparator.comparingLong((Path it) -> it.toFile().lastModified()).reversed())
             .toList();
     for (Path marker : newestFirst) {
       String id = String.valueOf(marker.getFileName());
       Optional<? extends LogFiles> log =
-          logs.findIn(files.apply(id).log())
+          logs.findIn(layout.log(id))
               .filter(it -> MemberIdentity.isValidId(id) && !it.summarize().members().isEmpty());
       if (log.isPresent()) {
         return Optional.of(

@@ -30,19 +30,33 @@ import org.slf4j.LoggerFactory;
  * <p>The store can be rebuilt from the latest snapshot and the log. This is how a node replaces a
  * corrupted store, and how it switches storage engines.
  */
-public record MemberFiles(Path home, Engine engine) {
+public final class MemberFiles {
   private static final Logger LOG = LoggerFactory.getLogger(MemberFiles.class);
 
+  private final Layout layout;
+  private final String id;
+  private final Engine engine;
+
+  MemberFiles(Layout layout, String id, Engine engine) {
+    this.layout = layout;
+    this.id = id;
+    this.engine = engine;
+  }
+
+  public Path home() {
+    return layout.member(id);
+  }
+
   public Path log() {
-    return home.resolve("log");
+    return layout.log(id);
   }
 
   private Path quarantine() {
-    return home.resolve("corrupt-store");
+    return home().resolve("corrupt-store");
   }
 
   private Path store(String engineName) {
-    return home.resolve("store-" + engineName);
+    return home().resolve("store-" + engineName);
   }
 
   private Stream<Path> storePaths(String engineName) {
@@ -58,7 +72,7 @@ public record MemberFiles(Path home, Engine engine) {
   }
 
   void requireNoLinks() throws IOException {
-    FileSystemChecks.requireNotLink(home);
+    FileSystemChecks.requireNotLink(home());
     for (Path path : ownedPaths()) {
       FileSystemChecks.requireNoLinks(path);
     }
@@ -84,7 +98,7 @@ public record MemberFiles(Path home, Engine engine) {
       } else {
         Files.move(store, quarantine(), StandardCopyOption.ATOMIC_MOVE);
       }
-      DurableFile.sync(home);
+      DurableFile.sync(home());
     } catch (IOException e) {
       throw DiskFaults.unavailable(store, e);
     }
@@ -116,14 +130,14 @@ public record MemberFiles(Path home, Engine engine) {
   /** Deletes everything that Pawl created. */
   void delete() throws IOException {
     // Pawl never creates symbolic links, and following one could delete anything.
-    if (!Files.isDirectory(home, LinkOption.NOFOLLOW_LINKS)) {
+    if (!Files.isDirectory(home(), LinkOption.NOFOLLOW_LINKS)) {
       return;
     }
     ownedPaths().forEach(MemberFiles::deleteTree);
     try {
-      Files.delete(home);
+      Files.delete(home());
     } catch (DirectoryNotEmptyException e) {
-      LOG.info("Keeping {}: it contains files that Pawl did not create.", home);
+      LOG.info("Keeping {}: it contains files that Pawl did not create.", home());
     }
   }
 

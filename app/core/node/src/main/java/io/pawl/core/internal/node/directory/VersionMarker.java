@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -34,13 +35,13 @@ public final class VersionMarker {
   /** One number, as Pawl 1.1 writes it, or the same number twice. */
   private static final Pattern CONTENT = Pattern.compile("([1-9]\\d{0,4})(\\s+\\1)?\\s*");
 
-  private final Path file;
+  private final Supplier<Path> path;
   private final ClusterVersion minimum;
   private volatile ClusterVersion version = ClusterVersion.INITIAL;
   private String content = "";
 
-  private VersionMarker(Path file, ClusterVersion minimum) {
-    this.file = file;
+  private VersionMarker(Supplier<Path> path, ClusterVersion minimum) {
+    this.path = path;
     this.minimum = minimum;
   }
 
@@ -49,16 +50,17 @@ public final class VersionMarker {
    *
    * @throws Fault {@code RELEASE_TOO_OLD} or {@code STORE_UNAVAILABLE}
    */
-  public static VersionMarker open(Path file, ClusterVersion minimum) {
-    VersionMarker marker = new VersionMarker(file, minimum);
+  public static VersionMarker open(Supplier<Path> path, ClusterVersion minimum) {
+    VersionMarker marker = new VersionMarker(path, minimum);
+    Path file = path.get();
     if (Files.exists(file)) {
-      marker.read();
+      marker.read(file);
     }
     marker.get().requireSupported("The data directory");
     return marker;
   }
 
-  private synchronized void read() {
+  private synchronized void read(Path file) {
     try (InputStream in = SectorReader.open(file)) {
       content = new String(in.readNBytes(MAX_BYTES), UTF_8);
     } catch (IOException e) {
@@ -82,6 +84,7 @@ public final class VersionMarker {
     ClusterVersion highest = version.max(target).max(minimum);
     String expected = "%-15s\n%s\n".formatted(highest.value(), highest.value());
     if (!expected.equals(content)) {
+      Path file = path.get();
       DiskFaults.run(file, () -> DurableFile.replace(file, Bytes.utf8(expected)));
       version = highest;
       content = expected;

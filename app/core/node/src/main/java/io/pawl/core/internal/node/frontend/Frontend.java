@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,7 +65,8 @@ public interface Frontend extends AutoCloseable {
    * What a node offers to its frontend.
    *
    * @param credentials null without TLS
-   * @param spool a file on the data disk for a backup, which a restart deletes
+   * @param spool a file on the data disk for a backup, which a restart deletes. Ask for it before
+   *     each use, because this throws once the data directory has been replaced
    * @param foreignPeers how many of the known nodes run in another cluster
    */
   record Context(
@@ -74,7 +76,7 @@ public interface Frontend extends AutoCloseable {
       @Nullable MemberCredentials credentials,
       Initializer initializer,
       Standby standby,
-      Path spool,
+      Supplier<Path> spool,
       IntSupplier foreignPeers) {}
 
   /**

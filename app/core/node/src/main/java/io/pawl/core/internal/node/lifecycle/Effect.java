@@ -91,10 +91,10 @@ sealed interface Effect {
     }
   }
 
-  record CleanUp(MemberIdentity accepted) implements Action {
+  record CleanUp() implements Action {
     @Override
     public void perform(Platform platform) {
-      platform.cleanUp(accepted);
+      platform.cleanUp();
     }
   }
 

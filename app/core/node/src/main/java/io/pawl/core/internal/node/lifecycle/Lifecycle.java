@@ -263,7 +263,7 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
         Transition.to(
             new Running(self, Optional.empty(), Optional.empty(), 0),
             new WriteManifest(self),
-            new CleanUp(self));
+            new CleanUp());
     return running.suspended().isEmpty()
         ? serve
         : serve.after(new Log(Level.INFO, "This node has rejoined as %s.".formatted(self.id())));

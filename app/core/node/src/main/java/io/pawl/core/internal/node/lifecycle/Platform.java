@@ -57,7 +57,7 @@ public interface Platform {
   void writeManifest(Optional<MemberIdentity> member);
 
   /** Deletes what the running member no longer needs, such as the files of its predecessors. */
-  void cleanUp(MemberIdentity accepted);
+  void cleanUp();
 
   void start(MemberIdentity member);
 

@@ -51,8 +51,8 @@ final class ScheduledBackupsTest {
         new ScheduledBackups(
             new BackupSchedule(directory, INTERVAL, 2),
             NODE,
-            data.resolve("staging"),
-            data.resolve("ledger"),
+            () -> data.resolve("staging"),
+            () -> data.resolve("ledger"),
             clock);
   }
 
@@ -146,7 +146,7 @@ final class ScheduledBackupsTest {
       attemptAfter(INTERVAL);
     }
 
-    assertThat(contents()).containsExactlyInAnyOrder("backup 3", "backup 4");
+    assertThat(contents()).containsExactlyInAnyOrder("planted", "backup 3", "backup 4");
   }
 
   @Test
@@ -162,21 +162,18 @@ final class ScheduledBackupsTest {
   }
 
   @Test
-  void backups_from_before_the_data_was_lost_make_way_one_at_a_time() throws IOException {
+  void backups_that_the_ledger_does_not_list_are_never_deleted() throws IOException {
     attemptAfter(INTERVAL);
     attemptAfter(INTERVAL);
     MoreFiles.deleteDirectoryContents(data, RecursiveDeleteOption.ALLOW_INSECURE);
-    plant(100, clock.millis(), "planted");
-    plant(101, clock.millis(), "planted");
-
     restart();
-    attemptAfter(Duration.ofSeconds(1));
-    assertThat(contents()).containsOnly("planted", "backup 2", "backup 3");
 
-    for (int i = 0; i < 3; i++) {
+    for (int i = 0; i < 4; i++) {
       attemptAfter(INTERVAL);
     }
-    assertThat(contents()).containsExactlyInAnyOrder("backup 5", "backup 6");
+
+    assertThat(contents())
+        .containsExactlyInAnyOrder("backup 1", "backup 2", "backup 5", "backup 6");
   }
 
   @Test

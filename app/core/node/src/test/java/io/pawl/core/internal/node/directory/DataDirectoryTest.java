@@ -2,8 +2,10 @@
 package io.pawl.core.internal.node.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Iterables;
+import com.google.common.hash.HashCode;
 import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.RatisEngine;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
@@ -19,6 +21,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,7 +53,7 @@ final class DataDirectoryTest {
 
     try (DataDirectory directory = open()) {
       Files.writeString(directory.backup(), "uploaded");
-      directory.deleteOtherMembers(createMember(directory));
+      replaceMember(directory);
       Files.delete(directory.backup());
     }
     open().close();
@@ -61,7 +65,7 @@ final class DataDirectoryTest {
   void joining_deletes_the_previous_member_but_not_copies_of_it() throws IOException {
     try (DataDirectory directory = open()) {
       MemberIdentity previous = createMember(directory);
-      directory.deleteOtherMembers(previous);
+      directory.deleteDisposableMembers();
       List<Path> copies =
           List.of(data.resolve("n1-deadbeef"), data.resolve(previous.id() + ".bak"));
       for (Path copy : copies) {
@@ -72,11 +76,61 @@ final class DataDirectoryTest {
       assertThat(directory.filesOf(previous).log())
           .as("until the cluster accepts its successor")
           .exists();
-      directory.deleteOtherMembers(current);
+      directory.deleteDisposableMembers();
 
       assertThat(directoryOf(previous)).doesNotExist();
       assertThat(directory.filesOf(current).log()).isNotEmptyDirectory();
       assertThat(copies).allSatisfy(copy -> assertThat(copy.resolve("log")).isNotEmptyDirectory());
+    }
+  }
+
+  @Test
+  void a_member_that_was_copied_here_is_never_deleted(@TempDir Path elsewhere) throws IOException {
+    MemberIdentity foreign;
+    try (DataDirectory directory = open()) {
+      foreign = createMember(directory);
+      directory.deleteDisposableMembers();
+    }
+    Path home = Files.move(directoryOf(foreign), elsewhere.resolve("member"));
+    TestDirectories.delete(data.resolve("pawl.internal"));
+
+    try (DataDirectory directory = open()) {
+      replaceMember(directory);
+      Files.move(home, directoryOf(foreign));
+      Files.createFile(data.resolve("pawl.internal/created").resolve(foreign.id()));
+      replaceMember(directory);
+
+      assertThat(directory.filesOf(foreign).log()).isNotEmptyDirectory();
+    }
+  }
+
+  @Test
+  void nothing_is_changed_once_the_path_leads_to_another_directory(@TempDir Path elsewhere)
+      throws IOException {
+    try (DataDirectory directory = open()) {
+      MemberIdentity replaced = createMember(directory);
+      MemberIdentity current = createMember(directory);
+      MemberFiles files = directory.filesOf(current);
+      TestDirectories.copy(Files.move(data, elsewhere.resolve("hidden")), data);
+      Map<Path, HashCode> before = TestDirectories.hashes(data);
+
+      assertThat(
+              List.<ThrowingCallable>of(
+                  directory::deleteDisposableMembers,
+                  directory::clear,
+                  directory::deleteSource,
+                  directory::backupLedger,
+                  () -> directory.adopt(replaced),
+                  () -> directory.discard(replaced),
+                  () -> directory.disown(replaced),
+                  () -> directory.allocateMember(CLUSTER, false),
+                  () -> directory.version().raiseTo(ClusterVersion.SUPPORTED),
+                  files::quarantineStore,
+                  files::deleteQuarantinedStore,
+                  files::deleteOtherStores))
+          .allSatisfy(
+              call -> assertThatThrownBy(call).hasMessageStartingWith("DIRECTORY_REPLACED"));
+      assertThat(TestDirectories.hashes(data)).isEqualTo(before);
     }
   }
 
@@ -86,9 +140,10 @@ final class DataDirectoryTest {
       MemberIdentity previous = createMember(directory);
       Path copy = write(directoryOf(previous).resolve("store-mvstore.bak/rows.mv"));
 
-      new MemberFiles(directoryOf(previous), Engines.named("rocksdb")).deleteOtherStores();
+      new MemberFiles(new Layout(() -> data), previous.id(), Engines.named("rocksdb"))
+          .deleteOtherStores();
       assertThat(directoryOf(previous).resolve("store-mvstore")).doesNotExist();
-      directory.deleteOtherMembers(createMember(directory));
+      replaceMember(directory);
 
       assertThat(directory.filesOf(previous).log()).doesNotExist();
       assertThat(copy).hasContent(CONTENT);
@@ -121,7 +176,7 @@ final class DataDirectoryTest {
       Files.createSymbolicLink(
           directoryOf(directory.allocateMember(CLUSTER, false)), data.resolve("elsewhere"));
 
-      directory.deleteOtherMembers(createMember(directory));
+      replaceMember(directory);
     }
 
     assertThat(victim).hasContent(CONTENT);
@@ -141,7 +196,7 @@ final class DataDirectoryTest {
     }
 
     try (DataDirectory directory = open()) {
-      directory.deleteOtherMembers(createMember(directory));
+      replaceMember(directory);
 
       assertThat(directoryOf(failedJoin)).doesNotExist();
       assertThat(directoryOf(failedRestore)).doesNotExist();
@@ -203,6 +258,11 @@ final class DataDirectoryTest {
     ENGINE.open(directory.filesOf(member).storeDirectory()).close();
     Files.createFile(Files.createDirectory(directory.filesOf(member).log()).resolve("segment"));
     return member;
+  }
+
+  private static void replaceMember(DataDirectory directory) throws IOException {
+    var unused = createMember(directory);
+    directory.deleteDisposableMembers();
   }
 
   private Path directoryOf(MemberIdentity member) {

@@ -71,6 +71,6 @@ final class VersionMarkerTest {
   }
 
   private static VersionMarker open(Path file) {
-    return VersionMarker.open(file, ClusterVersion.MINIMUM);
+    return VersionMarker.open(() -> file, ClusterVersion.MINIMUM);
   }
 }

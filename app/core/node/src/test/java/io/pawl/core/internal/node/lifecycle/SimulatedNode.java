@@ -234,8 +234,8 @@ final class SimulatedNode implements Platform {
   }
 
   @Override
-  public void cleanUp(MemberIdentity accepted) {
-    logs.keySet().retainAll(Set.of(accepted.id()));
+  public void cleanUp() {
+    logs.keySet().retainAll(Set.of(manifest.orElseThrow().id()));
     isRejoining = false;
   }
 

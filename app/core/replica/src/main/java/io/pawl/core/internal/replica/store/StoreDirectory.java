@@ -49,6 +49,7 @@ record StoreDirectory(Path path) {
 
   /** Replaces the store with its copy. Both must be closed. */
   void replace() throws IOException {
+    DurableFile.sync(copy()); // Fails if the path now leads to a directory without the copy.
     move(path, original());
     finishReplacing();
   }

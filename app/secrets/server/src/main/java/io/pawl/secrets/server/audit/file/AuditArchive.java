@@ -16,12 +16,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -49,6 +51,7 @@ public final class AuditArchive {
 
   private final Path log;
   private final Path directory;
+  private final Optional<Object> directoryKey;
   private final long maxBytes;
   private final Runnable onDeletion;
   private volatile long lastSequence;
@@ -64,6 +67,7 @@ public final class AuditArchive {
     if (!Files.isWritable(directory)) {
       throw new IOException("--audit-log-size requires a writable directory");
     }
+    directoryKey = currentDirectoryKey();
     lastSequence = segments().stream().mapToLong(Segment::sequence).max().orElse(0);
     if (lastSequence > MAX_SEQUENCE) {
       throw new IOException("remove the rotated file with the implausible number " + lastSequence);
@@ -119,6 +123,7 @@ public final class AuditArchive {
     for (int i = 0; i < segments.size() - 1 && bytes > maxBytes; i++) {
       Segment oldest = segments.get(i);
       bytes -= oldest.bytes();
+      requireSameDirectory();
       if (Files.deleteIfExists(oldest.file())) {
         onDeletion.run();
         LOG.info("Deleted {} to stay within --audit-log-size.", oldest.file());
@@ -139,6 +144,7 @@ public final class AuditArchive {
 
   /** Deletes the original only once its copy is durable, so it is safe to repeat after a crash. */
   private void compress(Path file) throws IOException {
+    requireSameDirectory();
     Path temp = directory.resolve("." + log.getFileName() + ".pawl-tmp");
     Files.deleteIfExists(temp);
     try {
@@ -155,6 +161,25 @@ public final class AuditArchive {
     }
     DurableFile.sync(directory);
     Files.delete(file);
+  }
+
+  /**
+   * Returns whether the path still leads to the directory that it did at startup. The files of a
+   * volume that was mounted later are not this archive's to rename or delete.
+   */
+  boolean isInPlace() throws IOException {
+    return currentDirectoryKey().equals(directoryKey);
+  }
+
+  private void requireSameDirectory() throws IOException {
+    if (!isInPlace()) {
+      throw new IOException(directory + " was moved, unmounted or mounted over");
+    }
+  }
+
+  private Optional<Object> currentDirectoryKey() throws IOException {
+    return Optional.ofNullable(
+        Files.readAttributes(directory, BasicFileAttributes.class).fileKey());
   }
 
   /** The rotated files, oldest first. */

@@ -35,6 +35,7 @@ final class RotatingAuditFile implements AuditSink {
   private final AuditArchive archive;
   private final long segmentBytes;
   private final ExecutorService archiver;
+  private boolean hasWarned;
 
   /** Takes ownership of {@code archiver}, which must run one task at a time. */
   RotatingAuditFile(Path file, long maxBytes, Runnable onDeletion, ExecutorService archiver)
@@ -74,12 +75,23 @@ final class RotatingAuditFile implements AuditSink {
   @Override
   public void append(String lines) throws IOException {
     long size = current.size();
-    if (size > 0 && size + lines.length() > segmentBytes) {
+    if (size > 0 && size + lines.length() > segmentBytes && mayRotate()) {
       current.close();
       archive.takeCurrentFile();
       archiver.execute(archive::maintain);
     }
     current.append(lines);
+  }
+
+  private boolean mayRotate() throws IOException {
+    boolean isInPlace = archive.isInPlace();
+    if (!isInPlace && !hasWarned) {
+      hasWarned = true;
+      LOG.warn(
+          "The directory of the audit log was moved, unmounted or mounted over, so the log is no"
+              + " longer rotated. Restart the node.");
+    }
+    return isInPlace;
   }
 
   @Override

@@ -153,6 +153,21 @@ final class RotatingAuditFileTest {
   }
 
   @Test
+  void no_file_is_renamed_or_deleted_in_a_directory_that_was_mounted_later(@TempDir Path elsewhere)
+      throws IOException {
+    try (AuditSink sink = open()) {
+      Files.move(directory, elsewhere.resolve("hidden"));
+      Files.writeString(Files.createDirectory(directory).resolve(ROTATED), "x".repeat(MAX_BYTES));
+      Files.writeString(log(), "earlier\n");
+
+      append(sink, 30);
+    }
+
+    assertThat(files()).containsExactly(directory.resolve(ROTATED), log());
+    assertThat(log()).content().startsWith("earlier");
+  }
+
+  @Test
   void a_link_is_refused_rather_than_renamed() throws IOException {
     Files.createSymbolicLink(log(), Files.createFile(directory.resolve("target")));
 
