@@ -29,11 +29,14 @@ class Instances(Cluster):
         super().__init__()
         self.class_path = class_path
 
-    def spawn_instance(self, member, system, **settings):
-        name = f"{member}-application"
+    def command(self, argument, **settings):
         command = [JAVA, *JAVA_OPTIONS, f"-Djava.io.tmpdir={self.directory}", "-cp", self.class_path]
         command += [f"-D{key}={value}" for key, value in settings.items()]
-        command += ["io.pawl.app.bench.embedded.Application", system]
+        return [*command, "io.pawl.app.bench.embedded.Application", argument]
+
+    def spawn_instance(self, member, system, **settings):
+        name = f"{member}-application"
+        command = self.command(system, **settings)
         with self.path(name, ".out").open("a") as errors:
             self.processes[name] = subprocess.Popen(
                 command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=errors, text=True
@@ -73,12 +76,15 @@ class OnPawl(Instances):
     def start(self):
         kek = self.path("all", ".kek")
         run(self.launcher, "kek", "generate", kek)
+        first = MEMBERS[0]
+        database = run(*self.command("create", name=first, data=self.path(first), kek=kek)).strip()
         for member in MEMBERS:
             self.spawn_instance(
                 member,
                 "pawl",
                 name=member,
                 data=self.path(member),
+                database=database,
                 kek=kek,
                 raft=f"{HOST}:{self.peer_ports[member]}",
                 http=f"{HOST}:{self.ports[member]}",

@@ -78,8 +78,7 @@ final class SecretStoreFrontend implements Frontend {
             node.ports().clock(),
             node.ports().entropy());
     init = new InitService(node.initializer());
-    // An operator starts the cluster, so --join need not list every node.
-    localNode = new LocalNode(node.standby(), node.initializer(), /* allPeers= */ Optional.empty());
+    localNode = new LocalNode(node.standby(), node.initializer());
     StandbyService standby = new StandbyService(node.standby());
     standbyRouter =
         new Router(

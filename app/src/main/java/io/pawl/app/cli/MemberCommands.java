@@ -11,6 +11,7 @@ import io.pawl.app.cli.command.TextTable;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
+import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.secrets.api.AccessApi;
 import io.pawl.secrets.api.ClusterApi;
@@ -38,6 +39,10 @@ import picocli.CommandLine.Parameters;
 /** Commands that initialize a cluster and manage its members. */
 final class MemberCommands {
   private MemberCommands() {}
+
+  static String databaseOf(String cluster) {
+    return ClusterId.parse(cluster).database().toString();
+  }
 
   /** Returns the reachable members that have the most recent log, by last term and then index. */
   private static List<MemberApi.Member> withNewestLog(List<MemberApi.Member> members) {
@@ -73,6 +78,7 @@ final class MemberCommands {
         String listen,
         boolean up,
         @Nullable String cluster,
+        @Nullable String database,
         @Nullable String role,
         @Nullable String leader,
         @Nullable Long term,
@@ -98,6 +104,7 @@ final class MemberCommands {
             member.listen(),
             member.state().equals("up"),
             member.cluster().orElse(null),
+            member.cluster().map(MemberCommands::databaseOf).orElse(null),
             member.role().orElse(null),
             member.leader().filter(name -> !name.isEmpty()).orElse(null),
             member.term().orElse(null),
@@ -181,6 +188,7 @@ final class MemberCommands {
           }
         }
         StringJoiner lines = new StringJoiner("\n").add(table);
+        firstReported(Member::database).ifPresent(id -> lines.add("Database ID: " + id));
         namesByDetail.forEach((detail, names) -> lines.add(names + ": " + detail));
         for (Member member : members) {
           Long days = member.certificateDays();
@@ -277,20 +285,24 @@ final class MemberCommands {
   }
 
   /** A newly initialized cluster, printed with instructions for adding members. */
-  private record Initialized(String cluster, String member, String address, String token) {
+  private record Initialized(
+      String cluster, String database, String member, String address, String token) {
     static Initialized of(ClusterApi.InitResponse response, String token, PawlClient pawl) {
       MemberApi.Member first = pawl.cluster().status();
-      return new Initialized(response.cluster(), first.name(), first.address(), token);
+      return new Initialized(
+          response.cluster(), databaseOf(response.cluster()), first.name(), first.address(), token);
     }
 
     @Override
     public String toString() {
       return """
       %s is the first member of cluster %s.
+      Database ID: %s
+      Set --database to this ID on every node, so that none can open or start another database.
       To add members, start more nodes with --join %s and the same KEK.
       Operator token (shown only once): %s\
       """
-          .formatted(member, cluster, address, token);
+          .formatted(member, cluster, database, address, token);
     }
   }
 
@@ -298,7 +310,7 @@ final class MemberCommands {
       description = {
         "Initialize a new cluster, either empty or from a backup.",
         "Run this once. The first node in --addr becomes the first member and generates the"
-            + " cluster's keys. Every node in its --join must be running. To restore a backup, the"
+            + " cluster's keys. It must run without --database, and every node in its --join must be running. To restore a backup, the"
             + " nodes need the original cluster's key encryption key (KEK)."
       },
       footer = "pawl init --from pawl.backup")

@@ -32,8 +32,8 @@ final class RecoverCommand extends ClusterCommand {
   @Option(
       names = "--force",
       description =
-          "Accept the loss of the writes that only unreachable or damaged members have. Afterwards,"
-              + " start the other nodes with empty data directories. Implies --yes.")
+          "Accept the loss of the writes that only unreachable or damaged members have. The database"
+              + " gets a new ID. Afterwards, start the other nodes with empty data directories. Implies --yes.")
   private boolean force;
 
   /** The members in {@code damaged} have later entries, which may not be readable. */
@@ -90,19 +90,21 @@ final class RecoverCommand extends ClusterCommand {
     }
   }
 
-  private record Recovered(String cluster, String member, boolean mayHaveLostWrites) {
+  private record Recovered(
+      String cluster, String database, String member, boolean mayHaveLostWrites) {
     private static final String LOSS =
         """
 
         The recovery was forced, so acknowledged writes may have been lost, and revoked access may be back.
         Review `pawl token list` and `pawl access list`, and repeat any recent revocation or denial.
+        The database has a new ID. Set --database to it on every node, including this one before it restarts.
         The other nodes keep their data, and join only if you start them with empty data directories.\
         """;
 
     @Override
     public String toString() {
-      return "%s is the first member of cluster %s. Existing tokens remain valid.%s"
-          .formatted(member, cluster, mayHaveLostWrites ? LOSS : "");
+      return "%s is the first member of cluster %s. Existing tokens remain valid.\nDatabase ID: %s%s"
+          .formatted(member, cluster, database, mayHaveLostWrites ? LOSS : "");
     }
   }
 
@@ -129,7 +131,9 @@ final class RecoverCommand extends ClusterCommand {
       ClusterApi.InitResponse response =
           force ? pawl.cluster().forceRecovery() : pawl.cluster().recover();
       console.warn(RestoreCommand.TRANSIT_WARNING);
-      return Stream.of(new Recovered(response.cluster(), pawl.cluster().status().name(), force));
+      String database = MemberCommands.databaseOf(response.cluster());
+      return Stream.of(
+          new Recovered(response.cluster(), database, pawl.cluster().status().name(), force));
     }
     MemberApi.MemberList survey = pawl.cluster().membersAfterElection();
     if (survey.leader().isPresent()) {

@@ -22,6 +22,7 @@ import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.node.settings.NodeSettings.Limits;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.secrets.server.audit.file.AuditDestination;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ import picocli.CommandLine.TypeConversionException;
     description = {
       "Run a node in the foreground until it receives SIGTERM.",
       "A node with an empty data directory joins the cluster given by --join, or waits for"
-          + " `pawl init`. On a fatal error, it prints the reason and exits with a nonzero code."
+          + " `pawl init`. Set --database on every node once the cluster exists. On a fatal error, it prints the reason and exits with a nonzero code."
     },
     footer =
         "pawl serve --node n4 --data n4 --listen 7004 --http 8004 --join 127.0.0.1:8001"
@@ -68,6 +69,15 @@ final class ServeCommand extends PawlCommand {
       paramLabel = "DIRECTORY",
       description = "Data directory.")
   private Path data = Path.of("");
+
+  @Option(
+      names = "--database",
+      converter = Id.class,
+      paramLabel = "ID",
+      description =
+          "ID of the only database to open or join, as `pawl init` and `pawl members list` print it."
+              + " With it, `pawl init` is refused. Default: any database.")
+  private @Nullable DatabaseId database;
 
   @Option(
       names = "--listen",
@@ -273,6 +283,7 @@ final class ServeCommand extends PawlCommand {
     return new NodeSettings(
         new NodeName(node),
         data,
+        Optional.ofNullable(database),
         Engines.named(store),
         members,
         advertiseHttp == null ? members.sibling(http) : new Address(http, advertiseHttp),
@@ -337,6 +348,18 @@ final class ServeCommand extends PawlCommand {
       }
       int unit = 1 + "kmgt".indexOf(Ascii.toLowerCase(size.charAt(size.length() - 1)));
       return Long.parseLong(unit == 0 ? size : size.substring(0, size.length() - 1)) << (10 * unit);
+    }
+  }
+
+  /** Parses a database ID. */
+  static final class Id implements ITypeConverter<DatabaseId> {
+    @Override
+    public DatabaseId convert(String text) {
+      try {
+        return DatabaseId.parse(text);
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(e.getMessage());
+      }
     }
   }
 

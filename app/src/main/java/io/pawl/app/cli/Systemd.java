@@ -45,8 +45,9 @@ record Systemd(String socket, Duration grace) {
    * Waits until the node is ready, and then reports that it has started, unless it has halted.
    *
    * <p>Readiness can depend on the operator's next command, which may initialize the cluster or
-   * start the rest of a quorum. A node that finds no cluster has therefore started too, as has a
-   * member that stays without a quorum for the grace period.
+   * start the rest of a quorum. A node that knows of no database has therefore started too, as has
+   * a member that stays without a quorum for the grace period. A node that knows of a database, but
+   * has no data, has not started until it has joined.
    */
   void notifyWhenStarted(RunningNode node) {
     Stopwatch withoutQuorum = Stopwatch.createStarted();

@@ -37,6 +37,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -160,6 +161,7 @@ public final class LocalCluster implements AutoCloseable {
         new NodeSettings(
             new NodeName(name),
             home.resolve(name),
+            /* database= */ Optional.empty(),
             Engines.named(Objects.requireNonNull(engines.get(name))),
             Address.of(addresses.listen()),
             Address.of(addresses.http()),

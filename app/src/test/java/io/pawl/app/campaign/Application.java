@@ -65,7 +65,6 @@ enum Application {
       };
     }
 
-    /** Starts all members, because none initializes a cluster before its peers have responded. */
     @Override
     List<Workload> start(Plan plan, Testbed cluster) {
       BankProcess.installOn(cluster.machines());

@@ -8,8 +8,7 @@ import io.pawl.app.harness.TestNode;
 import io.pawl.core.KekSource;
 import io.pawl.core.Ledger;
 import io.pawl.core.Node;
-import io.pawl.core.internal.replica.PortRange;
-import io.pawl.ports.testkit.Deadline;
+import io.pawl.core.NodeBuilder;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,17 +29,8 @@ final class ApplicationFilesTest {
     kek = TestNode.newKek(home.resolve("kek"));
     data = home.resolve("data");
     backup = home.resolve("backup");
-    String http = "127.0.0.1:" + PortRange.OF_THIS_JVM.next();
-    try (Node node =
-        Node.builder()
-            .name("n1")
-            .data(data)
-            .kek(KekSource.file(kek))
-            .store("mvstore")
-            .listen("127.0.0.1:" + PortRange.OF_THIS_JVM.next(), http)
-            .peers(http)
-            .start()) {
-      node.initialize(Deadline.TIMEOUT);
+    NodeBuilder builder = Node.builder().data(data).kek(KekSource.file(kek)).store("mvstore");
+    try (Node node = builder.database(builder.create()).start()) {
       List.of("a", "b", "c").forEach(key -> join(Ledger.put(node.database(), key, "value")));
       node.backUp(backup);
     }

@@ -11,6 +11,7 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.writer.NodeName;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** Opens the data directory of a node named n1, without starting that node. */
 public final class DataDirectories {
@@ -21,6 +22,7 @@ public final class DataDirectories {
         new NodeSettings(
             new NodeName("n1"),
             data,
+            /* database= */ Optional.empty(),
             Engines.named("mvstore"),
             Address.of(HostAndPort.fromString("127.0.0.1:7001")),
             Address.of(HostAndPort.fromString("127.0.0.1:8001")),
@@ -28,6 +30,6 @@ public final class DataDirectories {
             /* tls= */ null,
             NodeSettings.Limits.DEFAULT,
             /* backups= */ null);
-    return DataDirectory.open(settings, new RatisEngine(), ClusterVersion.MINIMUM);
+    return DataDirectory.open(settings, new RatisEngine(), ClusterVersion.MINIMUM, stored -> {});
   }
 }

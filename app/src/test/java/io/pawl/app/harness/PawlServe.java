@@ -24,6 +24,9 @@ final class PawlServe {
     command.addAll(List.of("--data", node.data.toString(), "--store", node.engine));
     command.addAll(List.of("--http", node.bound(node.httpAddress()).toString()));
     command.addAll(List.of("--advertise-http", node.httpAddress().toString()));
+    if (node.database != null) {
+      command.add("--database=" + node.database);
+    }
     if (!node.join.isEmpty()) {
       command.add("--join");
       command.add(node.join.stream().map(HostAndPort::toString).collect(joining(",")));

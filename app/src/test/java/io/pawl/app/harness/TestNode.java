@@ -19,6 +19,7 @@ import io.pawl.core.internal.node.settings.NodeSettings.Limits;
 import io.pawl.core.internal.replica.store.EncryptedEngine;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.store.WriterRegistryStore;
@@ -90,6 +91,9 @@ public final class TestNode implements AutoCloseable {
 
   /** The value of {@code --join}; empty if this node bootstraps the cluster. */
   public List<HostAndPort> join = List.of();
+
+  /** The value of {@code --database}. */
+  public @Nullable DatabaseId database;
 
   /** JVM options for the child process; null to run in this JVM. */
   public @Nullable List<String> jvmOptions;
@@ -213,6 +217,7 @@ public final class TestNode implements AutoCloseable {
         new NodeSettings(
             new NodeName(name),
             data,
+            Optional.ofNullable(database),
             Engines.named(engine),
             new Address(bound(listen), listen),
             new Address(bound(httpAddress), httpAddress),

@@ -23,7 +23,7 @@ public final class UninitializedNode implements Standby {
     return NativeApi.ofStandby(
         new StandbyService(node),
         new InitService(initializer),
-        new PeerService(new LocalNode(node, initializer, Optional.empty())));
+        new PeerService(new LocalNode(node, initializer)));
   }
 
   @Override

@@ -3,6 +3,7 @@ package example.notebook;
 
 import io.pawl.core.KekSource;
 import io.pawl.core.Node;
+import io.pawl.core.NodeBuilder;
 import io.pawl.domain.fault.Fault;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,10 +22,11 @@ public final class Main {
   public static void main(String[] args) {
     Path directory = Path.of(args[0]);
     KekSource.generate(directory.resolve("kek"));
-    try (Node n1 = start(1, "rocksdb", directory);
-        Node n2 = start(2, "mvstore", directory);
-        Node n3 = start(3, "rocksdb", directory)) {
-      List.of(n1, n2, n3).forEach(node -> node.initialize(Duration.ofMinutes(2)));
+    String id = member(1, "rocksdb", directory).create();
+    try (Node n1 = start(1, "rocksdb", directory, id);
+        Node n2 = start(2, "mvstore", directory, id);
+        Node n3 = start(3, "rocksdb", directory, id)) {
+      List.of(n1, n2, n3).forEach(node -> node.awaitReady(Duration.ofMinutes(2)));
 
       new Notebook(n2.database()).write("spare key", "under the mat").join();
       new Notebook(n2.database()).write("spare key", "under the mat").join();
@@ -49,18 +51,20 @@ public final class Main {
     }
   }
 
-  static Node start(int number, String engine, Path directory) {
-    Node node =
-        Node.builder()
-            .name("n" + number)
-            .data(directory.resolve("n" + number))
-            .kek(KekSource.file(directory.resolve("kek")))
-            .store(engine)
-            .listen("127.0.0.1:720" + number, "127.0.0.1:721" + number)
-            .peers("127.0.0.1:7211", "127.0.0.1:7212", "127.0.0.1:7213")
-            .start();
+  static Node start(int number, String engine, Path directory, String id) {
+    Node node = member(number, engine, directory).database(id).start();
     System.out.printf("n%s started on %s%n", number, engine);
     return node;
+  }
+
+  private static NodeBuilder member(int number, String engine, Path directory) {
+    return Node.builder()
+        .name("n" + number)
+        .data(directory.resolve("n" + number))
+        .kek(KekSource.file(directory.resolve("kek")))
+        .store(engine)
+        .listen("127.0.0.1:720" + number, "127.0.0.1:721" + number)
+        .peers("127.0.0.1:7211", "127.0.0.1:7212", "127.0.0.1:7213");
   }
 
   private static void register(

@@ -14,10 +14,12 @@ public final class Restart {
 
   public static void main(String[] args) {
     Path directory = Path.of(args[0]);
-    try (Node n1 = Main.start(1, "rocksdb", directory);
-        Node n2 = Main.start(2, "mvstore", directory);
-        Node n3 = Main.start(3, "mvstore", directory)) {
-      List.of(n1, n2, n3).forEach(node -> node.initialize(Duration.ofMinutes(2)));
+    // A real deployment keeps the ID in its configuration.
+    String id = Node.databaseIdOf(directory.resolve("n1")).orElseThrow();
+    try (Node n1 = Main.start(1, "rocksdb", directory, id);
+        Node n2 = Main.start(2, "mvstore", directory, id);
+        Node n3 = Main.start(3, "mvstore", directory, id)) {
+      List.of(n1, n2, n3).forEach(node -> node.awaitReady(Duration.ofMinutes(2)));
       System.out.println("n3 read the note: " + spareKey(n3));
 
       new Notebook(n2.database()).write("bicycle lock", "1729").join();

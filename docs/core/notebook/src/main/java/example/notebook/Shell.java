@@ -14,20 +14,21 @@ public final class Shell {
   private Shell() {}
 
   public static void main(String[] args) {
-    if (args.length != 8) {
-      throw new IllegalArgumentException("Usage: NAME ENGINE RAFT HTTP PEER,... CERT KEY CA");
+    if (args.length != 9) {
+      throw new IllegalArgumentException("Usage: NAME ENGINE RAFT HTTP PEER,... CERT KEY CA ID");
     }
     try (Node node =
         Node.builder()
             .name(args[0])
             .data(Path.of(args[0]))
             .kek(KekSource.file(Path.of("kek")))
+            .database(args[8])
             .store(args[1])
             .listen(args[2], args[3])
             .peers(args[4].split(","))
             .tls(Path.of(args[5]), Path.of(args[6]), Path.of(args[7]))
             .start()) {
-      node.initialize(Duration.ofMinutes(2));
+      node.awaitReady(Duration.ofMinutes(2));
       System.out.println("ready");
       Scanner input = new Scanner(System.in);
       while (input.hasNext() && !input.hasNext("quit")) {

@@ -4,19 +4,24 @@ package example.notebook;
 import io.pawl.core.Codec;
 import io.pawl.core.KekSource;
 import io.pawl.core.Node;
+import io.pawl.core.NodeBuilder;
 import io.pawl.core.Table;
 import io.pawl.core.Transaction;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 public final class Visits {
   static final Table<String, Long> VISITS = Table.of("visit", Codec.UTF_8, Codec.LONG);
 
   public static void main(String[] args) {
-    Path data = Path.of("data");
-    Path kekFile = Path.of("kek"); // The data is unreadable without this key.
-    KekSource kek = Files.exists(data) ? KekSource.file(kekFile) : KekSource.generate(kekFile);
-    try (Node node = Node.builder().data(data).kek(kek).store("mvstore").start()) {
+    Path kek = Path.of("kek"); // The data is unreadable without this key.
+    NodeBuilder builder =
+        Node.builder().data(Path.of("data")).kek(KekSource.file(kek)).store("mvstore");
+    if (List.of(args).contains("create")) { // Only once. Starting never creates a database.
+      KekSource.generate(kek);
+      builder.create();
+    }
+    try (Node node = builder.start()) {
       System.out.println("Visit " + node.database().transact(Visits::increment).join());
     }
   }

@@ -10,13 +10,20 @@ public enum ClusterError implements Sentinel {
   NOT_INITIALIZED(
       Kind.NOT_SERVING,
       "This node does not belong to a cluster yet.",
-      "A node that was given peers joins their cluster by itself. If there is no cluster"
-          + " yet, call `Node.initialize` on every peer."),
+      "If the node has had data, check the path and the volume of its data directory. A node with"
+          + " peers joins them by itself. Only to start a new, empty database, call"
+          + " `NodeBuilder.create` on one node."),
   ALREADY_INITIALIZED(
       Kind.CONFLICT,
       "The cluster is already initialized.",
-      "To create another cluster, or to restore a backup, start all of its nodes with empty data"
-          + " directories."),
+      "Start the node to use that database. To create or restore another, choose an empty data"
+          + " directory."),
+  DATABASE_MISMATCH(
+      Kind.CONFLICT,
+      "The data directory holds another database than the node is configured with.",
+      "Check the path, the volume and the configured ID, which must be the same on every node. If"
+          + " the directory's database is not the one that you want, move the directory away and keep"
+          + " it."),
   NODE_NOT_READY(
       Kind.NOT_SERVING,
       "The node did not become ready in time.",
@@ -34,7 +41,7 @@ public enum ClusterError implements Sentinel {
   RECOVERY_UNSAFE(
       Kind.CONFLICT,
       "Recovering from this node could lose acknowledged writes.",
-      "Start every node that still has its data, and call `Node.recover` on the one with"
+      "Start every node that still has its data, and call `NodeBuilder.recover` on the one with"
           + " the newest log. Forcing the recovery there accepts the loss of any writes that exist"
           + " only on unreachable or damaged members."),
   MEMBER_SUSPENDED(

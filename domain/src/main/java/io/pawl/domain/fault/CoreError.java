@@ -81,8 +81,8 @@ public enum CoreError implements Sentinel {
       Kind.CONFLICT,
       "The data is from an application with its own commands, which this release cannot"
           + " apply.",
-      "Start the application on Pawl 3.0, and call `Node.backUp`. Then start this release"
-          + " with empty data directories, and call `Node.restore`."),
+      "Start the application on Pawl 3.0, and call `Node.backUp`. Then call"
+          + " `NodeBuilder.restore` on this release, with empty data directories."),
   TABLE_UNKNOWN(
       Kind.CONFLICT,
       "The data contains a table that this node does not support.",

@@ -27,12 +27,12 @@ public enum LogError implements Sentinel {
       Kind.CORRUPT,
       "This member has lost its Raft term and vote, so it could vote twice in an election.",
       "The member rejoins its cluster automatically. If a majority is affected, call"
-          + " `Node.recover`."),
+          + " `NodeBuilder.recover`."),
   LOG_DAMAGED(
       Kind.CORRUPT,
       "The Raft log is corrupt.",
       "The member rejoins its cluster automatically. If it is the only member, restore a"
-          + " backup, or salvage what is readable with a forced `Node.recover`."),
+          + " backup, or salvage what is readable with a forced `NodeBuilder.recover`."),
   LOG_ENTRY_TOO_LARGE(
       Kind.CONFLICT,
       "The encrypted entry would exceed Ratis' size limit.",

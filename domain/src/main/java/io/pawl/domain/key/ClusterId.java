@@ -11,15 +11,15 @@ import java.util.HexFormat;
 
 /**
  * A 128-bit cluster id. Keys and snapshots are bound to it, so that those of one cluster are
- * rejected by another.
+ * rejected by another. Its first half is the {@link DatabaseId}.
  */
 public record ClusterId(long high, long low) {
   private static final int HALF = 16;
 
   /**
-   * Returns the id of a cluster that this node initializes. The first half is {@code random}, and
-   * the second is a hash of {@code random} and the node's name. {@link #isInitializedBy} can
-   * therefore check a node's claim to be the first member.
+   * Returns the cluster id of a new database that this node initializes. The first half is {@code
+   * random}, and the second is a hash of {@code random} and the node's name. {@link
+   * #isInitializedBy} can therefore check a node's claim to be the first member.
    */
   public static ClusterId initializedBy(String node, long random) {
     return new ClusterId(
@@ -27,8 +27,30 @@ public record ClusterId(long high, long low) {
         Hashing.sha256().newHasher().putLong(random).putString(node, UTF_8).hash().asLong());
   }
 
+  /**
+   * Returns the id of the cluster that continues this one's database after a recovery on a node.
+   * Its second half consists of {@code random}, and of a hash that includes the node's name.
+   */
+  public ClusterId recoveredBy(String node, int random) {
+    long hash =
+        Hashing.sha256()
+            .newHasher()
+            .putLong(high)
+            .putLong(random)
+            .putString(node, UTF_8)
+            .hash()
+            .asLong();
+    return new ClusterId(high, (long) random << Integer.SIZE | hash >>> Integer.SIZE);
+  }
+
+  /** Returns whether a node has initialized or recovered this cluster. */
   public boolean isInitializedBy(String node) {
-    return equals(initializedBy(node, high));
+    return equals(initializedBy(node, high))
+        || equals(recoveredBy(node, (int) (low >>> Integer.SIZE)));
+  }
+
+  public DatabaseId database() {
+    return new DatabaseId(high);
   }
 
   /** Parses the output of {@link #toString}. */

@@ -14,26 +14,32 @@ import io.pawl.domain.fault.Sentinel;
 public enum Advice {
   ROTATE_STORAGE_KEY("Rotate the storage key with `Keys.rotate`."),
   ROTATE_RAFT_KEY("Rotate the Raft key with `Keys.rotate`."),
-  RESTORE_WITHOUT_NEW_KEYS("Pass `Node.restore` a backup from before the key ring was full."),
-  RESTORE_AROUND_DAMAGE("`Node.restore` restores the rest."),
-  INITIALIZE_WITHOUT_PEERS(
-      "No other peers are configured. To start a new cluster, call `Node.initialize`."),
-  INITIALIZE_PEERS(
-      "No peer has a cluster yet. To start one, call `Node.initialize` on every peer."),
+  RESTORE_WITHOUT_NEW_KEYS(
+      "Pass `NodeBuilder.restore` a backup from before the key ring was full."),
+  RESTORE_AROUND_DAMAGE("`NodeBuilder.restore` restores the rest."),
+  INITIALIZE_WITHOUT_PEERS("This node has neither peers nor a database ID."),
+  INITIALIZE_PEERS("No peer has a cluster yet, and this node has no database ID."),
+  LIST_PEERS("No other peers are configured. List the members with `NodeBuilder.peers`."),
+  RESTORE_LOST_DATABASE(
+      "No peer has any data. Check the list of peers, and every node's path and volume. Only if"
+          + " the data is lost on all nodes, stop one, call `NodeBuilder.restore` there, and give"
+          + " every node the new ID."),
   START_EVERY_PEER("Start every peer, so that it can confirm that it has no cluster."),
   CHECK_PEERS(
-      "None of the peers is in a cluster with a leader. Check that `NodeBuilder.peers`"
+      "No peer can add this node. Check that `NodeBuilder.peers`"
           + " lists the addresses at which members serve requests, not those for Raft."),
   LIST_MEMBERS("`Database.members` shows the state of each member."),
-  CONSIDER_RECOVERY("If the quorum is lost for good, see `Node.recover`."),
-  RESUME_ALONE("To resume, call `Node.recover`."),
-  RECOVER_AGAIN("If the recovery has failed, call `Node.recover` again."),
+  CONSIDER_RECOVERY("If the quorum is lost for good, see `NodeBuilder.recover`."),
+  RESUME_ALONE("To resume, stop the node and call `NodeBuilder.recover`."),
+  RECOVER_AGAIN("If the recovery has failed, call `NodeBuilder.recover` again."),
   RESTORE_OR_SALVAGE(
-      "Otherwise, restore a backup with `Node.restore` on a node with an empty data"
-          + " directory, or salvage what is still readable with a forced `Node.recover`."),
-  START_WITHOUT_INITIALIZING(
-      "To restore or recover, start the node with `NodeBuilder.startWithoutInitializing`."),
+      "Otherwise, restore a backup with `NodeBuilder.restore` on a node with an empty data"
+          + " directory, or salvage what is still readable with a forced `NodeBuilder.recover`."),
   CONFIGURE_PEERS("Pass it its addresses with `NodeBuilder.listen` and `NodeBuilder.peers`."),
+  MOVE_OR_FORK(
+      "If the original will never run again, call `NodeBuilder.recover` without force, which keeps"
+          + " the ID. To run this directory as a separate database with a new ID, start it once"
+          + " without `NodeBuilder.database`."),
   READ_OR_REMOVE("Transactions can still read and remove rows."),
   ONLY_READ("Transactions can still read rows, but not remove them."),
   KEEP_FEWER_BACKUPS(

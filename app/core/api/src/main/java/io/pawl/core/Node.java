@@ -16,27 +16,32 @@ import java.util.function.ToLongFunction;
  * One process of an encrypted, replicated application. A node joins its peers, repairs and scrubs
  * its files, and rotates and re-encrypts in the background. Thread-safe.
  *
- * <p>A standalone node needs only a directory and a key encryption key:
+ * <p>A database is {@linkplain NodeBuilder#create created} once, in a step of its own. Starting a
+ * node never creates one, so a mistyped path or a missing volume cannot pass for an empty database.
+ * A standalone node needs only a directory and a key encryption key:
  *
  * <pre>{@code
- * try (Node node = Node.builder().data(directory).kek(KekSource.file(kekFile)).start()) {
+ * NodeBuilder builder = Node.builder().data(directory).kek(KekSource.file(kekFile));
+ * String id = builder.create(); // Only once.
+ * try (Node node = builder.start()) {
  *   node.database().run(tx -> tx.put(NOTES, title, text)).join();
  * }
  * }</pre>
  *
- * <p>A member of a cluster also needs a name and addresses. To grow a standalone node into a
- * cluster, restart it with these, and start its peers with empty directories:
+ * <p>Every cluster grows from that one member. Each of its nodes also needs a name, addresses and
+ * the database's ID. The other nodes start with empty directories, and join:
  *
  * <pre>{@code
  * Node node =
  *     Node.builder()
  *         .data(directory)
  *         .kek(KekSource.file(kekFile))
+ *         .database(id)
  *         .name("n1")
  *         .listen("127.0.0.1:7001", "127.0.0.1:8001")
  *         .peers("127.0.0.1:8001", "127.0.0.1:8002", "127.0.0.1:8003")
  *         .start();
- * node.initialize(Duration.ofMinutes(1));
+ * node.awaitReady(Duration.ofMinutes(1));
  * }</pre>
  *
  * <p>Except for {@link #health} and {@link #metrics}, the methods of this class block. They ignore
@@ -57,27 +62,27 @@ public final class Node implements AutoCloseable {
     return new NodeBuilder();
   }
 
+  /**
+   * Returns the ID of the database in a data directory, or empty if there is none. This needs no
+   * key and changes nothing, and a node may be using the directory.
+   *
+   * @throws Fault if the directory cannot be read
+   */
+  public static Optional<String> databaseIdOf(Path directory) {
+    return NodeBuilder.databaseIdOf(directory);
+  }
+
   /** The replicated state. It stays usable while this node repairs itself or rejoins. */
   public Database database() {
     return database;
   }
 
   /**
-   * Waits until this node is ready and, if it has peers, is not the only member. Starts an empty
-   * cluster if there is none. It is safe to call on every node at every start: only the peer whose
-   * address sorts first starts a cluster, and only once all others have responded that they have
-   * none. A node that has lost its data therefore rejoins.
-   *
-   * <p>{@link NodeBuilder#start} has already done this for a standalone node. If a standalone
-   * node's directory was copied, the node {@linkplain #recover recovers} without force.
+   * Waits until this node is ready. The first member of a database is ready before any other has
+   * joined it, which {@link Database#members} shows.
    *
    * @throws Fault {@code NODE_NOT_READY} once the timeout has passed, with the reasons
    */
-  public void initialize(Duration timeout) {
-    node.initialize(timeout);
-  }
-
-  /** Waits until this node is ready, and never starts a cluster. */
   public void awaitReady(Duration timeout) {
     node.awaitReady(timeout);
   }
@@ -119,31 +124,6 @@ public final class Node implements AutoCloseable {
    */
   public void backUp(Path file) {
     node.backUp(file);
-  }
-
-  /**
-   * Starts a cluster from a backup, once all peers have responded that they have none. Call this on
-   * the peer whose address sorts first, before {@link #initialize}. The others call only {@code
-   * initialize}, and join. Every data directory must be empty, so a standalone node must come from
-   * {@link NodeBuilder#startWithoutInitializing}.
-   *
-   * @param timeout how long to wait for the peers
-   * @throws Fault {@code NODE_NOT_READY} once the timeout has passed, or {@code
-   *     ALREADY_INITIALIZED} if this node has a cluster. Nothing has been restored in either case
-   */
-  public void restore(Path backup, Duration timeout) {
-    node.restore(backup, timeout);
-  }
-
-  /**
-   * Starts a new cluster from this node's data, after a majority has been lost for good. The other
-   * nodes then join. Refused while the old cluster can elect a leader.
-   *
-   * @param force whether to proceed even if unreachable or damaged members may have later writes.
-   *     Those members must never run again
-   */
-  public void recover(boolean force) {
-    node.recover(force);
   }
 
   /** Like {@link #close}, but first keeps serving while unready, so that load balancers notice. */

@@ -10,9 +10,11 @@ import com.google.common.annotations.VisibleForTesting;
 import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.RatisEngine;
 import io.pawl.core.internal.node.Build;
+import io.pawl.core.internal.node.NewDatabase;
 import io.pawl.core.internal.node.RunningNode;
 import io.pawl.core.internal.node.backup.BackupSchedule;
 import io.pawl.core.internal.node.directory.Engines;
+import io.pawl.core.internal.node.directory.StoredIdentity;
 import io.pawl.core.internal.node.peers.PeerFrontend;
 import io.pawl.core.internal.node.settings.Address;
 import io.pawl.core.internal.node.settings.NodeSettings;
@@ -20,6 +22,7 @@ import io.pawl.core.internal.node.settings.NodeSettings.Limits;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
@@ -27,6 +30,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -34,7 +38,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Configures and starts a {@link Node}, whose documentation has an example. Not thread-safe. */
+/**
+ * Configures a {@link Node}, whose documentation has an example. It then starts the node, or
+ * creates, restores or recovers the node's database. Those four methods block, and ignore
+ * interrupts. Not thread-safe.
+ */
 public final class NodeBuilder {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
   private static final NodeName STANDALONE_NAME = new NodeName("n1");
@@ -42,6 +50,7 @@ public final class NodeBuilder {
 
   private @Nullable NodeName name;
   private @Nullable Path data;
+  private Optional<DatabaseId> database = Optional.empty();
   private @Nullable KekSource kek;
   private @Nullable Addresses bound;
   private @Nullable Addresses advertised;
@@ -63,6 +72,11 @@ public final class NodeBuilder {
 
   NodeBuilder() {}
 
+  /** Implements {@link Node#databaseIdOf}, because only this class may choose an adapter. */
+  static Optional<String> databaseIdOf(Path directory) {
+    return StoredIdentity.read(directory, new RatisEngine()).database().map(DatabaseId::toString);
+  }
+
   /**
    * Names the node for as long as it keeps its data directory. The name is unique within the
    * cluster, and with TLS, is the common name of the certificate. Required with {@link #listen}. A
@@ -73,9 +87,21 @@ public final class NodeBuilder {
     return this;
   }
 
-  /** Required. A directory on a local disk for this node alone, which is created if necessary. */
+  /** Required. A directory on a local disk for this node alone. */
   public NodeBuilder data(Path directory) {
     this.data = requireNonNull(directory);
+    return this;
+  }
+
+  /**
+   * The ID of the only database that this node may open or join, as {@link #create} or {@link
+   * #restore} has returned it. Required with {@link #peers(String...)}, and the same on every node.
+   *
+   * <p>Keep the ID in the deployment's configuration. If each node read it from its own directory,
+   * the ID could not reveal that one of those directories is the wrong one.
+   */
+  public NodeBuilder database(String id) {
+    this.database = Optional.of(DatabaseId.parse(id));
     return this;
   }
 
@@ -122,8 +148,9 @@ public final class NodeBuilder {
   }
 
   /**
-   * The advertised HTTP addresses of all nodes, including this one. Give every node the same list.
-   * Required with {@link #listen}.
+   * The advertised HTTP addresses through which this node finds its cluster whenever it has no
+   * data. One running member is enough, and the list may include this node. Required with {@link
+   * #listen}.
    */
   public NodeBuilder peers(String... addresses) {
     this.peers = Stream.of(addresses).map(NodeBuilder::parse).toList();
@@ -211,19 +238,84 @@ public final class NodeBuilder {
   }
 
   /**
-   * Starts the node. A standalone node is {@linkplain Node#initialize initialized} and ready when
-   * this method returns, which it waits for up to two minutes. Any other node resumes as a member
-   * or looks for a cluster to join, and this method does not wait for its peers.
+   * Creates an empty database in the data directory, with this node as its only member. Do this
+   * once, on one node, and not as part of every start. The directory is created if necessary.
    *
-   * @throws Fault if it cannot start. Everything that it has opened is closed
+   * <p>If this method is interrupted, by a crash for example, call it again. Should the first call
+   * have completed after all, the second one fails and names the ID.
+   *
+   * @return the new database's random ID, for {@link #database}
+   * @throws Fault {@code ALREADY_INITIALIZED} if the directory holds a database, which stays as it
+   *     is
+   * @throws IllegalStateException if an ID is configured, or a required setting is missing
+   */
+  public String create() {
+    return OwnThread.call(newDatabase()::create).toString();
+  }
+
+  /**
+   * Like {@link #create}, but the new database has the rows of a backup. It gets a new ID, so no
+   * member of the original database can join it. The backup's KEK is required.
+   */
+  public String restore(Path backup) {
+    NewDatabase target = newDatabase();
+    return OwnThread.call(() -> target.restore(backup)).toString();
+  }
+
+  private NewDatabase newDatabase() {
+    checkState(
+        database.isEmpty(),
+        "A new database gets a new ID, so it cannot be the configured database %s. To use that one,"
+            + " call start(). To replace it, leave out database(...), and give every node the new ID.",
+        database.orElse(null));
+    NodeSettings settings = settings();
+    return new NewDatabase(build(), settings);
+  }
+
+  /**
+   * Starts a new cluster from the data of this node, which must be stopped. Use this after a
+   * majority of the members has been lost for good, or after all directories have been moved. Leave
+   * the other nodes running, and {@link #start} this one afterwards.
+   *
+   * <p>Without force, no acknowledged write is lost. The database keeps its ID, and the other nodes
+   * join by themselves. Do not recover a copy whose original may still run.
+   *
+   * @param force whether to proceed even if unreachable or damaged members may have later writes.
+   *     The database then gets a new ID, and the other nodes need that ID and empty directories
+   * @return the database's ID
+   * @throws Fault {@code RECOVERY_REFUSED} while the old cluster can elect a leader, or {@code
+   *     RECOVERY_UNSAFE} if writes could be lost
+   */
+  public String recover(boolean force) {
+    NodeSettings settings = settingsForExistingDatabase();
+    Build build = build();
+    return OwnThread.call(() -> RunningNode.recover(build, settings, force)).toString();
+  }
+
+  /**
+   * Starts the node, which opens its database or joins it, but never creates one.
+   *
+   * <p>A standalone node is ready when this method returns, which it waits for up to two minutes.
+   * If its directory was copied or moved, it continues under new keys and a new ID, unless an ID is
+   * configured. A node with peers does not wait for them: see {@link Node#awaitReady}.
+   *
+   * @throws Fault {@code NOT_INITIALIZED} if a standalone node's directory holds no database, or
+   *     {@code DATABASE_MISMATCH} if the directory holds another than the configured one. Nothing
+   *     has been written in either case. After any fault, everything that was opened is closed
    * @throws IllegalStateException if a required setting or a storage engine is missing
-   * @throws IllegalArgumentException if an address is unusable, or the peers omit this node
+   * @throws IllegalArgumentException if an address is unusable
    */
   public Node start() {
-    Node node = startWithoutInitializing();
-    if (isStandalone()) {
+    NodeSettings settings = settingsForExistingDatabase();
+    Build build = build();
+    return new Node(OwnThread.call(() -> start(build, settings)));
+  }
+
+  private RunningNode start(Build build, NodeSettings settings) {
+    RunningNode node = RunningNode.start(build, settings, onHalt);
+    if (settings.isStandalone()) {
       try {
-        node.initialize(STANDALONE_TIMEOUT);
+        node.awaitStandalone(STANDALONE_TIMEOUT);
       } catch (RuntimeException | Error e) {
         try (node) {
           throw e;
@@ -233,21 +325,23 @@ public final class NodeBuilder {
     return node;
   }
 
-  /**
-   * Like {@link #start}, but does not initialize a standalone node, so that you can call {@link
-   * Node#restore} or {@link Node#recover} first.
-   */
-  public Node startWithoutInitializing() {
+  private Build build() {
+    return new Build(
+        release,
+        CommitSlice.CATALOG,
+        log,
+        required(kek, "kek")::open,
+        PeerFrontend::new,
+        InstantSource.system());
+  }
+
+  private NodeSettings settingsForExistingDatabase() {
     NodeSettings settings = settings();
-    Build build =
-        new Build(
-            release,
-            CommitSlice.CATALOG,
-            log,
-            required(kek, "kek")::open,
-            PeerFrontend::new,
-            InstantSource.system());
-    return new Node(RunningNode.start(build, settings, onHalt));
+    checkState(
+        settings.isStandalone() || database.isPresent(),
+        "Call database(...) on the builder of a node with peers. Pass every node the ID that create()"
+            + " returned on the first one. Node.databaseIdOf reads it from a member's directory.");
+    return settings;
   }
 
   private NodeSettings settings() {
@@ -270,6 +364,7 @@ public final class NodeBuilder {
     return new NodeSettings(
         requireNonNullElse(name, STANDALONE_NAME),
         required(data, "data"),
+        database,
         engine.get(),
         Address.NONE,
         Address.NONE,
@@ -286,6 +381,7 @@ public final class NodeBuilder {
     return new NodeSettings(
         self,
         required(data, "data"),
+        database,
         engine.get(),
         new Address(local.raft(), remote.raft()),
         new Address(local.http(), remote.http()),
@@ -305,7 +401,7 @@ public final class NodeBuilder {
   }
 
   private static <T> T required(@Nullable T value, String method) {
-    checkState(value != null, "Call %s(...) on the builder before starting the node.", method);
+    checkState(value != null, "Call %s(...) on the builder first.", method);
     return value;
   }
 

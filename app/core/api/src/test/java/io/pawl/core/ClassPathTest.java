@@ -32,15 +32,17 @@ final class ClassPathTest {
       // In an executable jar of Spring Boot, the common pool's context class loader sees no
       // library.
       Thread.currentThread().setContextClassLoader(ClassLoader.getPlatformClassLoader());
-      try (Node node =
+      Path data = Path.of(args[0]);
+      NodeBuilder builder =
           Node.builder()
               .name("n1")
-              .data(Path.of(args[0]))
+              .data(data)
               .kek(KekSource.parse("seeded:1"))
               .listen(args[1], args[2])
-              .peers(args[2])
-              .start()) {
-        node.initialize(Deadline.TIMEOUT);
+              .peers(args[2]);
+      try (Node node =
+          builder.database(Node.databaseIdOf(data).orElseGet(builder::create)).start()) {
+        node.awaitReady(Deadline.TIMEOUT);
         System.out.println("Found " + Ledger.get(node.database(), "note").join().orElse("nothing"));
         Ledger.put(node.database(), "note", args[3]).join();
       }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core;
 
-import static io.pawl.ports.testkit.Deadline.TIMEOUT;
 import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,6 +9,7 @@ import com.google.common.hash.HashCode;
 import com.google.common.io.Resources;
 import io.pawl.core.DataKey.Purpose;
 import io.pawl.core.internal.replica.TestDirectories;
+import io.pawl.ports.testkit.InMemoryKek;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -51,14 +51,21 @@ final class EarlierReleaseTest {
       List<Path> paths = TestDirectories.listRecursively(data);
       Map<Path, HashCode> hashes = TestDirectories.hashes(data);
 
-      assertThatThrownBy(() -> nodes.start(0))
+      NodeBuilder standalone =
+          Node.builder()
+              .name("n0")
+              .data(data)
+              .store("mvstore")
+              .kek(new KekSource(() -> new InMemoryKek(1)));
+      assertThatThrownBy(standalone::start)
           .hasMessageStartingWith("RESTORE_REQUIRED")
-          .hasMessageContainingAll("Node.backUp", "empty data directories", "Node.restore");
+          .hasMessageContainingAll("Node.backUp", "empty data directories", "NodeBuilder.restore");
       assertThat(TestDirectories.listRecursively(data)).hasSameElementsAs(paths);
       assertThat(TestDirectories.hashes(data)).isEqualTo(hashes);
 
       nodes.wipe(0);
-      nodes.start(0).restore(fixture("notebook.backup"), TIMEOUT);
+      nodes.expect(standalone.restore(fixture("notebook.backup")));
+      nodes.startAll();
       assertThat(read(nodes, "note", "spare key")).contains("under the third flowerpot");
       retireOldKeysAndRestart(nodes);
       assertThat(read(nodes, "note", "spare key")).contains("under the third flowerpot");
@@ -70,10 +77,10 @@ final class EarlierReleaseTest {
   @Tag("faults")
   void a_backup_restores_only_once_its_plain_rows_are_in_a_sealed_table() throws IOException {
     try (Nodes nodes = new Nodes(home, 1)) {
-      Node node = nodes.start(0);
-      assertRefusesPlainTable(node);
+      assertRefusesPlainTable(nodes.builderWithoutId(0));
 
-      node.restore(fixture("ledger.backup"), TIMEOUT);
+      nodes.expect(nodes.builderWithoutId(0).restore(fixture("ledger.backup")));
+      nodes.startAll();
       retireOldKeysAndRestart(nodes);
 
       assertThat(read(nodes, "entry", "key")).contains("value");
@@ -83,19 +90,18 @@ final class EarlierReleaseTest {
 
   @Test
   @Tag("faults")
-  void a_node_that_has_refused_a_backup_can_start_an_empty_cluster() {
+  void a_directory_that_has_refused_a_backup_can_get_an_empty_database() {
     try (Nodes nodes = new Nodes(home, 1)) {
-      Node node = nodes.start(0);
-      assertRefusesPlainTable(node);
+      assertRefusesPlainTable(nodes.builderWithoutId(0));
 
-      node.initialize(TIMEOUT);
+      nodes.startAll();
 
       assertThat(read(nodes, "entry", "key")).isEmpty();
     }
   }
 
-  private void assertRefusesPlainTable(Node node) {
-    assertThatThrownBy(() -> node.restore(fixture("ledger-plain.backup"), TIMEOUT))
+  private void assertRefusesPlainTable(NodeBuilder builder) {
+    assertThatThrownBy(() -> builder.restore(fixture("ledger-plain.backup")))
         .hasMessageStartingWith("TABLE_UNKNOWN")
         .hasMessageContaining("move its rows to a sealed table");
   }

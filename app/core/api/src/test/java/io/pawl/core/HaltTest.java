@@ -80,7 +80,7 @@ final class HaltTest {
                   .builder(0)
                   .store(engine)
                   .onHalt(any -> listener.complete(Thread.currentThread())));
-      node.initialize(TIMEOUT);
+      node.awaitReady(TIMEOUT);
       Set<Thread> running = Thread.getAllStackTraces().keySet();
       engine.beforeCommit =
           () -> {
@@ -156,9 +156,8 @@ final class HaltTest {
     try (Nodes nodes = new Nodes(home, 2)) {
       KekSource other = new KekSource(() -> new InMemoryKek(2));
       Node node = nodes.start(1, nodes.builder(1).kek(other).onHalt(this::onHalt));
-      Node first = nodes.start(0);
 
-      var unused = CompletableFuture.runAsync(() -> first.initialize(TIMEOUT));
+      nodes.start(0);
 
       assertThat(join(halted).sentinel()).isEqualTo(KekError.KEK_MISMATCH);
       assertReportsItsHalt(node);
@@ -167,7 +166,7 @@ final class HaltTest {
 
   private Node start(Nodes nodes, NodeBuilder builder) {
     Node node = nodes.start(0, builder.onHalt(this::onHalt));
-    node.initialize(TIMEOUT);
+    node.awaitReady(TIMEOUT);
     // The first write also registers an epoch, so a later one goes straight to its commit.
     join(Ledger.put(node.database(), "first", "value"));
     return node;
@@ -191,9 +190,9 @@ final class HaltTest {
     assertThat(node.health().haltCause()).containsSame(cause);
     assertThat(node.health().problems()).singleElement().asString().contains(cause.detail());
     assertThat(node.metrics().rows()).isEmpty();
-    assertThatThrownBy(() -> node.initialize(TIMEOUT)).isSameAs(cause);
+    assertThatThrownBy(() -> node.awaitReady(TIMEOUT)).isSameAs(cause);
     assertThatThrownBy(() -> node.backUp(home.resolve("backup"))).isSameAs(cause);
-    assertThatThrownBy(() -> node.recover(/* force= */ false)).isSameAs(cause);
+
     assertThatThrownBy(node.database().run(tx -> {})::join).cause().isSameAs(cause);
   }
 }

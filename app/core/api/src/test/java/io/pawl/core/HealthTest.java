@@ -33,18 +33,19 @@ final class HealthTest {
   @Test
   void a_node_without_a_cluster_says_what_each_peer_lacks_and_gives_its_advice_once() {
     try (Nodes nodes = new Nodes(home, 3)) {
+      nodes.expect("0123456789abcdef");
       nodes.start(0);
       Node node = nodes.start(1);
 
       awaitProblem(node, nodes.http(0) + ": no cluster yet.", nodes.http(2) + ": cannot connect.");
 
-      assertThatThrownBy(() -> node.initialize(Duration.ZERO))
+      assertThatThrownBy(() -> node.awaitReady(Duration.ZERO))
           .hasMessageStartingWith("NODE_NOT_READY")
           .hasMessageContaining(nodes.http(2) + ": cannot connect.")
-          .hasMessageNotContainingAny("NOT_INITIALIZED", "`Node.initialize`");
+          .hasMessageNotContainingAny("NOT_INITIALIZED", "`NodeBuilder.create`");
 
       nodes.start(2);
-      awaitProblem(node, "No peer has a cluster yet.", "call `Node.initialize`");
+      awaitProblem(node, "Waiting to join database 0123456789abcdef.", "No peer has any data.");
 
       node.close();
       assertThat(node.health().problems()).containsExactly("This member is shutting down.");

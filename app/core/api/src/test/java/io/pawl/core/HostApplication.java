@@ -116,14 +116,14 @@ final class HostApplication {
   /** Ratis would exit the JVM if it cannot bind its port. A standalone node runs first. */
   private void failToStartUnderAnAllowlist() throws IOException, ClassNotFoundException {
     AtomicInteger streams = installPolicy("java.util.ArrayList;java.lang.Object;!*");
-    try (Node standalone =
-        Node.builder().data(home.resolve("standalone")).store("mvstore").kek(kek).start()) {
+    NodeBuilder alone = Node.builder().data(home.resolve("standalone")).store("mvstore").kek(kek);
+    try (Node standalone = alone.database(alone.create()).start()) {
       join(Ledger.put(standalone.database(), "key", "value"));
       assertThat(JvmState.tcpSockets()).as("sockets of a standalone node").isEmpty();
     }
-    try (Nodes nodes = new Nodes(home, 1)) {
+    try (Nodes nodes = newDatabase(1)) {
       NodeBuilder builder = nodes.builder(0).kek(kek);
-      nodes.start(0, builder).initialize(TIMEOUT);
+      nodes.start(0, builder).awaitReady(TIMEOUT);
       join(Ledger.put(nodes.database(0), "key", "value"));
       if (OS.LINUX.isCurrentOs()) {
         assertThat(JvmState.tcpSockets()).as("sockets of a member").isNotEmpty();
@@ -150,7 +150,7 @@ final class HostApplication {
 
   /** A node that keeps starting threads would fail as soon as the process is short of them. */
   private void countThreadsUnderLightLoad() {
-    try (Nodes nodes = new Nodes(home, 2)) {
+    try (Nodes nodes = newDatabase(2)) {
       nodes.startAll(n -> nodes.builder(n).kek(kek));
       Runnable write = () -> join(Ledger.put(nodes.database(0), "key", "value"));
       for (int i = 0; i < WARM_UP_WRITES; i++) {
@@ -172,6 +172,12 @@ final class HostApplication {
     }
   }
 
+  private Nodes newDatabase(int size) {
+    Nodes nodes = new Nodes(home, size);
+    nodes.expect(nodes.builderWithoutId(0).kek(kek).create());
+    return nodes;
+  }
+
   private static Path logOf(Path data) throws IOException {
     try (Stream<Path> files = Files.walk(data)) {
       return files
@@ -186,7 +192,7 @@ final class HostApplication {
   private void runCluster() throws IOException, ClassNotFoundException {
     TestCa ca = new TestCa(home, "members");
     List<TlsFiles> tls = IntStream.range(0, 3).mapToObj(n -> ca.issueForServer("n" + n)).toList();
-    try (Nodes nodes = new Nodes(home, 3)) {
+    try (Nodes nodes = newDatabase(3)) {
       IntFunction<NodeBuilder> builders =
           n -> nodes.builder(n).kek(kek).tls(tls.get(n).certificate(), tls.get(n).key(), ca.file());
       nodes.startAll(builders);

@@ -22,11 +22,12 @@ final class MetricsTest {
 
   @Test
   void rows_are_known_while_the_node_has_them_and_the_counters_outlast_it() {
-    try (Nodes nodes = new Nodes(home, 1)) {
-      Node node = nodes.start(0);
-      assertThat(node.metrics()).isEqualTo(withoutRows(0, 0));
+    try (Nodes nodes = new Nodes(home, 2)) {
+      assertThat(nodes.start(1).metrics()).isEqualTo(withoutRows(0, 0));
+      nodes.stop(1);
 
-      node.initialize(Deadline.TIMEOUT);
+      Node node = nodes.start(0);
+      node.awaitReady(Deadline.TIMEOUT);
       assertThat(node.metrics().rows()).hasValue(0);
       assertThat(node.metrics().isLeader()).isTrue();
 

@@ -1,24 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core;
 
-import static io.pawl.ports.testkit.Deadline.TIMEOUT;
 import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.pawl.core.DataKey.Purpose;
 import io.pawl.domain.fault.KekError;
 import io.pawl.ports.testkit.Deadline;
-import io.pawl.ports.testkit.InMemoryKek;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,55 +81,6 @@ final class NodeFaultsTest {
       kek.beforeUnwrap = () -> {};
       nodes.get(0).backUp(backup);
       assertThat(directory.toFile().list()).containsExactly("backup");
-    }
-  }
-
-  @Test
-  void concurrent_calls_to_initialize_all_succeed_and_a_closed_node_says_so() {
-    try (Nodes nodes = new Nodes(home, 2)) {
-      nodes.start(1);
-      Node node = nodes.start(0);
-
-      Stream.generate(() -> inBackground(() -> node.initialize(TIMEOUT)))
-          .limit(4)
-          .toList()
-          .forEach(Deadline::join);
-
-      node.close();
-      assertThat(node.health().problems()).singleElement().asString().contains("shutting down");
-    }
-  }
-
-  @Test
-  void nodes_that_list_different_peers_start_no_cluster() {
-    try (Nodes nodes = new Nodes(home, 3)) {
-      nodes.start(2);
-      for (int node : List.of(0, 1)) {
-        Node founder =
-            nodes.start(node, nodes.builder(node).peers(nodes.http(node), nodes.http(2)));
-
-        assertThatThrownBy(() -> founder.initialize(Duration.ZERO))
-            .hasMessageContaining("the same list");
-        assertThat(founder.health().problems())
-            .singleElement()
-            .asString()
-            .containsAnyOf(
-                "does not belong to a cluster", "No peer has a cluster", "None of the peers");
-      }
-    }
-  }
-
-  @Test
-  void a_node_with_another_kek_never_joins_and_the_first_does_not_start_alone() {
-    try (Nodes nodes = new Nodes(home, 2)) {
-      Node other = nodes.start(1, nodes.builder(1).kek(new KekSource(() -> new InMemoryKek(2))));
-      Node first = nodes.start(0);
-      var unused = inBackground(() -> first.initialize(TIMEOUT));
-
-      assertThatThrownBy(() -> other.initialize(TIMEOUT)).hasMessageStartingWith("KEK_MISMATCH");
-      first.awaitReady(TIMEOUT);
-      assertThatThrownBy(() -> first.initialize(Duration.ZERO))
-          .hasMessageContaining("at least two members");
     }
   }
 

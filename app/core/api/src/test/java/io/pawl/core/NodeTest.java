@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.reflect.Reflection;
 import io.pawl.adapters.ratis.RatisEngine;
 import io.pawl.core.DataKey.Purpose;
+import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.ports.log.LogEngine;
@@ -16,6 +17,7 @@ import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.ports.testkit.InMemoryKek;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -64,9 +66,8 @@ final class NodeTest {
       nodes.stopAll();
       nodes.wipe(0);
 
-      assertThatThrownBy(() -> nodes.start(0).initialize(Duration.ZERO))
-          .hasMessageStartingWith("NODE_NOT_READY")
-          .hasMessageContainingAll("is unreachable", "may have a cluster");
+      assertThatThrownBy(() -> nodes.start(0).awaitReady(Duration.ZERO))
+          .hasMessageStartingWith("NODE_NOT_READY");
       nodes.startAll();
 
       assertHasEntry(nodes, 0, 1, 2);
@@ -74,22 +75,13 @@ final class NodeTest {
   }
 
   @Test
-  void a_node_joins_only_once_the_members_list_it() {
+  void a_node_joins_without_a_restart_of_a_member_that_does_not_list_it() {
     try (Nodes nodes = new Nodes(home, 2)) {
-      nodes.start(0, nodes.builder(0).peers(nodes.http(0))).initialize(TIMEOUT);
-      Node joiner = nodes.start(1);
-      Deadline.await(
-          () ->
-              joiner
-                  .health()
-                  .problems()
-                  .toString()
-                  .contains("Restart it with the addresses of all nodes"));
-      assertThat(join(nodes.database(0).members())).hasSize(1);
+      nodes.start(0, nodes.builder(0).peers(nodes.http(0)));
 
-      nodes.start(0).initialize(TIMEOUT);
+      nodes.start(1, nodes.builder(1).peers(nodes.http(0))).awaitReady(TIMEOUT);
 
-      assertThat(join(joiner.database().members())).hasSize(2);
+      assertThat(join(nodes.database(0).members())).hasSize(2);
     }
   }
 
@@ -101,23 +93,11 @@ final class NodeTest {
       long old = join(nodes.database(0).keys().active(Purpose.STORAGE));
       nodes.get(1).backUp(backup);
       assertThatThrownBy(() -> nodes.get(1).backUp(backup)).hasMessageContaining("exists");
-      assertThatThrownBy(() -> nodes.get(0).restore(backup, TIMEOUT))
-          .hasMessageContaining("has a cluster");
       nodes.wipe(0);
       nodes.wipe(1);
 
-      assertThatThrownBy(() -> nodes.start(1).restore(backup, TIMEOUT))
-          .hasMessageContaining("Only " + nodes.http(0));
-      nodes.stop(1);
-      Node first = nodes.start(0);
-      assertThatThrownBy(() -> first.restore(backup, Duration.ZERO))
-          .hasMessageContainingAll("NODE_NOT_READY", "is unreachable");
-      CompletableFuture<Void> restored =
-          CompletableFuture.runAsync(
-              () -> first.restore(backup, TIMEOUT), task -> new Thread(task).start());
-      nodes.start(1);
-      join(restored);
-      nodes.get(1).awaitReady(TIMEOUT);
+      nodes.expect(nodes.builderWithoutId(0).restore(backup));
+      nodes.startAll();
       join(nodes.database(1).keys().retire(old));
 
       assertHasEntry(nodes, 0, 1);
@@ -128,14 +108,42 @@ final class NodeTest {
   @Tag("faults")
   void a_survivor_recovers_a_cluster_that_has_lost_its_majority() throws IOException {
     try (Nodes nodes = clusterWithEntry(2)) {
-      assertThatThrownBy(() -> nodes.get(1).recover(true))
-          .hasMessageStartingWith("RECOVERY_REFUSED");
       nodes.stop(1);
+      assertThatThrownBy(() -> nodes.builder(1).recover(/* force= */ true))
+          .hasMessageStartingWith("RECOVERY_REFUSED");
       nodes.wipe(0);
+      assertThatThrownBy(() -> nodes.builder(1).recover(/* force= */ false))
+          .hasMessageStartingWith("RECOVERY_UNSAFE");
 
-      nodes.start(1).recover(/* force= */ true);
-      nodes.start(0).initialize(TIMEOUT);
+      String recovered = nodes.builder(1).recover(/* force= */ true);
 
+      assertThat(recovered).isNotEqualTo(nodes.id());
+      assertThatThrownBy(() -> nodes.start(1))
+          .hasMessageContainingAll("DATABASE_MISMATCH", recovered);
+      nodes.expect(recovered);
+      nodes.startAll();
+      assertHasEntry(nodes, 0, 1);
+    }
+  }
+
+  @Test
+  @Tag("faults")
+  void a_cluster_whose_directories_were_all_moved_recovers_under_the_same_id() throws IOException {
+    try (Nodes nodes = clusterWithEntry(2)) {
+      int leader = nodes.get(0).metrics().isLeader() ? 0 : 1;
+      nodes.stop(1 - leader);
+      for (int node : List.of(leader, 1 - leader)) {
+        nodes.stop(node);
+        TestDirectories.copy(
+            Files.move(nodes.data(node), home.resolve("old" + node)), nodes.data(node));
+      }
+      nodes.start(1 - leader);
+
+      assertThat(nodes.builder(leader).recover(/* force= */ false)).isEqualTo(nodes.id());
+
+      nodes.start(leader);
+      nodes.get(1 - leader).awaitReady(TIMEOUT);
+      nodes.startAll();
       assertHasEntry(nodes, 0, 1);
     }
   }
@@ -186,7 +194,6 @@ final class NodeTest {
   @Tag("faults")
   void a_node_that_has_just_become_ready_does_not_rejoin_after_its_removal() {
     try (Nodes nodes = new Nodes(home, 2)) {
-      nodes.start(0, nodes.builder(0).peers(nodes.http(0))).initialize(TIMEOUT);
       nodes.start(0).awaitReady(TIMEOUT);
       Database database = nodes.database(0);
       CompletableFuture<Fault> halted = new CompletableFuture<>();
@@ -203,7 +210,7 @@ final class NodeTest {
   @Test
   void a_node_that_was_added_is_not_ready_until_it_has_learned_that() {
     try (Nodes nodes = new Nodes(home, 2)) {
-      nodes.start(0, nodes.builder(0).peers(nodes.http(0))).initialize(TIMEOUT);
+      nodes.start(0).awaitReady(TIMEOUT);
       AtomicBoolean confirms = new AtomicBoolean();
       LogEngine engine = confirmingJoinsIf(confirms);
       nodes.start(0, nodes.builder(0).log(engine)).awaitReady(TIMEOUT);
@@ -225,7 +232,10 @@ final class NodeTest {
   void a_sole_member_adds_no_node_until_it_has_recorded_its_new_address() {
     try (Nodes nodes = new Nodes(home, 2)) {
       KekSource kek = new KekSource(() -> new InMemoryKek(1));
-      nodes.start(0, Node.builder().name("n0").data(nodes.data(0)).kek(kek).store("mvstore"));
+      NodeBuilder standalone =
+          Node.builder().name("n0").data(nodes.data(0)).kek(kek).store("mvstore");
+      nodes.expect(standalone.create());
+      nodes.start(0, standalone);
       AtomicBoolean confirms = new AtomicBoolean();
       Database moved = nodes.start(0, nodes.builder(0).log(confirmingJoinsIf(confirms))).database();
       Node joiner = nodes.start(1);
@@ -274,6 +284,7 @@ final class NodeTest {
   @Test
   void misconfiguration_fails_at_startup_and_says_what_to_do() {
     try (Nodes nodes = new Nodes(home, 2)) {
+      nodes.expect("0123456789abcdef");
       assertThatThrownBy(Node.builder()::start).hasMessageContaining("Call data(...)");
       assertThatThrownBy(() -> nodes.builder(0).peers("localhost"))
           .hasMessageContaining("Use HOST:PORT");
@@ -283,13 +294,16 @@ final class NodeTest {
           .hasMessageContaining("Use two different ports");
       assertThatThrownBy(nodes.builder(0).store("rockdb")::start)
           .hasMessageContaining("Unknown storage engine 'rockdb'. Available: mvstore, rocksdb.");
-      assertThatThrownBy(nodes.builderWithoutEngine(0)::start)
+      assertThatThrownBy(nodes.builderWithoutId(0)::start)
+          .hasMessageContaining("Call database(...)");
+      assertThatThrownBy(() -> nodes.builder(0).database("prod"))
+          .hasMessageContaining("16 hexadecimal digits");
+      assertThatThrownBy(nodes.builder(0)::create).hasMessageContaining("gets a new ID");
+      assertThatThrownBy(Node.builder().data(nodes.data(0))::start)
           .hasMessageContaining("there are several: mvstore, rocksdb.");
       assertThatThrownBy(nodes.builder(0).listen("0.0.0.0:7001", nodes.http(0))::start)
           .hasMessageContaining("Cannot advertise the wildcard address");
       assertThat(nodes.data(0)).doesNotExist();
-      assertThatThrownBy(nodes.builder(0).peers(nodes.http(1))::start)
-          .hasMessageContaining("must include this node");
     }
   }
 

@@ -18,16 +18,19 @@ import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes of the {@link Ledger} in this JVM, on Ratis and both storage engines. Node 0 has the lowest
- * address.
+ * Nodes of the {@link Ledger} in this JVM, on Ratis and both storage engines. Unless a test says
+ * otherwise, node 0 creates the database when a builder first needs its ID.
  */
 final class Nodes implements AutoCloseable {
   private final Path home;
   private final List<String> raft;
   private final List<String> http;
   private final Map<Integer, Node> running = new ConcurrentHashMap<>();
+
+  private @Nullable String id;
 
   Nodes(Path home, int size) {
     this.home = home;
@@ -36,18 +39,28 @@ final class Nodes implements AutoCloseable {
   }
 
   static List<String> addresses(int count) {
-    return Stream.generate(() -> "127.0.0.1:" + PortRange.OF_THIS_JVM.next())
-        .limit(count)
-        .sorted()
-        .toList();
+    return Stream.generate(() -> "127.0.0.1:" + PortRange.OF_THIS_JVM.next()).limit(count).toList();
   }
 
   NodeBuilder builder(int node) {
-    return builderWithoutEngine(node).store(node % 2 == 0 ? "mvstore" : "rocksdb");
+    return builderWithoutId(node).database(id());
   }
 
-  NodeBuilder builderWithoutEngine(int node) {
+  synchronized String id() {
+    if (id == null) {
+      id = builderWithoutId(0).create();
+    }
+    return id;
+  }
+
+  /** Makes later builders use a database that the test has created, restored or recovered. */
+  synchronized void expect(String database) {
+    id = database;
+  }
+
+  NodeBuilder builderWithoutId(int node) {
     return Node.builder()
+        .store(node % 2 == 0 ? "mvstore" : "rocksdb")
         .name("n" + node)
         .data(data(node))
         .kek(new KekSource(() -> new InMemoryKek(1)))
@@ -66,10 +79,10 @@ final class Nodes implements AutoCloseable {
     return start(node, builder(node));
   }
 
-  /** Restarts all nodes, which call {@code initialize} at the same time. */
+  /** Restarts all nodes at the same time, and waits until each is ready. */
   void startAll(IntFunction<NodeBuilder> builders) {
     stopAll();
-    inParallel(node -> start(node, builders.apply(node)).initialize(Deadline.TIMEOUT));
+    inParallel(node -> start(node, builders.apply(node)).awaitReady(Deadline.TIMEOUT));
   }
 
   void startAll() {

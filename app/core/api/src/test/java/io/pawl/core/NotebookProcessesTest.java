@@ -6,7 +6,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
-import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.core.internal.replica.TestDirectories;
@@ -39,6 +38,7 @@ final class NotebookProcessesTest {
   private final List<String> http = Nodes.addresses(3);
   private final List<TlsFiles> certificates = new ArrayList<>();
   private final Map<Integer, Process> processes = new HashMap<>();
+  private String id;
   private int notes;
 
   @BeforeEach
@@ -52,7 +52,8 @@ final class NotebookProcessesTest {
             ToolProvider.getSystemJavaCompiler()
                 .run(null, null, null, javac.toArray(String[]::new)))
         .isZero();
-    new KekLocation.InFile(home.resolve("kek")).generate();
+    KekSource kek = KekSource.generate(home.resolve("kek"));
+    id = Node.builder().name("n0").data(home.resolve("n0")).kek(kek).store(ENGINES.get(0)).create();
     TestCa ca = new TestCa(home, "members");
     Stream.of("n0", "n1", "n2").map(ca::issueForServer).forEach(certificates::add);
   }
@@ -139,7 +140,8 @@ final class NotebookProcessesTest {
                 String.join(",", http),
                 tls.certificate(),
                 tls.key(),
-                tls.authorities().get(0))
+                tls.authorities().get(0),
+                id)
             .map(String::valueOf)
             .toList();
     processes.put(

@@ -46,10 +46,11 @@ final class PeerAccessTest {
             new HttpTransport(
                 Credentials.of(ca.issueForServer("n2")).context(), Problem.NODE_SENTINELS));
     try (Nodes nodes = new Nodes(home, 2)) {
+      nodes.expect(TestStates.CLUSTER.database().toString());
       nodes.start(0, nodes.builder(0).tls(own.certificate(), own.key(), ca.file()));
       String address = nodes.http(0);
 
-      Deadline.await(() -> member.objectionToNewCluster(address, List.of()).join().isEmpty());
+      Deadline.await(() -> member.objectionToNewCluster(address).join().isEmpty());
       assertThat(
               List.of(
                   new PeerClient(new HttpTransport(null, Problem.NODE_SENTINELS)),
@@ -58,8 +59,7 @@ final class PeerAccessTest {
                   new PeerClient(
                       new HttpTransport(
                           Credentials.of(foreign).context(), Problem.NODE_SENTINELS))))
-          .noneMatch(
-              stranger -> stranger.objectionToNewCluster(address, List.of()).join().isEmpty());
+          .noneMatch(stranger -> stranger.objectionToNewCluster(address).join().isEmpty());
       String cluster = TestStates.CLUSTER.toString();
       assertThatThrownBy(
               member.join(
@@ -91,9 +91,9 @@ final class PeerAccessTest {
     try (Nodes nodes = new Nodes(home, 2)) {
       nodes.start(0, nodes.builder(0).tls(own.certificate(), own.key(), ca.file()));
       String address = nodes.http(0);
-      Deadline.await(() -> member.objectionToNewCluster(address, List.of()).join().isEmpty());
+      Deadline.await(() -> member.objectionToNewCluster(address).join().isEmpty());
 
-      assertThat(client.objectionToNewCluster(address, List.of()).join()).isNotEmpty();
+      assertThat(client.objectionToNewCluster(address).join()).isNotEmpty();
     }
   }
 

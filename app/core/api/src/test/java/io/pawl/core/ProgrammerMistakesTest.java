@@ -194,9 +194,8 @@ final class ProgrammerMistakesTest {
     nodes.get(1).backUp(home.resolve("backup"));
     nodes.wipe(0);
     nodes.wipe(1);
-    nodes.start(1);
-    nodes.start(0).restore(home.resolve("backup"), TIMEOUT);
-    nodes.get(1).awaitReady(TIMEOUT);
+    nodes.expect(nodes.builderWithoutId(0).restore(home.resolve("backup")));
+    nodes.startAll();
 
     assertThat(rowsOf(CARDS)).containsExactly(new Row<>(1, NUMBER));
   }

@@ -31,11 +31,11 @@ final class ReplacedDirectoryTest {
   @ParameterizedTest
   @ValueSource(strings = {"mvstore", "rocksdb"})
   void it_halts_and_changes_nothing_in_another_database(String engine) throws IOException {
-    try (Node other = standalone("volume", engine).start()) {
+    try (Node other = createAndStart("volume", engine)) {
       join(Ledger.put(other.database(), "order", "paid"));
     }
 
-    try (Node node = standalone("data", engine).start()) {
+    try (Node node = createAndStart("data", engine)) {
       assertLeavesTheVolumeAlone(node);
     }
 
@@ -49,7 +49,7 @@ final class ReplacedDirectoryTest {
   @ValueSource(strings = {"mvstore", "rocksdb"})
   void it_halts_and_changes_nothing_in_a_copy_of_its_own_database(String engine)
       throws IOException {
-    standalone("data", engine).start().close();
+    createAndStart("data", engine).close();
     TestDirectories.copy(home.resolve("data"), home.resolve("volume"));
 
     try (Node node = standalone("data", engine).start()) {
@@ -66,7 +66,7 @@ final class ReplacedDirectoryTest {
   void it_halts_and_leaves_the_mount_point_empty_after_an_unmount() throws IOException {
     Files.createDirectory(home.resolve("volume"));
 
-    try (Node node = standalone("data", "rocksdb").start()) {
+    try (Node node = createAndStart("data", "rocksdb")) {
       assertLeavesTheVolumeAlone(node);
     }
 
@@ -87,6 +87,11 @@ final class ReplacedDirectoryTest {
     assertThat(node.health().isReady()).isFalse();
     node.close();
     assertThat(TestDirectories.hashes(data)).isEqualTo(before);
+  }
+
+  private Node createAndStart(String directory, String engine) {
+    NodeBuilder builder = standalone(directory, engine);
+    return builder.database(builder.create()).start();
   }
 
   private NodeBuilder standalone(String directory, String engine) {

@@ -6,6 +6,8 @@ import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.io.MoreFiles;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.DataKey.Purpose;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.ports.testkit.Deadline;
@@ -13,8 +15,6 @@ import io.pawl.ports.testkit.InMemoryKek;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ final class StandaloneNodeTest {
 
   @Test
   void it_is_ready_when_it_has_started_and_keeps_its_data() {
-    writeEntry(standalone("data"));
+    createWithEntry(standalone("data"));
 
     try (Node node = standalone("data").start()) {
       assertThat(node.health().problems()).isEmpty();
@@ -39,7 +39,7 @@ final class StandaloneNodeTest {
 
   @Test
   void it_performs_the_operations_that_ask_every_member() {
-    writeEntry(standalone("data"));
+    createWithEntry(standalone("data"));
 
     try (Node node = standalone("data").kek(kek(2).replacing(kek(1))).start()) {
       Keys keys = node.database().keys();
@@ -57,67 +57,62 @@ final class StandaloneNodeTest {
   }
 
   @Test
-  void a_copy_of_its_directory_resumes_under_a_new_key() throws IOException {
-    writeEntry(standalone("data"));
+  void a_copy_of_its_directory_resumes_under_a_new_key_and_a_new_id() throws IOException {
+    String id = createWithEntry(standalone("data"));
     TestDirectories.copy(home.resolve("data"), home.resolve("copy"));
 
     try (Node original = standalone("data").start();
         Node copy = standalone("copy").start()) {
       assertHasEntry(copy);
+      assertThat(Node.databaseIdOf(home.resolve("copy"))).get().isNotEqualTo(id);
       assertThat(join(copy.database().keys().active(Purpose.STORAGE)))
           .isNotEqualTo(join(original.database().keys().active(Purpose.STORAGE)));
     }
   }
 
   @Test
-  void a_backup_is_restored_only_before_it_is_initialized() throws IOException {
-    Path backup = home.resolve("backup");
-    writeEntry(standalone("data"));
-    try (Node node = standalone("data").start()) {
-      node.backUp(backup);
-      assertThatThrownBy(() -> node.restore(backup, TIMEOUT))
-          .hasMessageContainingAll("ALREADY_INITIALIZED", "startWithoutInitializing");
-    }
+  void with_an_id_it_resumes_on_a_moved_directory_only_after_a_recovery() throws IOException {
+    NodeBuilder moved = standalone("moved").database(createWithEntry(standalone("data")));
+    TestDirectories.copy(home.resolve("data"), home.resolve("moved"));
 
-    try (Node node = standalone("restored").startWithoutInitializing()) {
-      assertThatThrownBy(() -> node.restore(home.resolve("typo"), TIMEOUT))
-          .hasMessageContaining("typo is not a readable file");
-      Path truncated =
-          Files.write(home.resolve("truncated"), Arrays.copyOf(Files.readAllBytes(backup), 200));
-      assertThatThrownBy(() -> node.restore(truncated, TIMEOUT))
-          .hasMessageContaining(truncated.toString())
-          .hasMessageNotContaining("pawl.internal");
-      node.restore(backup, TIMEOUT);
-    }
+    assertThatThrownBy(moved::start)
+        .hasMessageContainingAll("copied or moved", "`NodeBuilder.recover`");
+    String id = moved.recover(/* force= */ false);
 
-    try (Node node = standalone("restored").start()) {
+    assertThat(Node.databaseIdOf(home.resolve("data"))).contains(id);
+    try (Node node = moved.start()) {
       assertHasEntry(node);
     }
+    assertThatThrownBy(() -> moved.recover(/* force= */ true))
+        .hasMessageStartingWith("RECOVERY_REFUSED");
   }
 
   @Test
   void it_does_not_start_empty_after_losing_its_log() throws IOException {
-    writeEntry(standalone("data"));
+    createWithEntry(standalone("data"));
     TestDirectories.delete(memberDirectory().resolve("log"));
 
     assertThatThrownBy(standalone("data")::start)
-        .hasMessageContainingAll("no other member to repair it from", "startWithoutInitializing");
+        .hasMessageContainingAll("no other member to repair it from", "`NodeBuilder.recover`");
 
-    try (Node node = standalone("data").startWithoutInitializing()) {
-      node.recover(/* force= */ true);
+    var unused = standalone("data").recover(/* force= */ true);
+    try (Node node = standalone("data").start()) {
       assertHasEntry(node);
     }
   }
 
   @Test
   void it_does_not_start_empty_on_a_partial_copy() throws IOException {
-    writeEntry(standalone("data"));
+    createWithEntry(standalone("data"));
     Path internal = home.resolve("data/pawl.internal");
     TestDirectories.delete(internal);
     Path marker = internal.resolve("created").resolve(memberDirectory().getFileName());
 
     assertThatThrownBy(standalone("data")::start).hasMessageContaining("empty file " + marker);
 
+    assertThatThrownBy(standalone("data")::create).hasMessageContaining("empty file " + marker);
+
+    MoreFiles.createParentDirectories(marker);
     Files.createFile(marker);
     try (Node node = standalone("data").start()) {
       assertHasEntry(node);
@@ -143,8 +138,7 @@ final class StandaloneNodeTest {
   @Test
   void it_grows_into_a_cluster_that_it_cannot_leave_by_accident() {
     try (Nodes nodes = new Nodes(home, 3)) {
-      // Not the node with the lowest address, which is the one that may start a cluster.
-      writeEntry(standalone("n1"));
+      nodes.expect(createWithEntry(standalone("n1")));
       nodes.startAll();
       Deadline.await(() -> join(nodes.database(0).members()).size() == 3);
       assertHasEntry(nodes.get(2));
@@ -160,38 +154,9 @@ final class StandaloneNodeTest {
     }
   }
 
-  /** The peers could otherwise join either node, and one of the two clusters would have no rows. */
-  @Test
-  void it_grows_only_once_no_peer_can_have_another_cluster() throws IOException {
-    try (Nodes nodes = new Nodes(home, 3)) {
-      writeEntry(standalone("n1"));
-      standalone("n2").name("n2").start().close();
-      Node empty = nodes.start(2);
-      awaitProblem(empty, nodes.http(1) + ": cannot connect");
-      awaitProblem(nodes.start(0), "adds no member");
-      nodes.stop(0);
-      assertThatThrownBy(standalone("n0").name("n0")::start)
-          .hasMessageContaining("but this node is standalone");
-
-      Node original = nodes.start(1);
-      awaitProblem(original, nodes.http(2) + ": another cluster");
-      awaitProblem(empty, nodes.http(1) + ": another cluster");
-      Transaction.Function<Boolean> removal = tx -> tx.remove(Ledger.ENTRIES, "key");
-      assertThatThrownBy(() -> join(original.database().transact(Duration.ofSeconds(2), removal)))
-          .hasMessageContaining("waiting for its new peers");
-
-      // Node 0 has begun to join the cluster that is given up.
-      empty.backUp(home.resolve("backup"));
-      nodes.stop(2);
-      nodes.start(1, nodes.builder(1).peers(nodes.http(0), nodes.http(1)));
-      nodes.start(0, nodes.builder(0).peers(nodes.http(0), nodes.http(1))).initialize(TIMEOUT);
-      assertHasEntry(nodes.get(0));
-    }
-  }
-
   @Test
   void another_name_is_refused_with_the_one_to_use() {
-    writeEntry(standalone("data"));
+    createWithEntry(standalone("data"));
 
     assertThatThrownBy(standalone("data").name("cards-0")::start)
         .hasMessageContaining("start it as n1");
@@ -199,7 +164,7 @@ final class StandaloneNodeTest {
 
   @Test
   void damage_after_a_change_of_engine_is_referred_to_the_previous_engine() throws IOException {
-    writeEntry(standalone("data"));
+    createWithEntry(standalone("data"));
     TestDirectories.corrupt(TestDirectories.largestFile(memberDirectory(), "log_.*"), 100);
 
     assertThatThrownBy(standalone("data").store("rocksdb")::start)
@@ -208,10 +173,6 @@ final class StandaloneNodeTest {
     try (Node node = standalone("data").start()) {
       assertHasEntry(node);
     }
-  }
-
-  private static void awaitProblem(Node node, String problem) {
-    Deadline.await(() -> node.health().problems().toString().contains(problem));
   }
 
   private Path memberDirectory() throws IOException {
@@ -228,10 +189,13 @@ final class StandaloneNodeTest {
     return new KekSource(() -> new InMemoryKek(seed));
   }
 
-  private static void writeEntry(NodeBuilder builder) {
+  @CanIgnoreReturnValue
+  private static String createWithEntry(NodeBuilder builder) {
+    String id = builder.create();
     try (Node node = builder.start()) {
       join(Ledger.put(node.database(), "key", "value"));
     }
+    return id;
   }
 
   private static void assertHasEntry(Node node) {

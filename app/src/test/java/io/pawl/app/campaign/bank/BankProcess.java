@@ -31,6 +31,7 @@ public final class BankProcess {
   public record Settings(
       String name,
       String data,
+      String database,
       String backups,
       String engine,
       String kek,
@@ -42,11 +43,12 @@ public final class BankProcess {
       int snapshotEvery,
       Optional<Tls> tls) {
 
-    static Settings of(Machine machine, List<String> peers) {
+    static Settings of(Machine machine, String database, List<String> peers) {
       TestNode node = machine.node();
       return new Settings(
           node.name,
           node.data.toString(),
+          database,
           machine.backups().toString(),
           node.engine,
           node.kek.toString(),
@@ -83,11 +85,21 @@ public final class BankProcess {
 
   private BankProcess() {}
 
-  /** Makes machines that have not started yet run the bank. */
+  /** Creates the database on the first machine, and makes all of them run the bank. */
   public static void installOn(List<Machine> machines) {
     List<String> peers = machines.stream().map(it -> it.node().httpAddress().toString()).toList();
+    TestNode first = machines.get(0).node();
+    String database =
+        Node.builder()
+            .name(first.name)
+            .data(first.data)
+            .kek(KekSource.file(first.kek))
+            .store(first.engine)
+            .create();
     for (Machine machine : machines) {
-      machine.node().runInstead(BankProcess.class, () -> Json.write(Settings.of(machine, peers)));
+      machine
+          .node()
+          .runInstead(BankProcess.class, () -> Json.write(Settings.of(machine, database, peers)));
     }
   }
 
@@ -110,7 +122,7 @@ public final class BankProcess {
                 Problem.NODE_SENTINELS));
     new BankRoutes(node, peers, settings.advertised(settings.peerPort()))
         .listen(settings.clientPort());
-    node.initialize(Duration.ofDays(1));
+    node.awaitReady(Duration.ofDays(1));
   }
 
   private static NodeBuilder builder(Settings settings) {
@@ -118,6 +130,7 @@ public final class BankProcess {
         Node.builder()
             .name(settings.name())
             .data(Path.of(settings.data()))
+            .database(settings.database())
             .kek(settings.kekSource())
             .store(settings.engine())
             .listen("127.0.0.1:" + settings.raftPort(), "127.0.0.1:" + settings.peerPort())

@@ -9,6 +9,7 @@ import io.pawl.app.harness.Attempt;
 import io.pawl.app.harness.TestNode;
 import io.pawl.core.KekSource;
 import io.pawl.core.Node;
+import io.pawl.core.NodeBuilder;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
@@ -24,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Sends the same requests of a member to the core's listener and to the secret store's. */
@@ -100,16 +100,12 @@ final class PeerRoutesTest {
     assertGet("/v1/status", "MEMBER_SUSPENDED");
   }
 
-  /** The secret store's {@code --join} need not list every node. */
   @ParameterizedTest
-  @CsvSource({"CORE, INPUT_MALFORMED, INPUT_MALFORMED", "SECRET_STORE, OK, RELEASE_TOO_OLD"})
-  void only_a_node_that_lists_all_peers_refuses_others(
-      Listener listener, String status, String join) {
+  @EnumSource
+  void a_member_need_not_list_a_node_that_joins(Listener listener) {
     String cluster = startCluster(listener, running).cluster().orElseThrow();
 
-    assertGet("/v1/status?peer=" + node.httpAddress(), OK);
-    assertGet("/v1/status?peer=a:1&peer=" + node.httpAddress(), status);
-    assertPost("/v1/members", joinOfStranger(cluster), join);
+    assertPost("/v1/members", joinOfStranger(cluster), "RELEASE_TOO_OLD");
     assertPost("/v1/members", joinOfStranger(OTHER_CLUSTER), "STATE_MISMATCH");
   }
 
@@ -123,7 +119,8 @@ final class PeerRoutesTest {
   @CanIgnoreReturnValue
   private MemberApi.Member startCluster(Listener listener, ResourceStack resources) {
     if (listener == Listener.CORE) {
-      resources.add(startCore()).initialize(Deadline.TIMEOUT);
+      var unused = core().create();
+      resources.add(startCore()).awaitReady(Deadline.TIMEOUT);
     } else {
       resources.add(node).start();
     }
@@ -140,14 +137,17 @@ final class PeerRoutesTest {
   }
 
   private Node startCore() {
+    return core().database(Node.databaseIdOf(node.data).orElse("0123456789abcdef")).start();
+  }
+
+  private NodeBuilder core() {
     return Node.builder()
         .name(node.name)
         .data(node.data)
         .kek(KekSource.file(node.kek))
         .store(node.engine)
         .listen(node.listen.toString(), node.httpAddress().toString())
-        .peers(node.httpAddress().toString())
-        .start();
+        .peers(node.httpAddress().toString());
   }
 
   private static String confirmation(MemberApi.Member member, String cluster) {

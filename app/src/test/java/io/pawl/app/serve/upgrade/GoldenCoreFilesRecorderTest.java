@@ -29,6 +29,7 @@ final class GoldenCoreFilesRecorderTest {
     new KekLocation.InFile(golden.kek()).generate();
     Path data = directory.resolve("data");
 
+    var unused = golden.nodeIn(data).create();
     try (Node node = golden.nodeIn(data).start()) {
       GoldenCoreFiles.writeRows(node.database());
       reencrypt(node.database());

@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve.upgrade;
 
-import static io.pawl.ports.testkit.Deadline.TIMEOUT;
 import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.state.GoldenHistories;
 import io.pawl.core.Node;
 import io.pawl.core.NodeBuilder;
-import io.pawl.core.internal.node.settings.Address;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.log.ClusterVersion;
 import java.io.IOException;
@@ -41,11 +39,12 @@ final class GoldenCoreFilesTest {
             Json.read(Files.readString(golden.expectations()), GoldenCoreFiles.Fingerprints.class));
   }
 
-  /** This address tells a node that it was standalone, and must check its peers before it grows. */
   @ParameterizedTest
   @MethodSource("versions")
-  void the_recorded_address_still_means_standalone(GoldenCoreFiles golden) throws IOException {
-    assertThat(golden.manifestField("listen")).isEqualTo(Address.NONE.advertised().toString());
+  void the_database_id_is_the_first_half_of_the_cluster_id(GoldenCoreFiles golden)
+      throws IOException {
+    assertThat(Node.databaseIdOf(golden.data()))
+        .contains(golden.manifestField("cluster").substring(0, 16));
   }
 
   @ParameterizedTest
@@ -64,8 +63,9 @@ final class GoldenCoreFilesTest {
   void a_node_restores_the_backup_and_serves_its_rows(GoldenCoreFiles golden) throws IOException {
     NodeBuilder empty = golden.copyTo(directory).nodeIn(directory.resolve("restored"));
 
-    try (Node node = empty.store("rocksdb").startWithoutInitializing()) {
-      node.restore(golden.backup(), TIMEOUT);
+    String id = empty.store("rocksdb").restore(golden.backup());
+
+    try (Node node = empty.database(id).start()) {
 
       join(node.database().run(GoldenCoreFiles::assertHasRows));
     }

@@ -36,8 +36,8 @@ public final class OperatorAdvice {
                   + " already above version 4, start this node with an empty data directory instead."),
           remedy(
               ClusterError.ALREADY_INITIALIZED,
-              "To create another cluster, start a node with an empty data directory and no members"
-                  + " to join."),
+              "To create another cluster, start a node with an empty data directory, and without"
+                  + " --database or --join."),
           remedy(
               CoreError.RESTORE_REQUIRED,
               "Use the application that owns the data. It must take a backup on Pawl 3.0, and"
@@ -112,8 +112,8 @@ public final class OperatorAdvice {
                   + " --old-kek OLD."),
           remedy(
               ClusterError.NOT_INITIALIZED,
-              "A node with --join enters an existing cluster by itself. Only if there is no cluster"
-                  + " yet, run `pawl init` on one node."),
+              "If the node has had data, check --data and its volume. A node with --join enters an"
+                  + " existing cluster by itself. Only if there is no cluster yet, run `pawl init` on one node."),
           remedy(
               ClusterError.RECOVERY_UNSAFE,
               "Start every node that still has its data, and recover from the one that `pawl"
@@ -179,6 +179,11 @@ public final class OperatorAdvice {
           "Started without --join. To initialize a new cluster, run `pawl init`.";
       case INITIALIZE_PEERS ->
           "None of the --join nodes has a cluster yet. To initialize one, run `pawl init`.";
+      case LIST_PEERS -> "Started without --join. List the members with --join.";
+      case RESTORE_LOST_DATABASE ->
+          "None of the --join nodes has any data. Check --join, and every node's --data and volume."
+              + " Only if the data is lost on all nodes, restart one without --database, run `pawl init"
+              + " --from` there, and give every node the new ID.";
       case START_EVERY_PEER ->
           "Every --join node must confirm that it has no cluster, so start any that is down. Only if"
               + " one is lost for good, or does not exist yet, leave it out of --join until it runs.";
@@ -192,7 +197,8 @@ public final class OperatorAdvice {
       case RESTORE_OR_SALVAGE ->
           "Otherwise, restore a backup with `pawl init --from` on a node with an empty data"
               + " directory, or salvage what is still readable with `pawl recover --force`.";
-      case START_WITHOUT_INITIALIZING -> "To restore or recover, start the node with `pawl serve`.";
+      case MOVE_OR_FORK ->
+          "If the original will never run again, run `pawl recover --yes`, which keeps the ID.";
       case CONFIGURE_PEERS -> "Pass it its addresses with --listen, --http and --join.";
       case READ_OR_REMOVE -> "Reads, revocations and purges of existing values still work.";
       case ONLY_READ -> "Only reads and revocations still work.";

@@ -135,7 +135,7 @@ public final class InMemoryMember {
             replica.ports().clock(),
             replica.ports().entropy());
     Initializer initializer = unavailable(Initializer.class);
-    LocalNode localNode = new LocalNode(unavailable(Standby.class), initializer, Optional.empty());
+    LocalNode localNode = new LocalNode(unavailable(Standby.class), initializer);
     Server.Platform platform =
         new Server.Platform(
             new Readiness(replica, Optional::empty, Optional::empty),

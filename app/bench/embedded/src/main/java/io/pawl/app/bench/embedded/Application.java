@@ -16,7 +16,8 @@ import java.util.Scanner;
 
 /**
  * One instance of the application. Its argument is {@code pawl} or {@code etcd}, and its settings
- * are system properties. It takes these commands on standard input:
+ * are system properties. With {@code create}, it only creates Pawl's database and prints the ID.
+ * Otherwise, it takes these commands on standard input:
  *
  * <pre>
  * role
@@ -39,7 +40,11 @@ public final class Application {
   @SuppressWarnings("CatchAndPrintStackTrace") // The script shows the standard error.
   public static void main(String[] args) {
     try {
-      new Application(open(args[0])).serve();
+      if (args[0].equals("create")) {
+        System.out.println(PawlCounters.create(System.getProperties()));
+      } else {
+        new Application(open(args[0])).serve();
+      }
       System.exit(0);
     } catch (IOException | GeneralSecurityException | RuntimeException e) {
       e.printStackTrace();

@@ -5,6 +5,7 @@ import io.pawl.core.Codec;
 import io.pawl.core.Database;
 import io.pawl.core.KekSource;
 import io.pawl.core.Node;
+import io.pawl.core.NodeBuilder;
 import io.pawl.core.Table;
 import io.pawl.core.Transaction;
 import java.nio.file.Path;
@@ -22,10 +23,8 @@ final class PawlCounters implements Counters {
 
   PawlCounters(Properties settings) {
     node =
-        Node.builder()
-            .name(settings.getProperty("name"))
-            .data(Path.of(settings.getProperty("data")))
-            .kek(KekSource.file(Path.of(settings.getProperty("kek"))))
+        storage(settings)
+            .database(settings.getProperty("database"))
             .listen(settings.getProperty("raft"), settings.getProperty("http"))
             .peers(settings.getProperty("peers").split(",", -1))
             .tls(
@@ -33,8 +32,20 @@ final class PawlCounters implements Counters {
                 Path.of(settings.getProperty("key")),
                 Path.of(settings.getProperty("ca")))
             .start();
-    node.initialize(Duration.ofMinutes(5));
+    node.awaitReady(Duration.ofMinutes(5));
     database = node.database();
+  }
+
+  /** Creates the database on the first member, and returns its ID. */
+  static String create(Properties settings) {
+    return storage(settings).create();
+  }
+
+  private static NodeBuilder storage(Properties settings) {
+    return Node.builder()
+        .name(settings.getProperty("name"))
+        .data(Path.of(settings.getProperty("data")))
+        .kek(KekSource.file(Path.of(settings.getProperty("kek"))));
   }
 
   @Override

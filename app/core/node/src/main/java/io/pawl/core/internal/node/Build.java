@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node;
 
+import io.pawl.core.internal.node.directory.DataDirectory;
+import io.pawl.core.internal.node.directory.StoredIdentity;
 import io.pawl.core.internal.node.frontend.Frontend;
 import io.pawl.core.internal.node.settings.NodeSettings;
+import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.log.LogEngine;
 import java.time.InstantSource;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -23,4 +27,16 @@ public record Build(
     LogEngine log,
     Supplier<? extends Kek> kek,
     Frontend.Factory frontend,
-    InstantSource wallClock) {}
+    InstantSource wallClock) {
+
+  /** Checks that the libraries can run, before any file is created. */
+  void check(NodeSettings settings) {
+    log.check();
+    settings.engine().check();
+    Json.checkLibrary();
+  }
+
+  DataDirectory openDirectory(NodeSettings settings, Consumer<StoredIdentity> precondition) {
+    return DataDirectory.open(settings, log, catalog.minimumVersion(), precondition);
+  }
+}

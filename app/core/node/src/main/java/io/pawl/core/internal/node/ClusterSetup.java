@@ -6,6 +6,7 @@ import io.pawl.core.internal.node.lifecycle.Event;
 import io.pawl.core.internal.node.lifecycle.Lifecycle;
 import io.pawl.core.internal.node.lifecycle.NodeState;
 import io.pawl.core.internal.node.lifecycle.Platform;
+import io.pawl.core.internal.node.lifecycle.RecoveryMode;
 import io.pawl.core.internal.node.lifecycle.Survey;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.fault.ClusterError;
@@ -41,7 +42,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements Initia
   }
 
   private ClusterId initialize(Optional<Platform.Backup> backup) {
-    Fault.throwIfPresent(supervisor.lifecycle().existingCluster());
+    Fault.throwIfPresent(supervisor.lifecycle().refusalToInitialize());
     List<MemberStatus> others = node.peers().statuses(node.settings().otherNodes()).join();
     return supervisor.whileCreatingCluster(
         () -> {
@@ -54,13 +55,13 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements Initia
   }
 
   /**
-   * Requires every peer to confirm that it has no cluster. This node may be a member that has lost
-   * its disk, and a peer that does not respond may still have the data.
+   * Requires every peer to confirm that it has no cluster. Without a database ID, this node may be
+   * a member that has lost its disk, and a peer that does not respond may still have the data.
    */
   private void requireNoObjection() {
     List<CompletableFuture<Optional<String>>> responses =
         node.settings().otherNodes().stream()
-            .map(peer -> node.peers().objectionToNewCluster(peer, /* peers= */ List.of()))
+            .map(peer -> node.peers().objectionToNewCluster(peer))
             .toList();
     // The list may name this node by an alias, in which case it receives its own objection.
     String own = supervisor.creatingCluster().detail();
@@ -76,24 +77,23 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements Initia
     }
   }
 
-  /** Starts a cluster for the {@link Bootstrapper}, which has already asked every peer. */
-  void initializeUnopposed(Optional<Platform.Backup> backup) {
-    var unused = supervisor.request(new Event.Initialize(backup, /* others= */ List.of()));
-  }
-
   /** Writes a chunk of the backup that {@link #restore} reads. Offset 0 starts a new upload. */
   @Override
   public void receiveBackup(long offset, Bytes chunk) {
     supervisor.run(
         () -> {
-          Fault.throwIfPresent(supervisor.lifecycle().existingCluster());
-          new FirstMembers(node).writeChunk(offset, chunk);
+          Fault.throwIfPresent(supervisor.lifecycle().refusalToInitialize());
+          new FirstMembers(node.storage()).writeChunk(offset, chunk);
         });
   }
 
   @Override
   public ClusterId recover(boolean force, Consumer<State> authorization) {
-    Event request = new Event.Recover(surveyLostCluster(), force, authorization);
+    return recover(RecoveryMode.of(force), authorization);
+  }
+
+  ClusterId recover(RecoveryMode mode, Consumer<State> authorization) {
+    Event request = new Event.Recover(surveyLostCluster(), mode, authorization);
     return supervisor.request(request).cluster().orElseThrow();
   }
 

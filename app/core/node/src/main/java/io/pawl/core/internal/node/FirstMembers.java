@@ -8,6 +8,7 @@ import io.pawl.core.internal.node.directory.DiskFaults;
 import io.pawl.core.internal.node.lifecycle.Damage;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.lifecycle.Platform;
+import io.pawl.core.internal.node.lifecycle.RecoveryMode;
 import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.keys.RaftCipher;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
@@ -38,7 +39,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Creates the store and the log of a new cluster's first member. */
-record FirstMembers(NodeResources node) {
+record FirstMembers(NodeStorage node) {
   private static final Logger LOG = LoggerFactory.getLogger(FirstMembers.class);
 
   /** Errors for which a recovery ignores the store. A wrong KEK still fails the log replay. */
@@ -53,19 +54,32 @@ record FirstMembers(NodeResources node) {
   private static final ClusterId NO_CLUSTER = new ClusterId(0, 0);
 
   /** How much of a log was replayed. */
-  private record Extent(LogPosition applied, boolean isComplete) {}
+  private record Extent(LogPosition applied, boolean isComplete) {
+    boolean isEmpty() {
+      return applied.index() == 0;
+    }
+  }
 
+  /** Creates the first member of a new, empty database. */
   MemberIdentity empty() {
-    MemberIdentity first = allocate();
+    return empty(newDatabase());
+  }
+
+  private MemberIdentity empty(ClusterId cluster) {
+    MemberIdentity first = node.directory().allocateMember(cluster, /* isFirstMember= */ true);
     node.directory().logOf(first).create();
     return first;
   }
 
-  /** Builds a member from the backup that was uploaded. */
-  MemberIdentity fromBackup(Platform.Backup options) {
-    MemberIdentity first = allocate();
+  /** Creates the first member of a new database that has the state of a backup. */
+  MemberIdentity fromBackup(Path backup, Platform.Backup options) {
+    return fromBackup(newDatabase(), backup, options);
+  }
+
+  private MemberIdentity fromBackup(ClusterId cluster, Path backup, Platform.Backup options) {
+    MemberIdentity first = node.directory().allocateMember(cluster, /* isFirstMember= */ true);
     try {
-      convertBackup(first.clusterId(), options);
+      convertBackup(cluster, backup, options);
       build(first);
     } catch (RuntimeException e) {
       node.directory().discard(first);
@@ -78,17 +92,29 @@ record FirstMembers(NodeResources node) {
 
   /** Implements {@link Platform#replay}. */
   Platform.Rebuilt fromMember(
-      MemberIdentity stopped, boolean force, Consumer<State> authorization) {
-    Extent extent = writeBackup(stopped, force, authorization);
+      MemberIdentity stopped, RecoveryMode mode, Consumer<State> authorization) {
+    Extent extent = writeBackup(stopped, mode == RecoveryMode.FORCED, authorization);
+    ClusterId cluster = mode.successorOf(stopped.clusterId(), name(), random());
     MemberIdentity first =
-        fromBackup(new Platform.Backup(/* keepCredentials= */ true, state -> List.of()));
+        extent.isEmpty()
+            ? empty(cluster)
+            : fromBackup(
+                cluster,
+                node.directory().source(),
+                new Platform.Backup(/* keepCredentials= */ true, state -> List.of()));
     return new Platform.Rebuilt(first, extent.applied(), extent.isComplete());
   }
 
-  private MemberIdentity allocate() {
-    long random = node.entropy().nextBytes(Long.BYTES).getLong();
-    return node.directory()
-        .allocateMember(ClusterId.initializedBy(node.settings().name().value(), random), true);
+  private ClusterId newDatabase() {
+    return ClusterId.initializedBy(name(), random());
+  }
+
+  private String name() {
+    return node.settings().name().value();
+  }
+
+  private long random() {
+    return node.entropy().nextBytes(Long.BYTES).getLong();
   }
 
   void writeChunk(long offset, Bytes chunk) {
@@ -118,25 +144,24 @@ record FirstMembers(NodeResources node) {
   }
 
   /**
-   * Turns the uploaded or locally written backup into the first snapshot of a new cluster. The
-   * conversion may drop the backup's credentials, so it uses a scratch store. If those rows had
-   * ever been in the member's own store, someone with access to the disk could put them back.
+   * Turns a backup into the first snapshot of a new cluster. The conversion may drop the backup's
+   * credentials, so it uses a scratch store. If those rows had ever been in the member's own store,
+   * someone with access to the disk could put them back.
    */
-  private void convertBackup(ClusterId cluster, Platform.Backup options) {
-    Path file = node.directory().source();
+  private void convertBackup(ClusterId cluster, Path backup, Platform.Backup options) {
     MemberIdentity scratch = node.directory().allocateMember(NO_CLUSTER, false);
     try (WriterRegistryStore store = node.openStore(scratch);
         UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(cluster))) {
       State state = node.catalog().state(store);
       StoreApplier applier = new StoreApplier(node.catalog(), cluster, store, keys::find);
       applier.restore(
-          file,
+          backup,
           options.keepCredentials(),
           options.amendments(),
           () -> node.keyGenerator(keys).bootstrap(state));
 
       keys.load(KeyTable.ring(state).orElseThrow());
-      var unused = applier.writeSnapshot(file);
+      var unused = applier.writeSnapshot(node.directory().source());
     } finally {
       node.directory().discard(scratch);
     }
@@ -148,6 +173,7 @@ record FirstMembers(NodeResources node) {
       StoreApplier applier =
           new StoreApplier(node.catalog(), first.clusterId(), store, node.kek()::unwrap);
       applier.readSnapshot(node.directory().source());
+
       node.directory().logOf(first).createAfter(applier);
     }
   }
@@ -185,6 +211,10 @@ record FirstMembers(NodeResources node) {
       }
       State state = node.catalog().state(replayed);
       authorization.accept(state);
+      Extent extent = new Extent(replay.applied(), isComplete);
+      if (extent.isEmpty() && member.isFirstMember()) {
+        return extent; // The database was created, but has never run, so it has no state to keep.
+      }
       var unused = replay.writeSnapshot(directory.source());
       if (!isComplete) {
         directory.disown(member);
@@ -192,7 +222,7 @@ record FirstMembers(NodeResources node) {
             "The entries that were not recovered remain in {}. Delete that directory when you no longer need them.",
             directory.filesOf(member).home());
       }
-      return new Extent(replay.applied(), isComplete);
+      return extent;
     } finally {
       directory.discard(scratch);
     }

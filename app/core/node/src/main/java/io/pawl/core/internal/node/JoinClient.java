@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node;
 
-import static java.util.stream.Collectors.joining;
-
 import com.google.common.base.Throwables;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.lifecycle.Survey;
-import io.pawl.core.internal.node.peers.PeerFailure;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
@@ -14,7 +11,6 @@ import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.seal.Keystore;
@@ -47,37 +43,6 @@ record JoinClient(NodeResources node) {
     return node.peers()
         .statuses(node.addressesOf(members))
         .thenApply(all -> Survey.of(self, members, all));
-  }
-
-  /**
-   * Checks that a node which was standalone may add members. Every peer must respond, and none may
-   * belong to another cluster, as a peer would if it had also run standalone.
-   *
-   * @throws Fault {@code NODE_NOT_READY}
-   */
-  void requireNoOtherCluster(ClusterId own) {
-    String objections =
-        node.settings().otherNodes().stream()
-            .flatMap(peer -> objectionToGrowing(peer, own).map(it -> peer + ": " + it).stream())
-            .collect(joining("; "));
-    if (!objections.isEmpty()) {
-      throw ClusterError.NODE_NOT_READY.fault(
-          "This node was standalone, and grows once every peer has started with an empty data directory. %s.",
-          objections);
-    }
-  }
-
-  private Optional<String> objectionToGrowing(String peer, ClusterId own) {
-    List<MemberStatus> response = node.peers().statuses(List.of(peer)).join();
-    if (response.isEmpty()) {
-      PeerFailure failure = node.peers().lastFailure(peer).orElse(new PeerFailure("no response"));
-      return failure.equals(PeerFailure.NO_CLUSTER)
-          ? Optional.empty()
-          : Optional.of(failure.reason());
-    }
-    return response.get(0).cluster().equals(own)
-        ? Optional.empty()
-        : Optional.of("another cluster");
   }
 
   /** Whether a peer's cluster has a quorum. */

@@ -6,6 +6,7 @@ import io.pawl.core.internal.node.directory.DataDirectory;
 import io.pawl.core.internal.node.lifecycle.Damage;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.lifecycle.Platform;
+import io.pawl.core.internal.node.lifecycle.RecoveryMode;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
@@ -14,6 +15,7 @@ import io.pawl.domain.machine.State;
 import io.pawl.ports.log.LogSummary;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.Promise;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -36,7 +38,7 @@ final class LocalPlatform implements Platform {
   LocalPlatform(NodeResources node, Function<MemberIdentity, RunningMember> launcher) {
     this.node = node;
     this.directory = node.directory();
-    this.firstMembers = new FirstMembers(node);
+    this.firstMembers = new FirstMembers(node.storage());
     this.launcher = launcher;
   }
 
@@ -57,12 +59,14 @@ final class LocalPlatform implements Platform {
 
   @Override
   public MemberIdentity initialize(Optional<Backup> backup) {
-    return backup.map(firstMembers::fromBackup).orElseGet(firstMembers::empty);
+    return backup
+        .map(options -> firstMembers.fromBackup(directory.source(), options))
+        .orElseGet(firstMembers::empty);
   }
 
   @Override
-  public Rebuilt replay(MemberIdentity stopped, boolean force, Consumer<State> authorization) {
-    return firstMembers.fromMember(stopped, force, authorization);
+  public Rebuilt replay(MemberIdentity stopped, RecoveryMode mode, Consumer<State> authorization) {
+    return firstMembers.fromMember(stopped, mode, authorization);
   }
 
   @Override
@@ -111,9 +115,15 @@ final class LocalPlatform implements Platform {
     }
   }
 
+  /** A first member is its cluster's only one, although its log says so only once it has run. */
   @Override
   public LogSummary summarize(MemberIdentity stopped) {
-    return directory.logOf(stopped).summarize();
+    LogSummary log = directory.logOf(stopped).summarize();
+    if (!stopped.isFirstMember() || !log.members().isEmpty()) {
+      return log;
+    }
+    List<Member> alone = List.of(node.settings().self(stopped.id()));
+    return new LogSummary(log.last(), alone, log.oldMembers(), log.isIntact());
   }
 
   @Override

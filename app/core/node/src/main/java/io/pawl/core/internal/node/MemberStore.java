@@ -45,7 +45,7 @@ record MemberStore(NodeResources node, MemberIdentity member) {
       files.deleteQuarantinedStore();
     }
     try {
-      return node.openStore(member);
+      return node.storage().openStore(member);
     } catch (Fault fault) {
       if (fault.sentinel() == KekError.KEK_MISMATCH && requireKekUnlessEmpty()) {
         // The KEK is correct, so the store's wrapped key is damaged, or is left over from an

@@ -4,6 +4,7 @@ package io.pawl.core.internal.node;
 import static java.util.stream.Collectors.joining;
 
 import io.pawl.core.internal.node.lifecycle.Event;
+import io.pawl.core.internal.node.lifecycle.ExpectedDatabase;
 import io.pawl.core.internal.node.lifecycle.Lifecycle;
 import io.pawl.core.internal.node.lifecycle.NodeState;
 import io.pawl.core.internal.node.lifecycle.Survey;
@@ -46,6 +47,7 @@ final class Membership implements AutoCloseable {
 
   private volatile boolean isClosed;
   private volatile int foreignPeers;
+  private volatile boolean awaitsInitialization;
 
   // Confined to the polling thread.
   private long nextSurveyNanos;
@@ -67,6 +69,14 @@ final class Membership implements AutoCloseable {
   /** How many of the known nodes ran in another cluster, when they were last asked. */
   int foreignPeers() {
     return foreignPeers;
+  }
+
+  /**
+   * Whether this node knows of no database to wait for: none is configured, and no peer had one
+   * when they were last asked. Meaningful only while the node has no member.
+   */
+  boolean awaitsInitialization() {
+    return awaitsInitialization;
   }
 
   private void run() {
@@ -109,6 +119,7 @@ final class Membership implements AutoCloseable {
     Optional<Suspension> suspended = lifecycle.state().suspended();
     List<Member> formerPeers = formerPeers(lifecycle.state());
     List<MemberStatus> peers = client.findPeers(formerPeers);
+    awaitsInitialization = peers.isEmpty() && node.settings().database().isEmpty();
     try {
       Optional<MemberStatus> peer =
           peers.stream().filter(lifecycle::mayJoin).filter(client::verify).findFirst();
@@ -126,23 +137,44 @@ final class Membership implements AutoCloseable {
       watchLineage(survey);
       return new Event.NotFound(survey.advice().orElse(""));
     }
-    return new Event.NotFound(whyNoCluster(peers));
+    return new Event.NotFound(whyEmpty(peers));
   }
 
   /** Explains why a node without a member can join none of its peers, which it has just asked. */
-  private String whyNoCluster(List<MemberStatus> responses) {
+  private String whyEmpty(List<MemberStatus> responses) {
+    return node.settings()
+        .database()
+        .map(
+            id ->
+                "Waiting to join database %s. %s"
+                    .formatted(
+                        id,
+                        describePeers(responses, Advice.LIST_PEERS, Advice.RESTORE_LOST_DATABASE)))
+        .orElseGet(
+            () ->
+                describePeers(responses, Advice.INITIALIZE_WITHOUT_PEERS, Advice.INITIALIZE_PEERS));
+  }
+
+  private String describePeers(
+      List<MemberStatus> responses, Advice withoutPeers, Advice ifAllAreEmpty) {
     List<String> others = node.settings().otherNodes();
     if (others.isEmpty()) {
-      return Advice.INITIALIZE_WITHOUT_PEERS.text();
+      return withoutPeers.text();
     }
     Map<String, PeerFailure> failures = new TreeMap<>();
     others.forEach(peer -> node.peers().lastFailure(peer).ifPresent(it -> failures.put(peer, it)));
     if (others.stream().map(failures::get).allMatch(PeerFailure.NO_CLUSTER::equals)) {
-      return Advice.INITIALIZE_PEERS.text();
+      return ifAllAreEmpty.text();
     }
-    responses.stream()
-        .filter(it -> it.leader().isEmpty())
-        .forEach(it -> failures.put(it.member().clientAddress(), new PeerFailure("no leader")));
+    ExpectedDatabase expected = supervisor.lifecycle().settings().database();
+    for (MemberStatus peer : responses) {
+      String address = peer.member().clientAddress();
+      if (!expected.accepts(peer.cluster())) {
+        failures.put(address, new PeerFailure("another database, " + peer.cluster().database()));
+      } else if (peer.leader().isEmpty()) {
+        failures.put(address, new PeerFailure("no leader"));
+      }
+    }
     return Advice.CHECK_PEERS.text()
         + failures.entrySet().stream()
             .map(failure -> " %s: %s.".formatted(failure.getKey(), failure.getValue().reason()))
@@ -154,9 +186,7 @@ final class Membership implements AutoCloseable {
       Lifecycle lifecycle, NodeState.Running running, RunningMember local) {
     long acknowledged;
     try {
-      if (node.settings().isGrowingFrom(running.self().listen())) {
-        client.requireNoOtherCluster(running.self().clusterId());
-      }
+
       acknowledged = client.requestJoin(local, running.self(), formerPeers(running));
     } catch (Fault refusal) {
       boolean isOrphan =

@@ -7,15 +7,10 @@ import io.pawl.core.internal.node.frontend.Frontend;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.lifecycle.Suspension;
 import io.pawl.core.internal.node.peers.PeerClient;
-import io.pawl.core.internal.node.repair.DiagnosingEngine;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.protocol.tls.MemberCredentials;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.clock.TrustedClock;
-import io.pawl.core.internal.replica.keys.KeyGenerator;
-import io.pawl.core.internal.replica.keys.UnwrappedKeys;
-import io.pawl.core.internal.replica.store.EncryptedEngine;
-import io.pawl.core.internal.replica.store.EncryptedStore;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
@@ -64,21 +59,14 @@ record NodeResources(
     return new Replica.Ports(kek, peers, entropy, scheduler, clock);
   }
 
-  /** Opens a member's store, whose rows are encrypted. */
-  EncryptedStore openStore(MemberIdentity member) {
-    return new EncryptedEngine(
-            new DiagnosingEngine(settings.engine()), catalog(), member.clusterId(), kek, entropy)
-        .open(directory.filesOf(member).storeDirectory());
+  NodeStorage storage() {
+    return new NodeStorage(catalog(), settings, directory, kek, entropy, clock::millis);
   }
 
   /** Why this node's certificate cannot be used at the moment. Always empty without TLS. */
   Optional<String> certificateProblem() {
     return Optional.ofNullable(memberCredentials)
         .flatMap(credentials -> credentials.members().problemAt(clock.instant()));
-  }
-
-  KeyGenerator keyGenerator(UnwrappedKeys keys) {
-    return new KeyGenerator(settings.name(), keys, entropy, clock::millis);
   }
 
   /** Returns the client addresses of some members, followed by the configured peers. */

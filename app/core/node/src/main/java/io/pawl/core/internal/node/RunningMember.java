@@ -22,7 +22,6 @@ import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.core.internal.replica.store.CachedStore;
 import io.pawl.core.internal.replica.store.EncryptedStore;
 import io.pawl.core.internal.replica.store.MonitoredStore;
-import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
@@ -176,16 +175,12 @@ final class RunningMember implements AutoCloseable {
   }
 
   private Replica.Settings replicaSettings(Frontend frontend) {
-    // Check the flag against the cluster id, because the manifest is not authenticated.
-    boolean isFirstMember =
-        identity.bootstrapper()
-            && identity.clusterId().isInitializedBy(node.settings().name().value());
     return new Replica.Settings(
         node.catalog(),
         node.catalog().minimumVersion(),
         identity.clusterId(),
         self.name(),
-        isFirstMember,
+        identity.isFirstMember(),
         node.ports(),
         node.settings().diskSpace().floor(),
         node.directory().version()::raiseTo,
@@ -257,36 +252,9 @@ final class RunningMember implements AutoCloseable {
    * knows that it was added. If it were removed before then, it would simply join again.
    */
   private Optional<String> unconfirmed() {
-    Lifecycle current = lifecycle.get();
-    if (isGrowing(current)) {
-      return Optional.of(
-          current.joinProgress().isEmpty()
-              ? "This member is recording its new address."
-              : current.joinProgress());
-    }
-    return current.state() instanceof NodeState.Active active && active.self().isJoining()
+    return lifecycle.get().state() instanceof NodeState.Active active && active.self().isJoining()
         ? Optional.of("The cluster has not confirmed this member yet.")
         : Optional.empty();
-  }
-
-  private boolean isGrowing(Lifecycle current) {
-    return current.state() instanceof NodeState.Active active
-        && node.settings().isGrowingFrom(active.self().listen());
-  }
-
-  /**
-   * Returns the replica for an application's transactions. A member that was standalone refuses
-   * transactions until it knows that no peer has another cluster. If there were two clusters, the
-   * writes to one of them would have to be discarded.
-   */
-  Replica replicaForTransactions() {
-    Lifecycle current = lifecycle.get();
-    if (isGrowing(current)) {
-      throw new Fault(
-          ClusterError.NODE_NOT_READY,
-          ("This node is waiting for its new peers. " + current.joinProgress()).strip());
-    }
-    return replica;
   }
 
   private RowCount rows() {

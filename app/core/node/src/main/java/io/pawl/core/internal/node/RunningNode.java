@@ -7,7 +7,9 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.core.internal.node.backup.ScheduledBackups;
 import io.pawl.core.internal.node.directory.DataDirectory;
 import io.pawl.core.internal.node.directory.DiskFaults;
+import io.pawl.core.internal.node.directory.StoredIdentity;
 import io.pawl.core.internal.node.frontend.Frontend;
+import io.pawl.core.internal.node.lifecycle.ExpectedDatabase;
 import io.pawl.core.internal.node.lifecycle.NodeState;
 import io.pawl.core.internal.node.monitor.NodeObserver;
 import io.pawl.core.internal.node.monitor.Vitals;
@@ -17,7 +19,6 @@ import io.pawl.core.internal.node.peers.PeerClient;
 import io.pawl.core.internal.node.peers.Transport;
 import io.pawl.core.internal.node.routes.LocalNode;
 import io.pawl.core.internal.node.settings.NodeSettings;
-import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.protocol.tls.MemberCredentials;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.core.internal.replica.Replica;
@@ -26,7 +27,7 @@ import io.pawl.core.internal.replica.database.Calls;
 import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
-import io.pawl.ports.log.MemberRole;
+import io.pawl.domain.key.DatabaseId;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.SystemEntropy;
@@ -65,31 +66,49 @@ public final class RunningNode implements AutoCloseable {
   private final ResourceStack closeables;
   private final Supervisor supervisor;
   private final ClusterSetup setup;
-  private final Bootstrapper bootstrapper;
+  private final Startup startup;
+  private final Membership membership;
   private final Calls calls;
   private volatile Optional<String> shutdownNotice = Optional.empty();
   private volatile Duration shutdownDelay = Duration.ZERO;
 
   /**
-   * Starts a node, which resumes as a member or looks for a cluster to join.
+   * Starts a node, which resumes as a member or looks for a cluster to join. It never creates a
+   * database.
    *
    * @param onHalt receives the reason if the node cannot continue. The node then closes itself
    * @throws Fault if it cannot start. Everything that it has opened is closed
    */
   public static RunningNode start(Build build, NodeSettings settings, Consumer<Fault> onHalt) {
+    boolean mayJoin = !settings.isStandalone();
     return ResourceStack.ownedBy(
-        closeables -> new RunningNode(build, settings, onHalt, closeables));
+        closeables -> new RunningNode(build, settings, mayJoin, onHalt, closeables));
+  }
+
+  /** Runs a node only for as long as it takes to recover its cluster from its data. */
+  public static DatabaseId recover(Build build, NodeSettings settings, boolean force) {
+    try (RunningNode node =
+        ResourceStack.ownedBy(
+            closeables ->
+                new RunningNode(build, settings, /* mayJoin= */ false, reason -> {}, closeables))) {
+      return node.setup.recover(force, state -> {}).database();
+    }
   }
 
   private RunningNode(
-      Build build, NodeSettings settings, Consumer<Fault> onHalt, ResourceStack closeables) {
+      Build build,
+      NodeSettings settings,
+      boolean mayJoin,
+      Consumer<Fault> onHalt,
+      ResourceStack closeables) {
     this.closeables = closeables;
     closeables.add(Timers.retain());
-    NodeResources node = open(build, settings);
+    NodeResources node = open(build, settings, mayJoin);
+    logDatabase(node);
     supervisor = new Supervisor(node);
     setup = new ClusterSetup(node, supervisor);
-    bootstrapper = new Bootstrapper(node, supervisor, setup);
-    Membership membership = new Membership(node, supervisor);
+    startup = new Startup(node, supervisor, setup);
+    membership = new Membership(node, supervisor);
     Frontend.Context context =
         new Frontend.Context(
             settings,
@@ -108,11 +127,6 @@ public final class RunningNode implements AutoCloseable {
     frontend.listen(closeables);
     calls = startCalls(node);
 
-    if (!settings.isStandalone() && node.directory().identity().isEmpty()) {
-      LOG.info(
-          "Found no data in {}. Check that path, unless this node or its disk is new.",
-          settings.data());
-    }
     closeables.add(node.scheduler().repeat(supervisor::checkDirectory, DIRECTORY_CHECK_INTERVAL));
     membership.start();
     closeables.add(new NodeObserver(supervisor::observe, supervisor::crash)).start();
@@ -121,14 +135,13 @@ public final class RunningNode implements AutoCloseable {
   }
 
   /** Opens the directory after all other checks, so that invalid settings do not create one. */
-  private NodeResources open(Build build, NodeSettings settings) {
-    build.log().check();
-    settings.engine().check();
-    Json.checkLibrary();
+  private NodeResources open(Build build, NodeSettings settings, boolean mayJoin) {
+    build.check(settings);
     MemberCredentials credentials = loadCredentials(settings, build.frontend());
     CachingKek kek = closeables.add(new CachingKek(build.kek().get()));
     DataDirectory directory =
-        closeables.add(DataDirectory.open(settings, build.log(), build.catalog().minimumVersion()));
+        closeables.add(
+            build.openDirectory(settings, stored -> requireExpected(stored, settings, mayJoin)));
     SystemScheduler scheduler = closeables.add(new SystemScheduler(build.wallClock()));
     if (credentials != null) {
       closeables.add(scheduler.repeat(credentials::refresh, TLS_CHECK_INTERVAL));
@@ -155,6 +168,29 @@ public final class RunningNode implements AutoCloseable {
         () -> shutdownNotice);
   }
 
+  private static void requireExpected(
+      StoredIdentity stored, NodeSettings settings, boolean mayJoin) {
+    if (stored.member().isEmpty() && !mayJoin) {
+      stored.requireNoUnrecordedMember();
+    }
+    String directory = settings.data().toAbsolutePath().toString();
+    Fault.throwIfPresent(
+        new ExpectedDatabase(settings.database())
+            .refusalToOpen(directory, stored.member(), mayJoin));
+  }
+
+  private static void logDatabase(NodeResources node) {
+    Path data = node.settings().data();
+    node.directory()
+        .identity()
+        .ifPresentOrElse(
+            member -> LOG.info("{} holds database {}.", data, member.clusterId().database()),
+            () ->
+                LOG.info(
+                    "Found no data in {}. Check that path, unless this node or its disk is new.",
+                    data));
+  }
+
   private Transport openTransport(
       Build build, NodeSettings settings, @Nullable MemberCredentials credentials) {
     if (settings.isStandalone()) {
@@ -166,7 +202,7 @@ public final class RunningNode implements AutoCloseable {
 
   private LocalNode localNode() {
     Optional<Replica> member = supervisor.serving().map(RunningMember::replica);
-    return new LocalNode(supervisor, setup, /* allPeers= */ Optional.empty(), member);
+    return new LocalNode(supervisor, setup, member);
   }
 
   /** Calls get their own threads, so that they cannot hold up the node's work. */
@@ -178,13 +214,7 @@ public final class RunningNode implements AutoCloseable {
     Executor callbacks = closeables.add(new ApplicationThreads("pawl-callback", Calls.MAX_CALLS));
     Scheduler steps = closeables.add(new SystemScheduler(node.build().wallClock()));
     Calls started =
-        new Calls(
-            () -> serving().replica(),
-            () -> serving().replicaForTransactions(),
-            steps,
-            node.entropy(),
-            functions,
-            callbacks);
+        new Calls(() -> serving().replica(), steps, node.entropy(), functions, callbacks);
     closeables.add(() -> started.abort(supervisor.stopReason()));
     return started;
   }
@@ -216,31 +246,26 @@ public final class RunningNode implements AutoCloseable {
     return calls;
   }
 
-  public void initialize(Duration timeout) {
-    bootstrapper.initialize(timeout);
+  public void awaitReady(Duration timeout) {
+    startup.awaitReady(timeout);
   }
 
-  public void awaitReady(Duration timeout) {
-    bootstrapper.awaitReady(timeout);
+  public void awaitStandalone(Duration timeout) {
+    startup.awaitStandalone(timeout);
   }
 
   public Obstacle obstacle() {
     NodeState state = supervisor.lifecycle().state();
-    if (state instanceof NodeState.Empty empty && !empty.progress().isEmpty()) {
-      return Obstacle.NO_CLUSTER;
+    if (state instanceof NodeState.Empty) {
+      return membership.awaitsInitialization() ? Obstacle.NO_CLUSTER : Obstacle.NONE;
+    }
+    if (state instanceof NodeState.Active active && active.self().isJoining()) {
+      return Obstacle.NONE;
     }
     boolean lacksQuorum =
         state instanceof NodeState.Suspended
-            || supervisor.runningMember().filter(RunningNode::hasNoLeader).isPresent();
+            || supervisor.runningMember().filter(it -> it.log().leader().isEmpty()).isPresent();
     return lacksQuorum ? Obstacle.NO_QUORUM : Obstacle.NONE;
-  }
-
-  /**
-   * Returns whether the member knows no leader. A joining node does not count: it has found a
-   * leader, although its own log does not name that member yet.
-   */
-  private static boolean hasNoLeader(RunningMember member) {
-    return member.log().status().role() != MemberRole.JOINING && member.log().leader().isEmpty();
   }
 
   /** What the node has last observed about itself. Never blocks. */
@@ -269,15 +294,6 @@ public final class RunningNode implements AutoCloseable {
     } finally {
       var unused = partial.toFile().delete();
     }
-  }
-
-  public void restore(Path backup, Duration timeout) {
-    bootstrapper.restore(backup, timeout);
-  }
-
-  public void recover(boolean force) {
-    supervisor.requireRunning();
-    var unused = setup.recover(force, state -> {});
   }
 
   /**

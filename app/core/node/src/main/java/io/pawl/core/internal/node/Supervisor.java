@@ -11,6 +11,7 @@ import io.pawl.core.internal.node.directory.DataDirectory;
 import io.pawl.core.internal.node.frontend.Frontend;
 import io.pawl.core.internal.node.frontend.Standby;
 import io.pawl.core.internal.node.lifecycle.Event;
+import io.pawl.core.internal.node.lifecycle.ExpectedDatabase;
 import io.pawl.core.internal.node.lifecycle.Interpreter;
 import io.pawl.core.internal.node.lifecycle.Lifecycle;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
@@ -73,6 +74,7 @@ final class Supervisor implements Standby, AutoCloseable {
             Lifecycle.of(
                 new Lifecycle.Settings(
                     settings.listen().advertised().toString(),
+                    new ExpectedDatabase(settings.database()),
                     !settings.otherNodes().isEmpty(),
                     settings.limits().probation())),
             platform);

@@ -4,13 +4,10 @@ package io.pawl.core.internal.node.directory;
 import static io.pawl.core.internal.node.directory.MemberFiles.deleteTree;
 
 import com.google.common.collect.Sets;
-import com.google.common.io.MoreFiles;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.settings.NodeSettings;
-import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
@@ -28,6 +25,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,17 +74,28 @@ public final class DataDirectory implements AutoCloseable {
    * Creates the directory if necessary, and locks it. Call this after all other startup checks, so
    * that a failed start leaves no directory behind.
    *
+   * @param precondition throws if the directory must not be used. It runs before anything is
+   *     written, and again once the directory is locked
    * @throws Fault {@code RELEASE_TOO_OLD}, {@code CLUSTER_TOO_OLD}, {@code RESTORE_REQUIRED},
    *     {@code STORE_LOCKED}, {@code STATE_MISMATCH}, {@code SYMLINK_FOUND}, {@code
    *     DIRECTORY_UNWRITABLE} or {@code FILESYSTEM_UNSUPPORTED}
    */
-  public static DataDirectory open(NodeSettings settings, LogEngine logs, ClusterVersion minimum) {
+  public static DataDirectory open(
+      NodeSettings settings,
+      LogEngine logs,
+      ClusterVersion minimum,
+      Consumer<StoredIdentity> precondition) {
     Path root = settings.data();
     try {
       Layout unlocked = new Layout(() -> root);
+      if (Files.notExists(unlocked.internal())) {
+        // This comes first, because a missing volume often leaves an unwritable mount point.
+        precondition.accept(new StoredIdentity(unlocked, logs));
+      }
       FileSystemChecks.requireWritable(root.toAbsolutePath());
       FileSystemChecks.requireNoLinks(unlocked.internal());
       requireMinimumVersion(unlocked, minimum);
+      precondition.accept(new StoredIdentity(unlocked, logs));
       FileSystemChecks.requireDurableRename(root.toAbsolutePath());
       DurableFile.createDirectories(unlocked.created());
       // Ratis names the files of a snapshot relative to its storage directory. The transfer fails
@@ -95,7 +104,7 @@ public final class DataDirectory implements AutoCloseable {
       DirectoryLock lock = DirectoryLock.acquire(real.resolve(Layout.INTERNAL), Layout.LOCK);
       try {
         DataDirectory opened = new DataDirectory(settings, logs, real, lock, minimum);
-        opened.prepare();
+        opened.prepare(precondition);
         return opened;
       } catch (IOException | RuntimeException | Error e) {
         ResourceStack.closeAfter(e, lock);
@@ -122,10 +131,12 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  private void prepare() throws IOException {
+  private void prepare(Consumer<StoredIdentity> precondition) throws IOException {
+    StoredIdentity stored = new StoredIdentity(layout, logs);
+    precondition.accept(stored);
     FileSystemChecks.restrictToOwner(layout.internal());
     members.restrictToOwner();
-    readIdentity();
+    readIdentity(stored);
     Files.deleteIfExists(backup()); // No transfer survives a restart.
     Files.deleteIfExists(source());
     Files.deleteIfExists(scheduledBackup());
@@ -150,12 +161,16 @@ public final class DataDirectory implements AutoCloseable {
     return root;
   }
 
-  private void readIdentity() throws IOException {
-    Optional<MemberIdentity> found = findIdentity();
-    if (found.isEmpty()) {
+  private void readIdentity(StoredIdentity found) throws IOException {
+    manifest = found.manifest();
+    if (found.member().isEmpty()) {
       return;
     }
-    MemberIdentity stored = found.get();
+    MemberIdentity stored = found.member().get();
+    if (found.wasLost()) {
+      LOG.warn(
+          "{} is damaged or missing. The files here belong to {}.", layout.manifest(), stored.id());
+    }
     if (!settings.self(stored.id()).name().equals(settings.name())) {
       throw LogError.STATE_MISMATCH.fault(
           "%s belongs to %s, not to %s. A node cannot be renamed: unless another node has that name, start it as %s.",
@@ -163,36 +178,6 @@ public final class DataDirectory implements AutoCloseable {
     }
     requireNoLinks(stored);
     identity = Optional.of(stored);
-  }
-
-  /**
-   * Returns the member that the manifest names. If the manifest is missing or damaged, or that
-   * member's log has been erased, any member that {@link LostIdentity} finds takes precedence.
-   */
-  private Optional<MemberIdentity> findIdentity() throws IOException {
-    Path file = layout.manifest();
-    Optional<MemberIdentity> stored = Optional.empty();
-    Optional<Fault> malformed = Optional.empty();
-    try {
-      if (Files.exists(file)) {
-        manifest = Bytes.wrap(SectorReader.readAll(file));
-        stored = Optional.of(NodeManifest.decode(manifest));
-      }
-    } catch (Fault fault) {
-      malformed = Optional.of(fault);
-    }
-    if (stored.isPresent() && !logOf(stored.get()).isErased()) {
-      return stored;
-    }
-    Optional<MemberIdentity> lost = LostIdentity.find(layout, logs);
-    if (lost.isPresent()) {
-      LOG.warn("{} is damaged or missing. The files here belong to {}.", file, lost.get().id());
-      return lost;
-    }
-    if (malformed.isPresent()) {
-      throw RequestError.FILE_UNREADABLE.fault("%s is corrupt. %s", file, malformed.get().detail());
-    }
-    return stored;
   }
 
   private void requireNoLinks(MemberIdentity member) throws IOException {
@@ -220,31 +205,6 @@ public final class DataDirectory implements AutoCloseable {
                     || (!stored.listen().equals(settings.listen().advertised().toString())
                         && logOf(stored).summarize().members().size() > 1))
         .isPresent();
-  }
-
-  /**
-   * Refuses to continue if the directory contains the log of a member that Pawl has no record of,
-   * as after a copy that omitted {@code pawl.internal}. Starting an empty cluster would hide that
-   * member's data.
-   *
-   * @throws Fault {@code NODE_NOT_READY}
-   */
-  public void requireNoUnrecordedMember() {
-    try {
-      for (Path entry : MoreFiles.listFiles(lockedRoot())) {
-        String id = String.valueOf(entry.getFileName());
-        Path marker = layout.marker(id).file();
-        if (MemberIdentity.isValidId(id)
-            && Files.notExists(marker)
-            && logs.findIn(layout.log(id)).isPresent()) {
-          throw ClusterError.NODE_NOT_READY.fault(
-              "%s has a member's log, but %s does not record it. Copy the whole data directory. If the rest is lost, create the empty file %s. To start without that data, move it away.",
-              entry, Layout.INTERNAL, marker);
-        }
-      }
-    } catch (IOException e) {
-      throw DiskFaults.unavailable(root, e);
-    }
   }
 
   /** Allocates a new member identity, which takes effect once it is passed to {@link #adopt}. */

@@ -39,7 +39,7 @@ sealed interface Effect {
   record Replay(MemberIdentity member, Event.Recover request) implements Query {
     @Override
     public Event perform(Platform platform) {
-      Platform.Rebuilt rebuilt = platform.replay(member, request.force(), request.authorization());
+      Platform.Rebuilt rebuilt = platform.replay(member, request.mode(), request.authorization());
       return new Event.Replayed(rebuilt, platform.summarize(member));
     }
   }

@@ -29,10 +29,13 @@ public sealed interface Event {
   /**
    * An operator asks to start a new cluster from this node's data.
    *
-   * @param force whether to proceed even if acknowledged writes could be lost
    * @param authorization must accept the state that would be recovered
    */
-  record Recover(Survey survey, boolean force, Consumer<State> authorization) implements Event {}
+  record Recover(Survey survey, RecoveryMode mode, Consumer<State> authorization) implements Event {
+    boolean force() {
+      return mode == RecoveryMode.FORCED;
+    }
+  }
 
   /**
    * Another node is recovering a cluster, and asks this one to leave it.

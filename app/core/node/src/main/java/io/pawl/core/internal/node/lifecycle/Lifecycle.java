@@ -63,7 +63,8 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
    * @param listen the advertised Raft address
    * @param probation how long a member must stay healthy until its repairs are forgotten
    */
-  public record Settings(String listen, boolean hasJoinAddresses, Duration probation) {}
+  public record Settings(
+      String listen, ExpectedDatabase database, boolean hasJoinAddresses, Duration probation) {}
 
   /** The lifecycle after an event, and the transition that led there. */
   record Step(Lifecycle next, Transition transition) {}
@@ -190,7 +191,7 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
 
   private Transition initialize(Event.Initialize request) {
     Optional<Fault> refusal =
-        existingCluster()
+        refusalToInitialize()
             .or(() -> request.others().stream().findFirst().map(Lifecycle::alreadyInitialized));
     return refusal.isPresent()
         ? Transition.to(state).refusing(refusal.get())
@@ -202,10 +203,11 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
         "%s belongs to cluster %s.", other.member().clientAddress(), other.cluster());
   }
 
-  /** Refuses to initialize a node that has a member. */
-  public Optional<Fault> existingCluster() {
+  /** Refuses to initialize a node that has a member, or that expects an existing database. */
+  public Optional<Fault> refusalToInitialize() {
     return cluster()
-        .map(id -> ClusterError.ALREADY_INITIALIZED.fault("This node belongs to cluster %s.", id));
+        .map(id -> ClusterError.ALREADY_INITIALIZED.fault("This node belongs to cluster %s.", id))
+        .or(settings.database()::refusalToInitialize);
   }
 
   /** Returns the cluster of this node's active or suspended member, if there is one. */
@@ -221,14 +223,16 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
    * only its own cluster, or one that was recovered from a log at least as recent as its own.
    */
   public boolean mayJoin(MemberStatus peer) {
+    if (peer.leader().isEmpty() || !settings.database().accepts(peer.cluster())) {
+      return false;
+    }
     if (state instanceof Suspended suspended) {
       Suspension member = suspended.member();
-      return peer.leader().isPresent()
-          && repairs.allowsRejoin()
+      return repairs.allowsRejoin()
           && (peer.cluster().equals(member.identity().clusterId())
               || Survey.supersedes(peer, member.end()));
     }
-    return state instanceof Empty && peer.leader().isPresent();
+    return state instanceof Empty;
   }
 
   private Transition join(MemberStatus peer) {
@@ -248,9 +252,7 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
   }
 
   private static String progressOf(Fault refusal) {
-    if (refusal.sentinel() == ClusterError.NODE_NOT_READY) {
-      return refusal.detail();
-    }
+
     return refusal.sentinel() == LogError.MEMBERS_CHANGING
         ? "Waiting for the leader to add this node."
         : String.valueOf(refusal.getMessage());

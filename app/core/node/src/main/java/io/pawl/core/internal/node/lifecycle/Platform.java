@@ -45,10 +45,11 @@ public interface Platform {
   /**
    * Creates the files of a new cluster's first member from all that a stopped member has stored.
    *
-   * @param force whether to keep the entries before any damage in the log, instead of failing
+   * @param mode a forced recovery keeps the entries before any damage in the log, instead of
+   *     failing
    * @param authorization must accept the replayed state
    */
-  Rebuilt replay(MemberIdentity stopped, boolean force, Consumer<State> authorization);
+  Rebuilt replay(MemberIdentity stopped, RecoveryMode mode, Consumer<State> authorization);
 
   /** Deletes the files of a member that is not in the manifest. */
   void discard(MemberIdentity member);

@@ -155,14 +155,18 @@ final class Recovery {
               new Discard(rebuilt))
           .refusing(unsafe(refusal.get()));
     }
-    // A forced recovery may have lost writes, so it records no origin. The old members then keep
+    // Only a cluster of the same database records an origin. Without one, the old members keep
     // their data instead of joining the new cluster.
-    MemberIdentity first = force ? rebuilt : rebuilt.withOrigin(Optional.of(fenced.end()));
+    MemberIdentity first =
+        state.request().mode() == RecoveryMode.LOSSLESS
+            ? rebuilt.withOrigin(Optional.of(fenced.end()))
+            : rebuilt;
     String message =
-        "Recovering cluster %s as %s, up to %s. These members have left it: %s.%s"
+        "Recovering cluster %s as %s, with database ID %s, up to %s. These members have left it: %s.%s"
             .formatted(
                 fenced.identity().cluster(),
                 first.cluster(),
+                first.clusterId().database(),
                 end.toShortString(),
                 state.promises().stream().map(Promise::id).collect(joining(", ")),
                 force ? " It was forced, so writes and revocations may have been lost." : "");

@@ -2,7 +2,6 @@
 package io.pawl.core.internal.node.peers;
 
 import com.google.common.base.Throwables;
-import com.google.common.net.HostAndPort;
 import io.pawl.core.internal.node.routes.PeerRoute;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.fault.ClusterError;
@@ -68,19 +67,11 @@ public final class PeerClient implements Peers {
   }
 
   /**
-   * Asks a node whether the given peers may start a cluster, and returns its objection, if any. The
-   * node agrees only if it has no cluster, and is configured with the same peers. Never fails.
-   *
-   * @param peers empty to ask only whether the node has a cluster
+   * Returns why a node may have a cluster, or empty if it confirms that it has none. Never fails.
    */
-  public CompletableFuture<Optional<String>> objectionToNewCluster(
-      String address, List<HostAndPort> peers) {
-    PeerRequest request = STATUS_EVEN_IF_SUSPENDED;
-    for (HostAndPort peer : peers) {
-      request = request.with("peer", peer);
-    }
+  public CompletableFuture<Optional<String>> objectionToNewCluster(String address) {
     return transport
-        .send(address, request, CLUSTER_TIMEOUT, MemberApi.Member.class)
+        .send(address, STATUS_EVEN_IF_SUSPENDED, CLUSTER_TIMEOUT, MemberApi.Member.class)
         .thenApply(member -> Optional.of(address + " has a cluster."))
         .exceptionally(failure -> objection(address, failure));
   }

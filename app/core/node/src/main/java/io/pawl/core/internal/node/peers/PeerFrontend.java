@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.peers;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
-import com.google.common.net.HostAndPort;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.core.internal.node.frontend.Frontend;
 import io.pawl.core.internal.node.monitor.Readiness;
@@ -15,7 +12,6 @@ import io.pawl.domain.fault.RequestError;
 import io.pawl.ports.support.CachedThreads;
 import io.pawl.ports.support.ResourceStack;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import org.slf4j.Logger;
@@ -32,14 +28,8 @@ public final class PeerFrontend implements Frontend {
   private volatile LocalNode attached;
 
   public PeerFrontend(Context node) {
-    HostAndPort self = node.settings().http().advertised();
-    checkArgument(
-        node.settings().join().contains(self),
-        "The peers must include this node's HTTP address, spelled %s.",
-        self);
     this.node = node;
-    List<String> peers = node.settings().join().stream().map(HostAndPort::toString).toList();
-    inStandby = new LocalNode(node.standby(), node.initializer(), Optional.of(peers));
+    inStandby = new LocalNode(node.standby(), node.initializer());
     attached = inStandby;
   }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.routes;
 
-import static com.google.common.base.Preconditions.checkArgument;
 import static io.pawl.core.internal.node.routes.PeerCall.Trait.MONITORING;
 import static io.pawl.core.internal.node.routes.PeerCall.Trait.PRECEDES_JOIN;
 import static io.pawl.core.internal.node.routes.PeerCall.Trait.ROUTINE;
@@ -23,7 +22,6 @@ import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Report;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -33,10 +31,7 @@ import java.util.stream.Stream;
  * call's work.
  */
 public enum PeerRoute {
-  /**
-   * The status of this node's member. A node that wants to start a cluster includes its list of
-   * peers in the request.
-   */
+  /** The status of this node's member. */
   STATUS("GET", "/v1/status", Needs.NOTHING) {
     /**
      * A node in standby responds only if asked with {@code suspended=true}, so that clients that
@@ -49,7 +44,7 @@ public enum PeerRoute {
 
     @Override
     public PeerCall parse(HttpInput request, LocalNode node) {
-      node.allPeers().ifPresent(own -> requireSamePeers(own, request.parameters("peer")));
+
       return PeerCall.of("status", threads -> completedFuture(MemberApi.Member.of(status(node))))
           .with(MONITORING, ROUTINE);
     }
@@ -77,12 +72,11 @@ public enum PeerRoute {
       PeerCall.Work step =
           threads -> {
             ClusterView cluster = node.member().cluster();
-            // Skip these checks for a node from another cluster. It must receive the error about
+            // Skip this check for a node from another cluster. It must receive the error about
             // the cluster mismatch, so that it can abandon an unfinished join of a lost cluster.
             boolean isOwnCluster = body.cluster().equals(cluster.self().get().cluster().toString());
             if (!body.member() && isOwnCluster) {
               requireAddressRecorded(joiner, node);
-              node.allPeers().ifPresent(peers -> requireListed(joiner, peers, cluster));
             }
             return cluster
                 .join(joiner, body.cluster(), supported, body.member())
@@ -205,13 +199,6 @@ public enum PeerRoute {
     return !method.equals("GET");
   }
 
-  private static void requireSamePeers(List<String> own, List<String> sent) {
-    checkArgument(
-        sent.isEmpty() || Set.copyOf(sent).equals(Set.copyOf(own)),
-        "Its peers are %s. Give every node the same list.",
-        own);
-  }
-
   /**
    * Refuses to add a node until this member has recorded its own new address. Only a sole member
    * may change its address. After a crash, a member with a peer and an unrecorded address would be
@@ -223,19 +210,6 @@ public enum PeerRoute {
       throw LogError.NO_LEADER.fault(
           "%s has a new address, and adds no member until it has recorded that.", self.node());
     }
-  }
-
-  /**
-   * Refuses a node that is not a configured peer. If this node lost its data, it would ask only its
-   * configured peers whether a cluster exists. It could then start a second cluster while the
-   * unlisted node still had the first.
-   */
-  private static void requireListed(Member joiner, List<String> peers, ClusterView cluster) {
-    checkArgument(
-        peers.contains(joiner.clientAddress()),
-        "%s does not list %s as a peer. Restart it with the addresses of all nodes.",
-        cluster.self().get().member().node(),
-        joiner.clientAddress());
   }
 
   private static MemberStatus status(LocalNode node) {

@@ -7,6 +7,7 @@ import com.google.common.net.HostAndPort;
 import io.pawl.core.internal.node.backup.BackupSchedule;
 import io.pawl.core.internal.node.capacity.CapacityCheck;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
+import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.DiskSpace;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The configuration of a node.
  *
  * @param data the data directory
+ * @param database the only database that the node may open or join; empty to accept any
  * @param listen the address for Raft traffic from other members
  * @param http the address for requests from other members, and from a frontend's clients
  * @param join the HTTP addresses of the members to join. May include this node's own
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 public record NodeSettings(
     NodeName name,
     Path data,
+    Optional<DatabaseId> database,
     Engine engine,
     Address listen,
     Address http,
@@ -89,7 +92,8 @@ public record NodeSettings(
 
   /** Returns these settings with a certificate, a key and the CA of members. */
   public NodeSettings withTls(TlsFiles files) {
-    return new NodeSettings(name, data, engine, listen, http, join, files, limits, backups);
+    return new NodeSettings(
+        name, data, database, engine, listen, http, join, files, limits, backups);
   }
 
   private static void requireUrlHost(HostAndPort address) {
@@ -115,11 +119,6 @@ public record NodeSettings(
   /** Returns whether the node has no network, and so can only be a cluster by itself. */
   public boolean isStandalone() {
     return listen.equals(Address.NONE);
-  }
-
-  /** Returns whether a member with this recorded Raft address is no longer standalone. */
-  public boolean isGrowingFrom(String recorded) {
-    return !isStandalone() && recorded.equals(Address.NONE.advertised().toString());
   }
 
   /** Returns the local address for Raft traffic, unless the node is standalone. */

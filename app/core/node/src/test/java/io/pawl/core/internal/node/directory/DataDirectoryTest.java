@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -240,6 +241,7 @@ final class DataDirectoryTest {
         new NodeSettings(
             new NodeName("n1"),
             data,
+            /* database= */ Optional.empty(),
             engine,
             Address.of(HostAndPort.fromString("127.0.0.1:7001")),
             Address.of(HostAndPort.fromString("127.0.0.1:8001")),
@@ -248,7 +250,8 @@ final class DataDirectoryTest {
             NodeSettings.Limits.DEFAULT,
             /* backups= */ null),
         new RatisEngine(),
-        ClusterVersion.MINIMUM);
+        ClusterVersion.MINIMUM,
+        stored -> {});
   }
 
   /** Creates a member with a store and a log, which the cluster has not accepted yet. */

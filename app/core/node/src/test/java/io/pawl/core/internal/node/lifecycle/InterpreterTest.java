@@ -26,7 +26,8 @@ final class InterpreterTest {
             (proxy, method, arguments) -> {
               throw bug;
             });
-    Lifecycle empty = Lifecycle.of(new Lifecycle.Settings("n1:7001", false, Duration.ZERO));
+    Lifecycle empty =
+        Lifecycle.of(new Lifecycle.Settings("n1:7001", ExpectedDatabase.ANY, false, Duration.ZERO));
     Interpreter interpreter = new Interpreter(empty, broken);
 
     interpreter.accept(new Event.Initialize(Optional.empty(), List.of()));
@@ -49,7 +50,8 @@ final class InterpreterTest {
               }
               throw StoreError.STORE_UNAVAILABLE.fault("No space left on device.");
             });
-    Lifecycle empty = Lifecycle.of(new Lifecycle.Settings("n1:7001", false, Duration.ZERO));
+    Lifecycle empty =
+        Lifecycle.of(new Lifecycle.Settings("n1:7001", ExpectedDatabase.ANY, false, Duration.ZERO));
     Interpreter interpreter = new Interpreter(empty, fullDisk);
     Event initialize = new Event.Initialize(Optional.empty(), List.of());
 

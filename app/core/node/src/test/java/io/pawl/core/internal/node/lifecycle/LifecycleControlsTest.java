@@ -44,7 +44,7 @@ final class LifecycleControlsTest {
             "data is missing"),
         argumentSet(
             "an empty node never joins",
-            Patch.of("Lifecycle", "state instanceof Empty && peer.leader().isPresent()", "false"),
+            Patch.of("Lifecycle", "return state instanceof Empty;", "return false;"),
             "The advice does not work"),
         argumentSet(
             "a safe recovery is refused",

@@ -250,11 +250,11 @@ final class LifecycleTest {
     leader.launch();
     leader.advance(Simulation.TO_COMPLETION);
     assertThat(leader.lifecycle().refusal().detail())
-        .contains("was copied", "To resume, call `Node.recover`");
+        .contains("was copied", "call `NodeBuilder.recover`");
 
     handle(node, new Event.Initialize(Optional.empty(), List.of()));
     failWith(LogError.LOG_ENTRY_ALTERED);
-    assertThat(refusal()).contains("no other member", "`Node.restore`");
+    assertThat(refusal()).contains("no other member", "`NodeBuilder.restore`");
   }
 
   @ParameterizedTest
@@ -308,7 +308,7 @@ final class LifecycleTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void only_a_recovery_that_was_not_forced_claims_to_have_lost_nothing(boolean force) {
-    handle(leader, new Event.Recover(surveyOf(leader), force, any -> {}));
+    handle(leader, new Event.Recover(surveyOf(leader), RecoveryMode.of(force), any -> {}));
 
     leader.process().throwIfRefused();
     assertThat(leader.running().orElseThrow().origin().isEmpty()).isEqualTo(force);
@@ -317,7 +317,7 @@ final class LifecycleTest {
 
   @Test
   void a_recovery_is_refused_if_the_member_has_changed_since_its_survey() {
-    Event recover = new Event.Recover(surveyOf(leader), /* force= */ true, any -> {});
+    Event recover = new Event.Recover(surveyOf(leader), RecoveryMode.FORCED, any -> {});
     handle(leader, recover);
 
     handle(leader, recover);
@@ -331,7 +331,7 @@ final class LifecycleTest {
     List<Member> members = List.of(leader.member(), node.member());
     Survey alone = Survey.of(node.runningStatus(), members, List.of());
 
-    handle(node, new Event.Recover(alone, /* force= */ false, any -> {}));
+    handle(node, new Event.Recover(alone, RecoveryMode.LOSSLESS, any -> {}));
 
     assertThatThrownBy(node.process()::throwIfRefused).hasMessageStartingWith("RECOVERY_UNSAFE");
     assertThat(node.lifecycle().isServing()).isTrue();
@@ -341,7 +341,7 @@ final class LifecycleTest {
   void a_log_without_a_configuration_cannot_show_that_a_recovery_is_safe() {
     join();
 
-    handle(node, new Event.Recover(surveyOf(node), /* force= */ false, any -> {}));
+    handle(node, new Event.Recover(surveyOf(node), RecoveryMode.LOSSLESS, any -> {}));
 
     assertThatThrownBy(node.process()::throwIfRefused)
         .hasMessageContaining("does not list the members");
@@ -351,7 +351,7 @@ final class LifecycleTest {
   void a_suspended_member_does_not_give_up_its_data_for_the_recovery_of_another_cluster() {
     handle(node, new Event.Initialize(Optional.empty(), List.of()));
     failWith(LogError.LOG_ENTRY_ALTERED);
-    handle(leader, new Event.Recover(surveyOf(leader), /* force= */ false, any -> {}));
+    handle(leader, new Event.Recover(surveyOf(leader), RecoveryMode.LOSSLESS, any -> {}));
     leader.isLeader = true;
 
     assertThat(node.lifecycle().mayJoin(leader.runningStatus())).isFalse();

@@ -82,7 +82,9 @@ final class SimulatedNode implements Platform {
   }
 
   void launch() {
-    var settings = new Lifecycle.Settings(name, /* hasJoinAddresses= */ true, Duration.ofDays(1));
+    var settings =
+        new Lifecycle.Settings(
+            name, ExpectedDatabase.ANY, /* hasJoinAddresses= */ true, Duration.ofDays(1));
     process = Optional.of(new Interpreter(Lifecycle.of(settings), this));
     manifest.ifPresent(
         self -> process().accept(new Event.Opened(self, copied.contains(self.id()))));
@@ -197,10 +199,10 @@ final class SimulatedNode implements Platform {
   }
 
   @Override
-  public Rebuilt replay(MemberIdentity stopped, boolean force, Consumer<State> authorization) {
+  public Rebuilt replay(MemberIdentity stopped, RecoveryMode mode, Consumer<State> authorization) {
     assertThat(running).isEmpty();
     requireKek();
-    if (!force && !logOf(stopped).isIntact) {
+    if (mode != RecoveryMode.FORCED && !logOf(stopped).isIntact) {
       throw LogError.LOG_DAMAGED.fault("Cannot replay.");
     }
     SimulatedLog log = logOf(stopped);

@@ -253,7 +253,10 @@ final class Simulation {
   /** Unlike a real node, this one does not wait for an election. Safety must not depend on that. */
   private void recover(SimulatedNode node, boolean force) {
     if (node.isIdle() && !hasQuorum(node)) {
-      survey(node).ifPresent(it -> node.process().accept(new Event.Recover(it, force, any -> {})));
+      survey(node)
+          .ifPresent(
+              it ->
+                  node.process().accept(new Event.Recover(it, RecoveryMode.of(force), any -> {})));
     }
   }
 

@@ -73,8 +73,7 @@ final class HandshakeWarningsTest {
       listener.listen(Address.of(address));
       PeerClient peer = new PeerClient(transport);
       for (int i = 0; i < 3; i++) {
-        assertThat(Deadline.join(peer.objectionToNewCluster(address.toString(), List.of())))
-            .isPresent();
+        assertThat(Deadline.join(peer.objectionToNewCluster(address.toString()))).isPresent();
       }
     }
   }

@@ -41,7 +41,7 @@ public final class Calls {
   private static final Duration MAX_TIMEOUT = Duration.ofDays(36_500);
 
   private final Supplier<Replica> serving;
-  private final Supplier<Replica> servingTransactions;
+
   private final Scheduler scheduler;
   private final Entropy entropy;
   private final Executor functionThreads;
@@ -55,32 +55,20 @@ public final class Calls {
 
   private volatile Optional<Fault> abortReason = Optional.empty();
 
-  /** For a member that serves transactions whenever it serves other calls. */
-  public Calls(
-      Supplier<Replica> serving,
-      Scheduler scheduler,
-      Entropy entropy,
-      Executor functionThreads,
-      Executor callbackThreads) {
-    this(serving, serving, scheduler, entropy, functionThreads, callbackThreads);
-  }
-
   /**
    * @param serving returns the serving member, or throws why there is none
-   * @param servingTransactions also throws if the member serves only administrative calls
    * @param functionThreads runs the functions of transactions
    * @param callbackThreads completes the application's futures, even after {@link #abort}. It is
    *     separate, so that a backlog of functions delays no result and no timeout
    */
   public Calls(
       Supplier<Replica> serving,
-      Supplier<Replica> servingTransactions,
       Scheduler scheduler,
       Entropy entropy,
       Executor functionThreads,
       Executor callbackThreads) {
     this.serving = serving;
-    this.servingTransactions = servingTransactions;
+
     this.scheduler = scheduler;
     this.entropy = entropy;
     this.functionThreads = functionThreads;
@@ -107,7 +95,7 @@ public final class Calls {
     TransactionAttempts<T> attempts =
         new TransactionAttempts<>(
             function, slot.heldOn(functionThreads), memory.newShare(), counts);
-    Call<T> call = new Call<>(servingTransactions, scheduler, entropy, policy, attempts);
+    Call<T> call = new Call<>(serving, scheduler, entropy, policy, attempts);
     call.onEnd(attempts::close);
     return start(call, slot);
   }

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node;
+
+import io.pawl.core.internal.node.directory.DataDirectory;
+import io.pawl.core.internal.node.lifecycle.MemberIdentity;
+import io.pawl.core.internal.node.repair.DiagnosingEngine;
+import io.pawl.core.internal.node.settings.NodeSettings;
+import io.pawl.core.internal.replica.keys.KeyGenerator;
+import io.pawl.core.internal.replica.keys.UnwrappedKeys;
+import io.pawl.core.internal.replica.store.EncryptedEngine;
+import io.pawl.core.internal.replica.store.EncryptedStore;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.system.Entropy;
+import java.util.function.LongSupplier;
+
+/** What it takes to work on a node's files. None of it needs a network or a thread. */
+record NodeStorage(
+    Catalog catalog,
+    NodeSettings settings,
+    DataDirectory directory,
+    Kek kek,
+    Entropy entropy,
+    LongSupplier unixMillis) {
+
+  /** Opens a member's store, whose rows are encrypted. */
+  EncryptedStore openStore(MemberIdentity member) {
+    return new EncryptedEngine(
+            new DiagnosingEngine(settings.engine()), catalog, member.clusterId(), kek, entropy)
+        .open(directory.filesOf(member).storeDirectory());
+  }
+
+  KeyGenerator keyGenerator(UnwrappedKeys keys) {
+    return new KeyGenerator(settings.name(), keys, entropy, unixMillis);
+  }
+}

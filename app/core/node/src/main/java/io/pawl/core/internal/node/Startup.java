@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node;
+
+import com.google.common.base.Stopwatch;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.core.internal.node.lifecycle.NodeState;
+import io.pawl.core.internal.node.lifecycle.RecoveryMode;
+import io.pawl.core.internal.node.lifecycle.Suspension;
+import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.refusal.Advice;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Waits for a node that has been started to become ready. */
+record Startup(NodeResources node, Supervisor supervisor, ClusterSetup setup) {
+  private static final Logger LOG = LoggerFactory.getLogger(Startup.class);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+  void awaitReady(Duration timeout) {
+    await(timeout, () -> {});
+  }
+
+  /**
+   * Like {@link #awaitReady}, for a standalone node. It has no peers to wait for, so it either
+   * resumes by itself or fails at once.
+   */
+  void awaitStandalone(Duration timeout) {
+    await(timeout, this::resumeIfSuspended);
+  }
+
+  private void resumeIfSuspended() {
+    NodeState state = supervisor.lifecycle().state();
+    if (state instanceof NodeState.Suspended suspended) {
+      resume(suspended.member());
+    } else if (state instanceof NodeState.Active active && active.self().isJoining()) {
+      throw notStandalone("a node that is joining a cluster");
+    }
+  }
+
+  /** Recovers a member that has all of its writes, and that was its cluster's only one. */
+  private void resume(Suspension member) {
+    int size = member.log().members().size();
+    if (size > 1) {
+      throw notStandalone("a cluster of %s members".formatted(size));
+    }
+    if (!member.role().hasCompleteLog()) {
+      throw damaged(member);
+    }
+    // A move cannot be told from a copy, whose original may still be running under the same ID.
+    boolean isCopy = node.directory().isCopy();
+    if (isCopy && node.settings().database().isPresent()) {
+      throw ClusterError.NODE_NOT_READY.fault(
+          "%s was copied or moved. %s", node.settings().data(), Advice.MOVE_OR_FORK.text());
+    }
+    LOG.warn(
+        isCopy
+            ? "{} was copied or moved. Continuing under new keys and a new database ID."
+            : "{} has lost its vote, or its recovery was interrupted. Continuing under new keys.",
+        node.settings().data());
+    var unused = setup.recover(isCopy ? RecoveryMode.FORK : RecoveryMode.LOSSLESS, state -> {});
+  }
+
+  private Fault notStandalone(String owner) {
+    return ClusterError.NODE_NOT_READY.fault(
+        "%s belongs to %s, but this node is standalone. %s",
+        node.settings().data(), owner, Advice.CONFIGURE_PEERS.text());
+  }
+
+  /**
+   * Returns the error for a damaged member. If the store of a previous engine still exists, the
+   * error advises switching back to that engine first, because a forced recovery would not read
+   * that store.
+   */
+  private Fault damaged(Suspension member) {
+    Optional<String> engine = node.directory().filesOf(member.identity()).previousEngine();
+    return engine.isPresent()
+        ? ClusterError.NODE_NOT_READY.fault(
+            "The new engine cannot build its store, because the log or the snapshot is damaged. First start this node with the engine %s, whose store may repair them.",
+            engine.get())
+        : ClusterError.NODE_NOT_READY.fault(member.reason());
+  }
+
+  /** Repeats a step until the node is ready. */
+  private void await(Duration timeout, Runnable step) {
+    Stopwatch elapsed = Stopwatch.createStarted();
+    while (true) {
+      supervisor.requireRunning();
+      step.run();
+      List<String> problems = supervisor.checkReadiness();
+      if (problems.isEmpty()) {
+        return;
+      }
+      if (elapsed.elapsed().compareTo(timeout) >= 0) {
+        throw ClusterError.NODE_NOT_READY.fault(
+            "This node is not ready after %s. %s", elapsed, String.join(" ", problems));
+      }
+      Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
+    }
+  }
+}

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.lifecycle;
+
+import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.DatabaseId;
+import java.util.Optional;
+
+/**
+ * Which database a node may open, join or create. The contents of its directory never decide that:
+ * an empty directory may be a typo or a missing volume, and a full one may be someone else's.
+ *
+ * @param id the configured ID. Without one, the node opens or joins any database
+ */
+public record ExpectedDatabase(Optional<DatabaseId> id) {
+  public static final ExpectedDatabase ANY = new ExpectedDatabase(Optional.empty());
+
+  public boolean accepts(ClusterId cluster) {
+    return id.isEmpty() || id.get().equals(cluster.database());
+  }
+
+  /**
+   * Returns why a node must not use a directory.
+   *
+   * @param directory names it in the error
+   * @param stored the directory's member
+   * @param mayJoin whether the node may start without a member, and wait for its peers
+   */
+  public Optional<Fault> refusalToOpen(
+      String directory, Optional<MemberIdentity> stored, boolean mayJoin) {
+    if (stored.isEmpty()) {
+      return mayJoin
+          ? Optional.empty()
+          : Optional.of(ClusterError.NOT_INITIALIZED.fault("%s holds no database.", directory));
+    }
+    ClusterId cluster = stored.get().clusterId();
+    return accepts(cluster)
+        ? Optional.empty()
+        : Optional.of(
+            ClusterError.DATABASE_MISMATCH.fault(
+                "%s holds database %s, but this node is configured with database %s.",
+                directory, cluster.database(), id.orElseThrow()));
+  }
+
+  /** Refuses to create a database on a running node that is waiting for an existing one. */
+  Optional<Fault> refusalToInitialize() {
+    return id.map(
+        expected ->
+            ClusterError.ALREADY_INITIALIZED.fault(
+                "This node is configured with database %s, and joins it once a peer serves it.",
+                expected));
+  }
+}

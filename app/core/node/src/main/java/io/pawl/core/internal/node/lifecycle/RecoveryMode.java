@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.lifecycle;
+
+import io.pawl.domain.key.ClusterId;
+
+/** What a recovery may lose, and whether the new cluster continues the same database. */
+public enum RecoveryMode {
+  /** Loses no acknowledged write, and leaves no other cluster, so the database keeps its ID. */
+  LOSSLESS,
+
+  /** Loses nothing from a copied directory whose original may still run, so the ID changes. */
+  FORK,
+
+  /** May lose writes that other members still have, so the ID changes. */
+  FORCED;
+
+  public static RecoveryMode of(boolean force) {
+    return force ? FORCED : LOSSLESS;
+  }
+
+  /** Returns the id of the cluster that a node recovers from another. */
+  public ClusterId successorOf(ClusterId old, String node, long random) {
+    return this == LOSSLESS
+        ? old.recoveredBy(node, (int) random)
+        : ClusterId.initializedBy(node, random);
+  }
+}
