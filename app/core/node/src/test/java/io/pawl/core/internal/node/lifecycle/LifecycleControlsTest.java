@@ -7,8 +7,10 @@ import io.pawl.core.internal.replica.Patch;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import net.jqwik.api.Arbitrary;
 import net.jqwik.api.sessions.JqwikSession;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +21,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Plants bugs in the lifecycle, which the schedules of {@link LifecycleProperties} must find. */
 @Tag("faults")
 final class LifecycleControlsTest {
+  private static final int TRIES = 2000;
+
   static Stream<Arguments> bugs() {
     return Stream.of(
         argumentSet(
@@ -58,27 +62,67 @@ final class LifecycleControlsTest {
     bug.assertCaught(Schedules.class, message, directory);
   }
 
-  private static final class Schedules implements Supplier<Stream<Runnable>> {
-    private static final int TRIES = 2000;
+  static Stream<Arguments> guesses() {
+    return Stream.of(
+        argumentSet(
+            "an empty node that finds no cluster creates one, as in Pawl 4.0",
+            Patch.of(
+                "Lifecycle",
+                "Transition.to(new Empty(expect(Event.NotFound.class, event).reason()))",
+                """
+                settings.database().id().isEmpty()
+                    ? Transition.to(state)
+                    : Transition.to(new Initializing(), new Create(Optional.empty()))
+                """)),
+        argumentSet(
+            "a node opens any database, as in Pawl 4.0",
+            Patch.of("ExpectedDatabase", "return accepts(cluster)", "return true")),
+        argumentSet(
+            "an empty node joins any database, as in Pawl 4.0",
+            Patch.of("Lifecycle", " || !settings.database().accepts(peer.cluster())", "")),
+        argumentSet(
+            "a forced recovery keeps the ID",
+            Patch.of("RecoveryMode", "this == LOSSLESS", "true")));
+  }
 
+  @ParameterizedTest
+  @MethodSource("guesses")
+  void a_mistake_then_splits_the_database(Patch guess, @TempDir Path directory) throws Exception {
+    guess.assertCaught(Mistakes.class, SimulatedRaft.SPLIT, directory);
+  }
+
+  private static final class Schedules implements Supplier<Stream<Runnable>> {
     @Override
     public Stream<Runnable> get() {
-      List<List<Simulation.Action>> schedules = new ArrayList<>();
-      JqwikSession.run(
-          /* randomSeed= */ "1",
-          () ->
-              new LifecycleProperties()
-                  .schedules()
-                  .sampleStream()
-                  .limit(TRIES)
-                  .forEach(schedules::add));
-      return schedules.stream().map(schedule -> () -> check(schedule));
+      return trials(
+          LifecycleProperties::schedules, () -> new Simulation(3, /* hasFencing= */ true));
     }
+  }
 
-    private void check(List<Simulation.Action> schedule) {
-      Simulation simulation = new Simulation(3, /* hasFencing= */ true);
-      schedule.forEach(simulation::perform);
-      simulation.settle();
+  private static final class Mistakes implements Supplier<Stream<Runnable>> {
+    @Override
+    public Stream<Runnable> get() {
+      return trials(LifecycleProperties::mistakes, () -> Simulation.withDatabaseId(3));
     }
+  }
+
+  private static Stream<Runnable> trials(
+      Function<LifecycleProperties, Arbitrary<List<Simulation.Action>>> generator,
+      Supplier<Simulation> cluster) {
+    List<List<Simulation.Action>> schedules = new ArrayList<>();
+    JqwikSession.run(
+        /* randomSeed= */ "1",
+        () ->
+            generator
+                .apply(new LifecycleProperties())
+                .sampleStream()
+                .limit(TRIES)
+                .forEach(schedules::add));
+    return schedules.stream().map(schedule -> () -> check(cluster.get(), schedule));
+  }
+
+  private static void check(Simulation simulation, List<Simulation.Action> schedule) {
+    schedule.forEach(simulation::perform);
+    simulation.settle();
   }
 }

@@ -22,7 +22,7 @@ import net.jqwik.api.statistics.Statistics;
 
 /**
  * Runs the production lifecycle on one to five simulated nodes, with crashes after any effect,
- * partitions, lost and damaged disks, and an operator who recovers at the wrong moments.
+ * partitions, lost and damaged disks, and an operator who makes mistakes.
  */
 final class LifecycleProperties {
 
@@ -37,6 +37,22 @@ final class LifecycleProperties {
         .coverage(checker -> checker.check(true).percentage(percent -> percent > 5));
 
     simulation.settle();
+  }
+
+  @Property(tries = 500, edgeCases = EdgeCasesMode.NONE)
+  void no_mistake_deletes_an_acknowledged_write_or_lets_two_clusters_serve_under_one_id(
+      @ForAll("sizes") int size, @ForAll("mistakes") List<Action> schedule) {
+    Simulation simulation = Simulation.withDatabaseId(size);
+
+    schedule.forEach(simulation::perform);
+
+    simulation.settle();
+  }
+
+  @Example
+  void without_the_check_of_the_directory_the_simulation_finds_a_deletion() {
+    assertThat(mistakes().sampleStream().limit(10_000).anyMatch(LifecycleProperties::deletes))
+        .isTrue();
   }
 
   @Example
@@ -61,8 +77,17 @@ final class LifecycleProperties {
     simulation.settle();
   }
 
+  private static boolean deletes(List<Action> schedule) {
+    Simulation simulation = Simulation.withDatabaseId(3);
+    simulation.disableDirectoryChecks();
+    return fails(simulation, schedule, Simulation.DELETED);
+  }
+
   private static boolean splits(List<Action> schedule) {
-    Simulation simulation = new Simulation(3, /* hasFencing= */ false);
+    return fails(new Simulation(3, /* hasFencing= */ false), schedule, SimulatedRaft.SPLIT);
+  }
+
+  private static boolean fails(Simulation simulation, List<Action> schedule, String message) {
     AssertionError failure =
         catchThrowableOfType(
             AssertionError.class,
@@ -70,7 +95,7 @@ final class LifecycleProperties {
               schedule.forEach(simulation::perform);
               simulation.settle();
             });
-    return failure != null && String.valueOf(failure.getMessage()).contains(SimulatedRaft.SPLIT);
+    return failure != null && String.valueOf(failure.getMessage()).contains(message);
   }
 
   @Provide
@@ -81,34 +106,55 @@ final class LifecycleProperties {
   /** Half of the schedules damage no disk, so that they must settle without {@code --force}. */
   @Provide
   Arbitrary<List<Action>> schedules() {
-    return Arbitraries.oneOf(schedules(/* damage= */ 0), schedules(/* damage= */ 1));
+    return Arbitraries.oneOf(
+        schedulesOf(faults(/* damage= */ 0)), schedulesOf(faults(/* damage= */ 1)));
   }
 
-  private static Arbitrary<List<Action>> schedules(int damage) {
-    return actions(damage).list().ofMaxSize(80).withSizeDistribution(RandomDistribution.uniform());
-  }
-
-  private static Arbitrary<Action> actions(int damage) {
-    Arbitrary<Kind> kinds =
+  /** Mixes an operator's mistakes with the faults, and with enough progress for them to matter. */
+  @Provide
+  Arbitrary<List<Action>> mistakes() {
+    Arbitrary<Kind> mistakes =
         Arbitraries.frequency(
-            Tuple.of(10, Kind.POLL),
-            Tuple.of(6, Kind.ELECT),
-            Tuple.of(6, Kind.WRITE),
-            Tuple.of(12, Kind.RESUME),
-            Tuple.of(4, Kind.CRASH),
-            Tuple.of(4, Kind.RESTART_ALL),
-            Tuple.of(2, Kind.PARTITION),
-            Tuple.of(2, Kind.HEAL),
-            Tuple.of(2, Kind.MOVE_DISK),
-            Tuple.of(1, Kind.TOGGLE_KEK),
-            Tuple.of(1, Kind.INITIALIZE),
-            Tuple.of(1, Kind.REMOVE),
-            Tuple.of(4, Kind.RECOVER),
-            Tuple.of(12, Kind.RECOVER_APART),
-            Tuple.of(damage, Kind.LOSE_DISK),
-            Tuple.of(damage, Kind.CORRUPT_STORE),
-            Tuple.of(damage, Kind.CORRUPT_LOG),
-            Tuple.of(damage, Kind.LOSE_VOTE));
+            Tuple.of(3, Kind.WRONG_PATH),
+            Tuple.of(3, Kind.LATE_MOUNT),
+            Tuple.of(1, Kind.LOSE_VOLUMES),
+            Tuple.of(2, Kind.WRONG_PEERS),
+            Tuple.of(1, Kind.CREATE_IF_EMPTY),
+            Tuple.of(2, Kind.CREATE_AND_ADOPT),
+            Tuple.of(4, Kind.FOLLOW_ADVICE));
+    Arbitrary<Kind> progress = Arbitraries.of(Kind.POLL, Kind.POLL, Kind.ELECT, Kind.WRITE);
+    return schedulesOf(
+        Arbitraries.frequencyOf(
+            Tuple.of(1, mistakes), Tuple.of(1, faults(/* damage= */ 1)), Tuple.of(2, progress)));
+  }
+
+  private static Arbitrary<List<Action>> schedulesOf(Arbitrary<Kind> kinds) {
+    return actions(kinds).list().ofMaxSize(80).withSizeDistribution(RandomDistribution.uniform());
+  }
+
+  private static Arbitrary<Kind> faults(int damage) {
+    return Arbitraries.frequency(
+        Tuple.of(10, Kind.POLL),
+        Tuple.of(6, Kind.ELECT),
+        Tuple.of(6, Kind.WRITE),
+        Tuple.of(12, Kind.RESUME),
+        Tuple.of(4, Kind.CRASH),
+        Tuple.of(4, Kind.RESTART_ALL),
+        Tuple.of(2, Kind.PARTITION),
+        Tuple.of(2, Kind.HEAL),
+        Tuple.of(2, Kind.MOVE_DISK),
+        Tuple.of(1, Kind.TOGGLE_KEK),
+        Tuple.of(1, Kind.INITIALIZE),
+        Tuple.of(1, Kind.REMOVE),
+        Tuple.of(4, Kind.RECOVER),
+        Tuple.of(12, Kind.RECOVER_APART),
+        Tuple.of(damage, Kind.LOSE_DISK),
+        Tuple.of(damage, Kind.CORRUPT_STORE),
+        Tuple.of(damage, Kind.CORRUPT_LOG),
+        Tuple.of(damage, Kind.LOSE_VOTE));
+  }
+
+  private static Arbitrary<Action> actions(Arbitrary<Kind> kinds) {
     Arbitrary<Integer> subsets = Arbitraries.of(IntStream.range(0, 32).boxed().toList());
     return Combinators.combine(
             kinds,

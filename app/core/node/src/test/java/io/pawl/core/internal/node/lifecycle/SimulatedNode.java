@@ -5,10 +5,12 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.node.lifecycle.SimulatedLog.Entry;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.machine.State;
@@ -22,15 +24,13 @@ import io.pawl.ports.peers.Promise;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.event.Level;
 
 /** A node that runs the production lifecycle on a disk in memory. */
@@ -40,13 +40,36 @@ final class SimulatedNode implements Platform {
   private final BiFunction<Member, ClusterId, Optional<Promise>> network;
   private final AtomicInteger allocations;
 
-  // The disk.
-  private Optional<MemberIdentity> manifest = Optional.empty();
-  private final Map<String, SimulatedLog> logs = new HashMap<>();
-  private final Set<String> copied = new HashSet<>();
+  // The disks.
+  /** Where the data belongs. */
+  private SimulatedDisk volume = new SimulatedDisk();
+
+  /** What the data directory's path leads to. */
+  private SimulatedDisk atPath = volume;
+
+  /** What that path led to when the process started. Its open files stay on this disk. */
+  private SimulatedDisk opened = volume;
+
+  /** Every disk that the node has had, except for those that were lost. */
+  private final List<SimulatedDisk> disks = new ArrayList<>(List.of(volume));
+
   private boolean isRejoining;
 
+  // The configuration, which a launch reads.
+  ExpectedDatabase expected = ExpectedDatabase.ANY;
+  boolean isStandalone;
+
+  /** A bit for each node that is configured as a peer. */
+  int peers = Simulation.EVERYONE;
+
+  /** If false, the node takes whatever its path leads to for its own directory, as Pawl 4.0 did. */
+  boolean checksDirectory = true;
+
+  /** Wraps each deletion of files, so that a simulation can check it. */
+  Consumer<Runnable> deletions = Runnable::run;
+
   // The process.
+  Optional<Fault> startFailure = Optional.empty();
   private Optional<Interpreter> process = Optional.empty();
   private Optional<MemberIdentity> running = Optional.empty();
   boolean isLeader;
@@ -82,12 +105,21 @@ final class SimulatedNode implements Platform {
   }
 
   void launch() {
-    var settings =
-        new Lifecycle.Settings(
-            name, ExpectedDatabase.ANY, /* hasJoinAddresses= */ true, Duration.ofDays(1));
+    opened = atPath;
+    startFailure = expected.refusalToOpen("data", opened.manifest, /* mayJoin= */ !isStandalone);
+    if (startFailure.isPresent()) {
+      return;
+    }
+    var settings = new Lifecycle.Settings(name, expected, !isStandalone, Duration.ofDays(1));
     process = Optional.of(new Interpreter(Lifecycle.of(settings), this));
-    manifest.ifPresent(
-        self -> process().accept(new Event.Opened(self, copied.contains(self.id()))));
+    opened.manifest.ifPresent(
+        self -> process().accept(new Event.Opened(self, opened.copied.contains(self.id()))));
+  }
+
+  void restart() {
+    crash();
+    launch();
+    advance(Simulation.TO_COMPLETION);
   }
 
   /** Performs at most the given number of pending effects. */
@@ -100,26 +132,65 @@ final class SimulatedNode implements Platform {
   void crash() {
     stop();
     process = Optional.empty();
+    opened = atPath;
   }
 
   void loseDisk() {
+    disks.remove(atPath);
+    moveDataAway();
+  }
+
+  /** Replaces the directory with an empty one, and keeps the old one elsewhere. */
+  void moveDataAway() {
+    boolean wasMounted = isMounted();
+    unmount();
+    volume = wasMounted ? atPath : volume;
+  }
+
+  /** Stops the node, and lets its path lead to an empty directory instead of its volume. */
+  void unmount() {
     crash();
-    manifest = Optional.empty();
-    logs.clear();
+    atPath = new SimulatedDisk();
+    opened = atPath;
+    disks.add(atPath);
+  }
+
+  /** Mounts the volume on the path, even while the node is running. */
+  void mount() {
+    atPath = volume;
+    opened = isUp() ? opened : volume;
+  }
+
+  boolean isMounted() {
+    return atPath.equals(volume) && opened.equals(volume);
+  }
+
+  /** Stops the node, and creates a database unless the directory holds one. */
+  Optional<DatabaseId> createIfEmpty() {
+    crash();
+    if (opened.manifest.isPresent()) {
+      return Optional.empty();
+    }
+    writeManifest(Optional.of(initialize(Optional.empty())));
+    return opened.manifest.map(it -> it.clusterId().database());
   }
 
   /** Moves the data to another volume. The original never starts again. */
   void moveDisk() {
     crash();
-    copied.addAll(logs.keySet());
+    opened.copied.addAll(opened.logs.keySet());
+  }
+
+  Stream<SimulatedDisk> disks() {
+    return disks.stream();
   }
 
   Optional<SimulatedLog> storedLog() {
-    return manifest.map(this::logOf);
+    return opened.manifest.map(this::logOf);
   }
 
   Set<String> membersOnDisk() {
-    return logs.keySet();
+    return opened.logs.keySet();
   }
 
   /** Whether a member was created to replace another, and has not been accepted. */
@@ -140,7 +211,8 @@ final class SimulatedNode implements Platform {
   }
 
   private SimulatedLog logOf(MemberIdentity member) {
-    return requireNonNull(logs.get(member.id()), "The files of a member in use were deleted.");
+    return requireNonNull(
+        opened.logs.get(member.id()), "The files of a member in use were deleted.");
   }
 
   private Member memberOf(MemberIdentity member) {
@@ -195,7 +267,7 @@ final class SimulatedNode implements Platform {
 
   @Override
   public MemberIdentity initialize(Optional<Backup> backup) {
-    return firstMember(BigInteger.ZERO);
+    return firstMember(ClusterId.initializedBy(name, random()).database(), BigInteger.ZERO);
   }
 
   @Override
@@ -209,48 +281,65 @@ final class SimulatedNode implements Platform {
     SimulatedLog replayed = new SimulatedLog();
     log.entries.stream().limit(log.authenticEntries).forEach(replayed.entries::add);
     boolean isComplete = log.isIntact && replayed.end().equals(log.end());
-    return new Rebuilt(firstMember(replayed.last().writes()), replayed.end(), isComplete);
+    DatabaseId database = mode.successorOf(stopped.clusterId(), name, random()).database();
+    return new Rebuilt(firstMember(database, replayed.last().writes()), replayed.end(), isComplete);
   }
 
-  private MemberIdentity firstMember(BigInteger writes) {
-    MemberIdentity first = create(new ClusterId(1, allocations.get()), true);
+  private long random() {
+    return 1000L + allocations.get();
+  }
+
+  /** The second half of the cluster's id shows which cluster is the latest. */
+  private MemberIdentity firstMember(DatabaseId database, BigInteger writes) {
+    MemberIdentity first = create(new ClusterId(database.value(), allocations.get()), true);
     logOf(first).entries.add(new Entry(0, List.of(memberOf(first)), List.of(), writes));
     return first;
   }
 
   private MemberIdentity create(ClusterId cluster, boolean bootstrapper) {
     String id = "%s-%08x".formatted(name, allocations.getAndIncrement());
-    logs.put(id, new SimulatedLog());
+    requireOwnDirectory();
+    opened.logs.put(id, new SimulatedLog());
     return MemberIdentity.of(id, cluster, bootstrapper, name, "");
   }
 
   @Override
   public void discard(MemberIdentity member) {
-    logs.remove(member.id());
+    requireOwnDirectory();
+    deletions.accept(() -> atPath.logs.remove(member.id()));
   }
 
   @Override
   public void writeManifest(Optional<MemberIdentity> member) {
-    manifest = member;
+    requireOwnDirectory();
+    opened.manifest = member;
     isRejoining |= member.flatMap(MemberIdentity::predecessor).isPresent();
   }
 
   @Override
   public void cleanUp() {
-    logs.keySet().retainAll(Set.of(manifest.orElseThrow().id()));
+    requireOwnDirectory();
+    deletions.accept(() -> atPath.logs.keySet().retainAll(Set.of(running.orElseThrow().id())));
     isRejoining = false;
   }
 
   @Override
   public void start(MemberIdentity member) {
     assertThat(running).isEmpty();
-    assertThat(manifest.map(MemberIdentity::id)).contains(member.id());
-    assertThat(copied).as("the copied members").doesNotContain(member.id());
+    requireOwnDirectory();
+    assertThat(opened.manifest.map(MemberIdentity::id)).contains(member.id());
+    assertThat(opened.copied).as("the copied members").doesNotContain(member.id());
     requireKek();
     if (logOf(member).damage.isPresent()) {
       throw logOf(member).damage.get().fault("Found at startup.");
     }
     running = Optional.of(member);
+  }
+
+  private void requireOwnDirectory() {
+    if (checksDirectory && !atPath.equals(opened)) {
+      throw StoreError.DIRECTORY_REPLACED.fault("A volume was mounted.");
+    }
   }
 
   private void requireKek() {

@@ -8,30 +8,37 @@ import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.log.Member;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Raft with joint consensus, in which an election or a round of replication is one step. It checks
- * that every leader that commits has all the writes that any cluster has acknowledged before. Two
- * clusters that both serve break that as soon as each has committed a write.
+ * that every leader that commits has all the writes that were acknowledged before by any node with
+ * the same configured database ID. Two clusters that both serve under one ID break that as soon as
+ * each has committed a write. Nodes without an ID count as having the same one.
  *
  * <p>The methods take the nodes that the candidate or the leader can reach.
  */
 final class SimulatedRaft {
   static final String SPLIT = "acknowledged writes";
 
-  private BigInteger acknowledged = BigInteger.ZERO;
+  private final Map<ExpectedDatabase, BigInteger> acknowledged = new HashMap<>();
   private int writes;
 
-  boolean hasAcknowledged() {
-    return acknowledged.signum() > 0;
+  /** Returns a bit for each write that was acknowledged, under whichever ID. */
+  BigInteger acknowledged() {
+    return acknowledged.values().stream().reduce(BigInteger.ZERO, BigInteger::or);
   }
 
-  /** Forgets the acknowledged writes, when an operator accepts their loss. */
+  /**
+   * Forgets what nodes without an ID have acknowledged, when an operator accepts its loss. Under an
+   * ID, no loss is acceptable.
+   */
   void acceptLoss() {
-    acknowledged = BigInteger.ZERO;
+    acknowledged.remove(ExpectedDatabase.ANY);
   }
 
   void elect(SimulatedNode candidate, List<SimulatedNode> reachable) {
@@ -67,10 +74,14 @@ final class SimulatedRaft {
     if (!hasQuorum(leader, reachable)) {
       return false;
     }
-    if (acknowledged.andNot(log.last().writes()).signum() > 0) {
-      throw new AssertionError("%s commits, but lacks %s.".formatted(leader.name, SPLIT));
+    // Clients can reach the leader through any of its followers.
+    for (SimulatedNode node : followers) {
+      ExpectedDatabase id = node.lifecycle().settings().database();
+      if (acknowledged.getOrDefault(id, BigInteger.ZERO).andNot(log.last().writes()).signum() > 0) {
+        throw new AssertionError("%s commits, but lacks %s.".formatted(node.name, SPLIT));
+      }
+      acknowledged.put(id, log.last().writes());
     }
-    acknowledged = log.last().writes();
     if (!log.last().oldMembers().isEmpty()) {
       log.entries.add(new Entry(log.term, log.last().members(), List.of(), log.last().writes()));
     }

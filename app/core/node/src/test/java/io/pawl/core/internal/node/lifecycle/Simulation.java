@@ -3,18 +3,17 @@ package io.pawl.core.internal.node.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.refusal.Advice;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Promise;
+import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,11 +27,7 @@ final class Simulation {
   static final int TO_COMPLETION = 100;
   static final int EVERYONE = -1;
 
-  /** The operator keeps the latest cluster, and `pawl recover` names its newest log. */
-  private static final Comparator<MemberStatus> BEST_TO_RECOVER =
-      Comparator.comparingLong((MemberStatus it) -> it.cluster().low())
-          .thenComparing(it -> it.log().last(), LogPosition.BY_RECENCY)
-          .thenComparing(it -> it.log().role().hasCompleteLog());
+  static final String DELETED = "deleted acknowledged writes";
 
   enum Kind {
     POLL,
@@ -55,7 +50,21 @@ final class Simulation {
     REMOVE,
     RECOVER,
     /** Recovers on one side of a new partition. */
-    RECOVER_APART
+    RECOVER_APART,
+
+    // The mistakes of an operator whose nodes are configured with the database's ID.
+
+    /** Restarts a node on an empty directory, as after a typo or without its volume. */
+    WRONG_PATH,
+    LATE_MOUNT,
+    /** Destroys the disks of any subset of the nodes. */
+    LOSE_VOLUMES,
+    /** Restarts a node with any subset of the nodes as its peers. With none, it is standalone. */
+    WRONG_PEERS,
+    CREATE_IF_EMPTY,
+    /** Like {@link #CREATE_IF_EMPTY}, but also configures that node with the new ID. */
+    CREATE_AND_ADOPT,
+    FOLLOW_ADVICE
   }
 
   /**
@@ -75,7 +84,7 @@ final class Simulation {
   private final boolean hasFencing;
   private int partition;
   private int responding = EVERYONE;
-  private boolean hasLostData;
+  private final SimulatedOperator operator = new SimulatedOperator(this, nodes, raft);
   private int promiseRequests;
 
   /**
@@ -91,8 +100,35 @@ final class Simulation {
       nodes.add(
           new SimulatedNode(
               "n" + i, allocations, (peer, id) -> requestPromise(nodes.get(index), peer, id)));
+      nodes.get(i).deletions = this::checkDeletion;
     }
     settle();
+  }
+
+  /** Forms a cluster, and configures every node with its database's ID. */
+  static Simulation withDatabaseId(int size) {
+    Simulation simulation = new Simulation(size, /* hasFencing= */ true);
+    simulation.operator.configureAll(
+        simulation.nodes.get(0).lifecycle().cluster().orElseThrow().database());
+    simulation.settle();
+    return simulation;
+  }
+
+  /** Lets every node delete by path, as Pawl 4.0 did. */
+  void disableDirectoryChecks() {
+    nodes.forEach(node -> node.checksDirectory = false);
+  }
+
+  private void checkDeletion(Runnable deletion) {
+    BigInteger before = storedWrites().and(raft.acknowledged());
+    deletion.run();
+    if (before.andNot(storedWrites()).signum() > 0) {
+      throw new AssertionError("A node has %s.".formatted(DELETED));
+    }
+  }
+
+  private BigInteger storedWrites() {
+    return SimulatedDisk.writesOn(nodes.stream().flatMap(SimulatedNode::disks));
   }
 
   int promiseRequests() {
@@ -108,10 +144,10 @@ final class Simulation {
       case WRITE -> nodes.forEach(it -> raft.write(it, responders(it)));
       case RESUME -> launch(node);
       case CRASH -> node.crash();
-      case RESTART_ALL -> nodes.forEach(Simulation::restart);
+      case RESTART_ALL -> nodes.forEach(SimulatedNode::restart);
       case PARTITION -> partition = action.peers();
       case HEAL -> partition = 0;
-      case LOSE_DISK -> loseDisk(node);
+      case LOSE_DISK -> operator.loseDisk(node);
       case MOVE_DISK -> node.moveDisk();
       case CORRUPT_STORE -> damage(node, StoreError.STORE_CORRUPTED);
       case CORRUPT_LOG -> damage(node, LogError.LOG_DAMAGED);
@@ -125,6 +161,18 @@ final class Simulation {
         responding = EVERYONE;
         recover(node, /* force= */ false);
       }
+      case WRONG_PATH -> operator.startOnWrongPath(node);
+      case LATE_MOUNT -> node.mount();
+      case LOSE_VOLUMES ->
+          nodes.stream().filter(it -> isSet(action.peers(), it)).forEach(operator::loseDisk);
+      case WRONG_PEERS -> {
+        node.peers = action.peers();
+        node.isStandalone = peersOf(node).isEmpty();
+        node.restart();
+      }
+      case CREATE_IF_EMPTY -> operator.createIfEmpty(node, /* adoptsId= */ false);
+      case CREATE_AND_ADOPT -> operator.createIfEmpty(node, /* adoptsId= */ true);
+      case FOLLOW_ADVICE -> operator.followAnyAdvice(node, action.peers());
     }
     node.advance(action.effects());
   }
@@ -133,17 +181,6 @@ final class Simulation {
     if (!node.isUp()) {
       node.launch();
     }
-  }
-
-  private static void restart(SimulatedNode node) {
-    node.crash();
-    node.launch();
-    node.advance(TO_COMPLETION);
-  }
-
-  private void loseDisk(SimulatedNode node) {
-    node.loseDisk();
-    hasLostData = true;
   }
 
   private void damage(SimulatedNode node, Sentinel damage) {
@@ -160,7 +197,7 @@ final class Simulation {
         log.truncate(log.entries.size() / 2);
       }
     }
-    hasLostData = true;
+    operator.hasLostData = true;
   }
 
   private List<SimulatedNode> reachable(SimulatedNode from) {
@@ -171,12 +208,21 @@ final class Simulation {
     return reachable(from).stream().filter(it -> isSet(responding, it)).toList();
   }
 
+  private List<SimulatedNode> peersOf(SimulatedNode node) {
+    return nodes.stream().filter(it -> isSet(node.peers, it)).toList();
+  }
+
   private boolean isSet(int bits, SimulatedNode node) {
     return (bits >> nodes.indexOf(node) & 1) == 1;
   }
 
+  /** Asks the configured peers, and the members that the node's log names. */
   private List<MemberStatus> statuses(SimulatedNode from) {
-    return reachable(from).stream().flatMap(it -> it.status().stream()).toList();
+    List<String> members = membersKnownTo(from).stream().map(Member::node).toList();
+    return reachable(from).stream()
+        .filter(it -> isSet(from.peers, it) || members.contains(it.name))
+        .flatMap(it -> it.status().stream())
+        .toList();
   }
 
   /** The leader of a cluster, if the node can reach one that has a quorum. */
@@ -230,11 +276,15 @@ final class Simulation {
         .state()
         .suspended()
         .map(it -> it.log().members())
-        .orElseGet(() -> node.log().last().members());
+        .or(() -> node.running().map(any -> node.log().last().members()))
+        .orElse(List.of());
   }
 
-  /** What a node writes to its log about peers in another cluster. */
-  private String adviceFor(SimulatedNode node) {
+  /** What a node writes to its log about peers that are empty, or in another cluster. */
+  String adviceFor(SimulatedNode node) {
+    if (node.lifecycle().state() instanceof NodeState.Empty && statuses(node).isEmpty()) {
+      return Advice.RESTORE_LOST_DATABASE.text();
+    }
     Optional<Survey> survey =
         node.running().isPresent()
             ? Optional.of(Survey.of(node.runningStatus(), List.of(), statuses(node)))
@@ -242,16 +292,16 @@ final class Simulation {
     return survey.flatMap(Survey::advice).orElse("");
   }
 
-  /** A node that can reach no member cannot know that there is a cluster, so it is not asked. */
+  /** Without an ID, a node that can reach no member cannot know that there is a cluster. */
   private void initializeByMistake(SimulatedNode node) {
-    if (node.isIdle() && !statuses(node).isEmpty()) {
+    if (node.isIdle() && (node.expected.id().isPresent() || !statuses(node).isEmpty())) {
       node.process().accept(new Event.Initialize(Optional.empty(), statuses(node)));
       assertThat(node.process().refusal()).as("the refusal to initialize").isPresent();
     }
   }
 
   /** Unlike a real node, this one does not wait for an election. Safety must not depend on that. */
-  private void recover(SimulatedNode node, boolean force) {
+  void recover(SimulatedNode node, boolean force) {
     if (node.isIdle() && !hasQuorum(node)) {
       survey(node)
           .ifPresent(
@@ -260,7 +310,7 @@ final class Simulation {
     }
   }
 
-  private boolean hasQuorum(SimulatedNode node) {
+  boolean hasQuorum(SimulatedNode node) {
     return node.running().flatMap(self -> leaderOf(self.clusterId()::equals, node)).isPresent();
   }
 
@@ -294,7 +344,7 @@ final class Simulation {
   void settle() {
     partition = 0;
     responding = EVERYONE;
-    nodes.forEach(node -> node.hasKek = true);
+    operator.correctMistakes();
     for (int attempt = 0; attempt < 6; attempt++) {
       runWithoutOperator();
       if (nodes.stream().allMatch(this::servesAsMember)) {
@@ -303,10 +353,13 @@ final class Simulation {
             .hasSize(1);
         return;
       }
-      followAdvice();
+      operator.followAdvice();
     }
     throw new AssertionError(
-        "The advice does not work: " + nodes.stream().map(it -> it.lifecycle().state()).toList());
+        "The advice does not work: "
+            + nodes.stream()
+                .map(it -> it.isUp() ? it.lifecycle().state() : it.startFailure)
+                .toList());
   }
 
   private void runWithoutOperator() {
@@ -330,7 +383,8 @@ final class Simulation {
   }
 
   private boolean servesAsMember(SimulatedNode node) {
-    return node.lifecycle().isServing()
+    return node.isUp()
+        && node.lifecycle().isServing()
         && node.lifecycle().state() instanceof NodeState.Running running
         && running.self().accepted()
         && leaderOf(running.self().clusterId()::equals, node)
@@ -341,46 +395,5 @@ final class Simulation {
   private long termOfLeader(SimulatedNode node) {
     ClusterId cluster = node.running().orElseThrow().clusterId();
     return leaderOf(cluster::equals, node).orElseThrow().log().term;
-  }
-
-  private void followAdvice() {
-    if (nodes.stream().anyMatch(this::hasQuorum)) {
-      nodes.stream().filter(this::advisesEmptyDirectory).toList().forEach(SimulatedNode::loseDisk);
-      return;
-    }
-    Optional<SimulatedNode> newest =
-        nodes.stream()
-            .filter(it -> it.status().isPresent())
-            .max(Comparator.comparing(it -> it.status().orElseThrow(), BEST_TO_RECOVER));
-    if (newest.isEmpty()) {
-      assertThat(raft.hasAcknowledged() && !hasLostData).as("data is missing").isFalse();
-      raft.acceptLoss();
-      nodes.forEach(SimulatedNode::loseDisk);
-      nodes.get(0).launch();
-      nodes.get(0).process().accept(new Event.Initialize(Optional.empty(), List.of()));
-      return;
-    }
-    SimulatedNode node = newest.get();
-    recover(node, /* force= */ false);
-    node.advance(TO_COMPLETION);
-    Optional<Fault> refusal = node.process().refusal();
-    if (refusal.isPresent()) {
-      assertThat(hasLostData || nodes.stream().anyMatch(SimulatedNode::hasInterruptedRejoin))
-          .as("--force is needed only after damage or during a rejoin, not for: %s", refusal)
-          .isTrue();
-      raft.acceptLoss();
-      recover(node, /* force= */ true);
-      node.advance(TO_COMPLETION);
-      nodes.stream().filter(it -> !it.equals(node)).forEach(SimulatedNode::loseDisk);
-    }
-  }
-
-  private boolean advisesEmptyDirectory(SimulatedNode node) {
-    if (node.lifecycle().state() instanceof NodeState.Halted halted) {
-      return halted.reason().sentinel() == LogError.MEMBER_REMOVED;
-    }
-    String advice = node.lifecycle().refusal().detail() + adviceFor(node);
-    return !hasQuorum(node)
-        && (advice.contains("empty data director") || advice.contains("Replace its disk"));
   }
 }
