@@ -19,7 +19,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -52,6 +51,8 @@ final class BackupSeries {
   /** Enough to tell any two backups apart, because each starts with a random salt. */
   private static final int FINGERPRINTED_BYTES = 64 << 10;
 
+  private static final Pattern FINGERPRINT = Pattern.compile("\\p{XDigit}{64}");
+
   private final Path directory;
   private final Supplier<Path> ledger;
   private final String prefix;
@@ -72,7 +73,8 @@ final class BackupSeries {
   }
 
   /**
-   * Copies a file into the series. It appears under its name only once it is durable and verified.
+   * Copies a file into the series. It appears under its name only once it is durable and verified,
+   * and never replaces another, which a clone of this node may have just published.
    */
   Path publish(Path source, Instant time, Consumer<Path> verifier) throws IOException {
     long highest = all().stream().mapToLong(Entry::sequence).max().orElse(0);
@@ -80,20 +82,22 @@ final class BackupSeries {
     Path target =
         directory.resolve(
             String.format(Locale.ROOT, "%s-%06d-%s.backup", prefix, sequence, TIME.format(time)));
+    // Update the ledger first. A crash then leaves a line without a backup, which identifies the
+    // partial file.
+    String fingerprint = fingerprint(source);
+    List<String> lines = new ArrayList<>(own().keySet());
+    lines.add(fingerprint + " " + target.getFileName());
+    DurableFile.replace(ledger.get(), Bytes.utf8(String.join("\n", lines) + "\n"));
+    Path partial = partial(fingerprint);
     try (InputStream in = Files.newInputStream(source, LinkOption.NOFOLLOW_LINKS)) {
-      try (OutputStream out = OwnerOnly.newOutputStream(partial())) {
+      try (OutputStream out = OwnerOnly.newOutputStream(partial)) {
         in.transferTo(out);
       }
-      DurableFile.sync(partial());
-      verifier.accept(partial());
-      // Update the ledger before the rename. A crash in between then leaves a line without a file,
-      // which is ignored.
-      List<String> lines = new ArrayList<>(own().keySet());
-      lines.add(fingerprint(source) + " " + target.getFileName());
-      DurableFile.replace(ledger.get(), Bytes.utf8(String.join("\n", lines) + "\n"));
-      Files.move(partial(), target, StandardCopyOption.ATOMIC_MOVE);
+      DurableFile.sync(partial);
+      verifier.accept(partial);
+      Files.move(partial, target);
     } finally {
-      Files.deleteIfExists(partial());
+      Files.deleteIfExists(partial);
     }
     DurableFile.sync(directory);
     return target;
@@ -103,28 +107,38 @@ final class BackupSeries {
    * Deletes all but the newest of this node's own backups, and any partial file left by a crash.
    */
   void prune(long keep) throws IOException {
-    Files.deleteIfExists(partial());
+    for (String line : ledgerLines()) {
+      Matcher fingerprint = FINGERPRINT.matcher(line);
+      if (fingerprint.lookingAt()) {
+        Files.deleteIfExists(partial(fingerprint.group()));
+      }
+    }
     List<Entry> own = List.copyOf(own().values());
     for (Entry old : Lists.reverse(own).stream().skip(keep).toList()) {
       Files.deleteIfExists(old.file());
     }
   }
 
-  private Path partial() {
-    return directory.resolve("." + prefix + ".pawl-tmp");
+  private Path partial(String fingerprint) {
+    return directory.resolve("." + fingerprint + ".pawl-tmp");
   }
 
   /** This node's own backups, oldest first, by their lines in the ledger. */
   private Map<String, Entry> own() throws IOException {
     List<Entry> files = all();
     Map<String, Entry> own = new LinkedHashMap<>();
-    Path file = ledger.get();
-    // Every byte is valid in this charset, so damage only makes a line match no file.
-    String text = Files.exists(file) ? new String(SectorReader.readAll(file), ISO_8859_1) : "";
-    for (String line : text.lines().toList()) {
+    for (String line : ledgerLines()) {
       files.stream().filter(it -> matches(line, it.file())).forEach(it -> own.put(line, it));
     }
     return own;
+  }
+
+  private List<String> ledgerLines() throws IOException {
+    Path file = ledger.get();
+    // Every byte is valid in this charset, so damage only makes a line match no file.
+    return Files.exists(file)
+        ? new String(SectorReader.readAll(file), ISO_8859_1).lines().toList()
+        : List.of();
   }
 
   private static boolean matches(String line, Path file) {

@@ -181,7 +181,7 @@ public final class ScheduledBackups implements AutoCloseable {
    */
   private Duration backUpIfDue(Source source, ClusterId cluster) throws IOException {
     DurableFile.createDirectories(schedule.directory());
-    BackupSeries series = new BackupSeries(schedule.directory(), ledger, node, cluster);
+    BackupSeries series = new BackupSeries(schedule.directory(), this::ledger, node, cluster);
     series.prune(schedule.keep());
     Instant now = Instant.ofEpochMilli(clock.millis());
     Optional<Instant> latest =
@@ -209,12 +209,19 @@ public final class ScheduledBackups implements AutoCloseable {
     return schedule.interval();
   }
 
-  /**
-   * Verifies a copy before it is published. Throws if the backup was abandoned, because publishing
-   * updates the ledger in the data directory, which a closed node no longer owns.
-   */
+  /** A closed node no longer owns its data directory, so an abandoned backup must not use it. */
+  private Path ledger() {
+    requireNotAbandoned();
+    return ledger.get();
+  }
+
+  /** Verifies a copy before it is published. */
   private void approve(Path copy, Source source) {
     source.verify(copy);
+    requireNotAbandoned();
+  }
+
+  private void requireNotAbandoned() {
     if (isAbandoned) {
       throw new CancellationException("The node is shutting down.");
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.backup;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.MoreFiles;
@@ -70,7 +71,9 @@ final class ScheduledBackupsTest {
       Files.writeString(directory.resolve(name), "foreign");
     }
     Files.createSymbolicLink(directory.resolve(own + suffix), directory.resolve("pawl.backup"));
-    Files.writeString(directory.resolve("." + own + ".pawl-tmp"), "left by a crash");
+    String fingerprint = "0".repeat(64);
+    Files.writeString(data.resolve("ledger"), fingerprint + " " + own + suffix);
+    Files.writeString(directory.resolve("." + fingerprint + ".pawl-tmp"), "left by a crash");
 
     for (int days : new int[] {0, 1000, -2000, 0}) {
       clock.millis.addAndGet(Duration.ofDays(days).toMillis());
@@ -174,6 +177,21 @@ final class ScheduledBackupsTest {
 
     assertThat(contents())
         .containsExactlyInAnyOrder("backup 1", "backup 2", "backup 5", "backup 6");
+  }
+
+  /** A clone has the same name and schedule, so its backup is due in the same second. */
+  @Test
+  void a_backup_that_a_clone_publishes_meanwhile_is_not_replaced() throws IOException {
+    source.verification = new CompletableFuture<>();
+    backups.tick(source);
+    Deadline.await(() -> requireNonNull(directory.toFile().list()).length > 0);
+
+    plant(1, clock.millis(), "the clone's");
+    source.verification.complete(true);
+    awaitAttempt();
+    attemptAfter(INTERVAL);
+
+    assertThat(contents()).containsExactlyInAnyOrder("the clone's", "backup 2");
   }
 
   @Test
