@@ -4,7 +4,6 @@ package io.pawl.app.cli;
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.Objects.requireNonNullElse;
 
-import com.google.common.base.Ascii;
 import com.google.common.net.HostAndPort;
 import io.pawl.app.SecretStore;
 import io.pawl.app.Security;
@@ -12,7 +11,6 @@ import io.pawl.app.cli.command.ConfigFile;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
-import io.pawl.app.cli.command.TimeArguments;
 import io.pawl.app.cli.command.TlsOptions;
 import io.pawl.core.internal.node.RunningNode;
 import io.pawl.core.internal.node.backup.BackupSchedule;
@@ -21,24 +19,20 @@ import io.pawl.core.internal.node.settings.Address;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.node.settings.NodeSettings.Limits;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.secrets.server.audit.file.AuditDestination;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** {@code pawl serve}: turns options into {@link NodeSettings}, and runs the secret store. */
 @Command(
@@ -72,7 +66,7 @@ final class ServeCommand extends PawlCommand {
 
   @Option(
       names = "--database",
-      converter = Id.class,
+      converter = ServeOptions.Id.class,
       paramLabel = "ID",
       description =
           "ID of the only database to open or join, as `pawl init` and `pawl members list` print it."
@@ -147,8 +141,8 @@ final class ServeCommand extends PawlCommand {
 
   @Option(
       names = "--store",
-      converter = InstalledEngine.class,
-      completionCandidates = EngineNames.class,
+      converter = ServeOptions.InstalledEngine.class,
+      completionCandidates = ServeOptions.EngineNames.class,
       paramLabel = "ENGINE",
       description = "Storage engine. Installed: ${COMPLETION-CANDIDATES}. Default: rocksdb.")
   private String store = "rocksdb";
@@ -182,7 +176,7 @@ final class ServeCommand extends PawlCommand {
 
   @Option(
       names = "--audit-log-size",
-      converter = Size.class,
+      converter = ServeOptions.Size.class,
       paramLabel = "SIZE",
       description =
           "Rotate and compress the audit log, and delete its oldest files to keep the total below"
@@ -197,14 +191,14 @@ final class ServeCommand extends PawlCommand {
 
   @Option(
       names = "--backup-interval",
-      converter = Delay.class,
+      converter = ServeOptions.Delay.class,
       paramLabel = "DURATION",
       description = "Time between backups. Default: 6h.")
   private @Nullable Duration backupInterval;
 
   @Option(
       names = "--backup-keep",
-      converter = Positive.class,
+      converter = ServeOptions.Positive.class,
       paramLabel = "COUNT",
       description = "Number of its own backups that this node keeps. Default: 8.")
   private @Nullable Long backupKeep;
@@ -218,21 +212,21 @@ final class ServeCommand extends PawlCommand {
 
   @Option(
       names = "--snapshot-every",
-      converter = Positive.class,
+      converter = ServeOptions.Positive.class,
       paramLabel = "ENTRIES",
       description = "Number of log entries between snapshots. Default: 200000.")
   private long snapshotEvery = Limits.DEFAULT_SNAPSHOT_EVERY;
 
   @Option(
       names = "--scrub-interval",
-      converter = Delay.class,
+      converter = ServeOptions.Delay.class,
       paramLabel = "DURATION",
       description = "Time between background checks of this node's files. Default: 15m.")
   private Duration scrubInterval = Limits.DEFAULT.scrubInterval();
 
   @Option(
       names = "--reserve",
-      converter = Size.class,
+      converter = ServeOptions.Size.class,
       paramLabel = "SIZE",
       description =
           "Accept only purges and revocations when free disk space falls below SIZE, such as 2g."
@@ -241,7 +235,7 @@ final class ServeCommand extends PawlCommand {
 
   @Option(
       names = "--shutdown-delay",
-      converter = Delay.class,
+      converter = ServeOptions.Delay.class,
       paramLabel = "DURATION",
       description =
           "How long to keep serving after SIGTERM while /readyz fails, for load balancers. Default: 0s.")
@@ -336,74 +330,5 @@ final class ServeCommand extends PawlCommand {
     Duration interval = requireNonNullElse(backupInterval, Duration.ofHours(6));
     checkArgument(!interval.isZero(), "--backup-interval must be at least 1s.");
     return new BackupSchedule(backupDirectory, interval, requireNonNullElse(backupKeep, 8L));
-  }
-
-  /** Parses a number of bytes with an optional binary unit, such as {@code 2g}. */
-  static final class Size implements ITypeConverter<Long> {
-    @Override
-    public Long convert(String size) {
-      if (!size.matches("\\d{1,15}[kmgtKMGT]?")) {
-        throw new TypeConversionException(
-            "'%s' is not a size. Examples: 500m, 2g.".formatted(size));
-      }
-      int unit = 1 + "kmgt".indexOf(Ascii.toLowerCase(size.charAt(size.length() - 1)));
-      return Long.parseLong(unit == 0 ? size : size.substring(0, size.length() - 1)) << (10 * unit);
-    }
-  }
-
-  /** Parses a database ID. */
-  static final class Id implements ITypeConverter<DatabaseId> {
-    @Override
-    public DatabaseId convert(String text) {
-      try {
-        return DatabaseId.parse(text);
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(e.getMessage());
-      }
-    }
-  }
-
-  /** Accepts the name of an installed storage engine. */
-  static final class InstalledEngine implements ITypeConverter<String> {
-    @Override
-    public String convert(String name) {
-      try {
-        return Engines.named(name).name();
-      } catch (Fault unknown) {
-        throw new TypeConversionException(unknown.detail());
-      }
-    }
-  }
-
-  /** Lists the installed storage engines in the help. */
-  static final class EngineNames implements Iterable<String> {
-    @Override
-    public Iterator<String> iterator() {
-      return Engines.names().iterator();
-    }
-  }
-
-  /** Parses a positive integer. */
-  static final class Positive implements ITypeConverter<Long> {
-    @Override
-    public Long convert(String number) {
-      if (!number.matches("[1-9]\\d{0,17}")) {
-        throw new TypeConversionException("'%s' is not a positive integer.".formatted(number));
-      }
-      return Long.valueOf(number);
-    }
-  }
-
-  /** Parses a duration that may be zero. */
-  static final class Delay implements ITypeConverter<Duration> {
-    @Override
-    public Duration convert(String text) {
-      try {
-        return text.equals("0s") ? Duration.ZERO : TimeArguments.parseDuration(text);
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(
-            "'%s' is not a duration. Examples: 0s, 5s.".formatted(text));
-      }
-    }
   }
 }

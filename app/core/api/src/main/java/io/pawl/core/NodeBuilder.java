@@ -46,7 +46,6 @@ import org.slf4j.LoggerFactory;
 public final class NodeBuilder {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
   private static final NodeName STANDALONE_NAME = new NodeName("n1");
-  private static final Duration STANDALONE_TIMEOUT = Duration.ofMinutes(2);
 
   private @Nullable NodeName name;
   private @Nullable Path data;
@@ -308,21 +307,7 @@ public final class NodeBuilder {
   public Node start() {
     NodeSettings settings = settingsForExistingDatabase();
     Build build = build();
-    return new Node(OwnThread.call(() -> start(build, settings)));
-  }
-
-  private RunningNode start(Build build, NodeSettings settings) {
-    RunningNode node = RunningNode.start(build, settings, onHalt);
-    if (settings.isStandalone()) {
-      try {
-        node.awaitStandalone(STANDALONE_TIMEOUT);
-      } catch (RuntimeException | Error e) {
-        try (node) {
-          throw e;
-        }
-      }
-    }
-    return node;
+    return new Node(OwnThread.call(() -> RunningNode.start(build, settings, onHalt)));
   }
 
   private Build build() {

@@ -57,6 +57,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RunningNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);
+  private static final Duration STANDALONE_TIMEOUT = Duration.ofMinutes(2);
   private static final Duration TLS_CHECK_INTERVAL = Duration.ofSeconds(1);
   private static final Duration DIRECTORY_CHECK_INTERVAL = Duration.ofMillis(100);
 
@@ -74,25 +75,38 @@ public final class RunningNode implements AutoCloseable {
 
   /**
    * Starts a node, which resumes as a member or looks for a cluster to join. It never creates a
-   * database.
+   * database. A standalone node is ready when this method returns.
    *
    * @param onHalt receives the reason if the node cannot continue. The node then closes itself
    * @throws Fault if it cannot start. Everything that it has opened is closed
    */
   public static RunningNode start(Build build, NodeSettings settings, Consumer<Fault> onHalt) {
-    boolean mayJoin = !settings.isStandalone();
-    return ResourceStack.ownedBy(
-        closeables -> new RunningNode(build, settings, mayJoin, onHalt, closeables));
+    RunningNode node = launch(build, settings, /* mayJoin= */ !settings.isStandalone(), onHalt);
+    if (settings.isStandalone()) {
+      try {
+        node.startup.awaitStandalone(STANDALONE_TIMEOUT);
+      } catch (RuntimeException | Error e) {
+        ResourceStack.closeAfter(e, node);
+        throw e;
+      }
+    }
+    return node;
   }
 
   /** Runs a node only for as long as it takes to recover its cluster from its data. */
   public static DatabaseId recover(Build build, NodeSettings settings, boolean force) {
-    try (RunningNode node =
-        ResourceStack.ownedBy(
-            closeables ->
-                new RunningNode(build, settings, /* mayJoin= */ false, reason -> {}, closeables))) {
+    try (RunningNode node = launch(build, settings, /* mayJoin= */ false, reason -> {})) {
       return node.setup.recover(force, state -> {}).database();
     }
+  }
+
+  /**
+   * @param mayJoin whether the data directory may be empty
+   */
+  private static RunningNode launch(
+      Build build, NodeSettings settings, boolean mayJoin, Consumer<Fault> onHalt) {
+    return ResourceStack.ownedBy(
+        closeables -> new RunningNode(build, settings, mayJoin, onHalt, closeables));
   }
 
   private RunningNode(
@@ -248,10 +262,6 @@ public final class RunningNode implements AutoCloseable {
 
   public void awaitReady(Duration timeout) {
     startup.awaitReady(timeout);
-  }
-
-  public void awaitStandalone(Duration timeout) {
-    startup.awaitStandalone(timeout);
   }
 
   public Obstacle obstacle() {

@@ -247,17 +247,6 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
         joining.suspended());
   }
 
-  private static String progressOf(MemberIdentity self) {
-    return self.isJoining() ? "Joining cluster %s.".formatted(self.cluster()) : "";
-  }
-
-  private static String progressOf(Fault refusal) {
-
-    return refusal.sentinel() == LogError.MEMBERS_CHANGING
-        ? "Waiting for the leader to add this node."
-        : String.valueOf(refusal.getMessage());
-  }
-
   /** Deletes the predecessor last, so that the manifest never names a deleted member. */
   private Transition onConfirmed(Running running) {
     MemberIdentity self = running.self().acceptedAt(settings.listen());
@@ -356,9 +345,7 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
 
   /** Returns why the cluster has not confirmed the running member, or an empty string. */
   public String joinProgress() {
-    return state instanceof Running running
-        ? running.refusal().map(Lifecycle::progressOf).orElse(progressOf(running.self()))
-        : "";
+    return new Wording(state, repairs).joinProgress();
   }
 
   /** Returns a peer's report that this member was removed, if too few members have confirmed it. */
@@ -370,28 +357,7 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
 
   /** Returns why this node does not serve requests. Unauthenticated clients can see this error. */
   public Fault refusal() {
-    if (state instanceof AwaitingKek waiting) {
-      return KekError.KEK_UNAVAILABLE.fault("Waiting for the KEK. " + waiting.outage().detail());
-    } else if (state instanceof Empty empty) {
-      return ClusterError.NOT_INITIALIZED.fault(empty.progress());
-    } else if (state instanceof Halted) {
-      return ClusterError.MEMBER_SUSPENDED.fault("This node is stopping. Its log says why.");
-    } else if (state instanceof Suspended && !repairs.allowsRejoin()) {
-      return ClusterError.MEMBER_SUSPENDED.fault(
-          "This member's data keeps being damaged. Replace its disk, and restart the node.");
-    } else if (state.suspended().isPresent()) {
-      String more = state instanceof Suspended suspended ? suspended.obstacle() : joinProgress();
-      return ClusterError.MEMBER_SUSPENDED.fault(
-          (state.suspended().get().reason() + " " + more).strip());
-    } else if (state instanceof Initializing || state instanceof Joining) {
-      return ClusterError.NOT_INITIALIZED.fault("This node is creating its member.");
-    } else if (state instanceof Active active && active.self().isJoining()) {
-      return ClusterError.NOT_INITIALIZED.fault(progressOf(active.self()));
-    } else if (state instanceof Repairing || (state instanceof Starting && repairs.local() > 0)) {
-      return ClusterError.MEMBER_SUSPENDED.fault(
-          "This member is restarting to repair damaged files.");
-    }
-    return ClusterError.MEMBER_SUSPENDED.fault("This member is restarting.");
+    return new Wording(state, repairs).refusal();
   }
 
   /** Returns the response to an {@link Event.Leave} that was not refused. */
