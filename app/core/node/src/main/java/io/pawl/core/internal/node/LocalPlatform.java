@@ -15,6 +15,7 @@ import io.pawl.domain.machine.State;
 import io.pawl.ports.log.LogSummary;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.Promise;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -72,6 +73,15 @@ final class LocalPlatform implements Platform {
   @Override
   public void discard(MemberIdentity member) {
     directory.discard(member);
+  }
+
+  @Override
+  public void disownAllExcept(List<MemberIdentity> members) {
+    for (Path kept : directory.disownAllExcept(members)) {
+      LOG.warn(
+          "{} may have writes that were not recovered. Delete it when you no longer need them.",
+          kept);
+    }
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -22,6 +23,12 @@ import java.util.Set;
  * first confirmed, and again once this directory's manifest has replaced it.
  */
 record CreatedMembers(Layout layout, Engine engine) {
+
+  List<String> ids() throws IOException {
+    return MoreFiles.listFiles(layout.created()).stream()
+        .map(marker -> String.valueOf(marker.getFileName()))
+        .toList();
+  }
 
   MemberFiles filesOf(String id) {
     return new MemberFiles(layout, id, engine);
@@ -87,8 +94,8 @@ record CreatedMembers(Layout layout, Engine engine) {
 
   /** Removes others' access, which a copy or Kubernetes' fsGroup may have added. */
   void restrictToOwner() throws IOException {
-    for (Path marker : MoreFiles.listFiles(layout.created())) {
-      FileSystemChecks.restrictToOwner(layout.member(String.valueOf(marker.getFileName())));
+    for (String id : ids()) {
+      FileSystemChecks.restrictToOwner(layout.member(id));
     }
   }
 }

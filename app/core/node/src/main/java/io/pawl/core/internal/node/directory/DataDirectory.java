@@ -23,6 +23,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -270,6 +272,22 @@ public final class DataDirectory implements AutoCloseable {
   /** Leaves a member's files to the operator. Pawl will neither use nor delete them. */
   public void disown(MemberIdentity member) {
     DiskFaults.run(root, () -> members.disown(member.id()));
+  }
+
+  /** Disowns every other member that has a log, and returns their directories. */
+  public List<Path> disownAllExcept(List<MemberIdentity> own) {
+    List<Path> disowned = new ArrayList<>();
+    try {
+      for (String id : members.ids()) {
+        if (own.stream().noneMatch(it -> it.id().equals(id)) && Files.exists(layout.log(id))) {
+          members.disown(id);
+          disowned.add(layout.member(id));
+        }
+      }
+    } catch (IOException e) {
+      throw DiskFaults.unavailable(root, e);
+    }
+    return disowned;
   }
 
   public MemberFiles filesOf(MemberIdentity member) {

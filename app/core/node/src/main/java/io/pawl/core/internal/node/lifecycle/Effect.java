@@ -3,6 +3,7 @@ package io.pawl.core.internal.node.lifecycle;
 
 import io.pawl.domain.key.ClusterId;
 import io.pawl.ports.log.Member;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.event.Level;
 
@@ -88,6 +89,13 @@ sealed interface Effect {
     @Override
     public void perform(Platform platform) {
       platform.discard(member);
+    }
+  }
+
+  record DisownAllExcept(List<MemberIdentity> members) implements Action {
+    @Override
+    public void perform(Platform platform) {
+      platform.disownAllExcept(members);
     }
   }
 

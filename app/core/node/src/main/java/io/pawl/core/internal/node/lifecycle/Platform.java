@@ -54,6 +54,9 @@ public interface Platform {
   /** Deletes the files of a member that is not in the manifest. */
   void discard(MemberIdentity member);
 
+  /** Leaves the files of every other member to the operator, so that no cleanup deletes them. */
+  void disownAllExcept(List<MemberIdentity> members);
+
   /** Atomically and durably replaces the manifest, or deletes it. */
   void writeManifest(Optional<MemberIdentity> member);
 

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 
 import com.google.common.collect.ImmutableList;
 import io.pawl.core.internal.node.lifecycle.Effect.Discard;
+import io.pawl.core.internal.node.lifecycle.Effect.DisownAllExcept;
 import io.pawl.core.internal.node.lifecycle.Effect.Inspect;
 import io.pawl.core.internal.node.lifecycle.Effect.Log;
 import io.pawl.core.internal.node.lifecycle.Effect.Replay;
@@ -170,7 +171,10 @@ final class Recovery {
                 end.toShortString(),
                 state.promises().stream().map(Promise::id).collect(joining(", ")),
                 force ? " It was forced, so writes and revocations may have been lost." : "");
-    return Transition.adopt(first, Optional.empty()).after(new Log(Level.WARN, message));
+    Transition start = Transition.adopt(first, Optional.empty());
+    // An earlier or a later member in this directory may have the only copy of the lost writes.
+    return (force ? start.after(new DisownAllExcept(List.of(fenced.identity(), first))) : start)
+        .after(new Log(Level.WARN, message));
   }
 
   /** Fences this node's member for another node's recovery. */

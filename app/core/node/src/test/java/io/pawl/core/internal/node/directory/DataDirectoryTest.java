@@ -86,6 +86,22 @@ final class DataDirectoryTest {
   }
 
   @Test
+  void a_replaced_member_is_not_deleted_once_it_has_been_disowned() throws IOException {
+    try (DataDirectory directory = open()) {
+      MemberIdentity unread = createMember(directory);
+      MemberIdentity recovered = createMember(directory);
+      MemberIdentity first = createMember(directory);
+
+      assertThat(directory.disownAllExcept(List.of(recovered, first)))
+          .containsExactly(directoryOf(unread).toRealPath());
+      directory.deleteDisposableMembers();
+
+      assertThat(directory.filesOf(unread).log()).isNotEmptyDirectory();
+      assertThat(directoryOf(recovered)).doesNotExist();
+    }
+  }
+
+  @Test
   void a_member_that_was_copied_here_is_never_deleted(@TempDir Path elsewhere) throws IOException {
     MemberIdentity foreign;
     try (DataDirectory directory = open()) {

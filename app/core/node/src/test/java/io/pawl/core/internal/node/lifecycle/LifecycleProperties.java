@@ -61,6 +61,18 @@ final class LifecycleProperties {
         .isTrue();
   }
 
+  /** The recovered member is damaged before it is confirmed, so only the old one has the writes. */
+  @Example
+  void a_forced_recovery_keeps_the_members_that_it_has_not_read() {
+    Simulation simulation = Simulation.withDatabaseId(1);
+
+    simulation.perform(new Action(Kind.LOSE_VOTE, 0));
+    simulation.perform(new Action(Kind.RECOVER, 0));
+    simulation.perform(new Action(Kind.CORRUPT_LOG, 0));
+
+    simulation.settle();
+  }
+
   /** The others never see the removal of n4, and commit a write under the old configuration. */
   @Example
   void a_recovery_during_a_membership_change_counts_the_old_members_too() {

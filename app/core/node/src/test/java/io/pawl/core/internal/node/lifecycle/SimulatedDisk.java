@@ -19,6 +19,9 @@ final class SimulatedDisk {
   /** The members that were created on another disk. */
   final Set<String> copied = new HashSet<>();
 
+  /** The members that a cleanup must not delete. */
+  final Set<String> disowned = new HashSet<>();
+
   /** Returns a bit for each write that some log on one of the disks contains. */
   static BigInteger writesOn(Stream<SimulatedDisk> disks) {
     return disks

@@ -4,6 +4,7 @@ package io.pawl.core.internal.node.lifecycle;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Sets;
 import io.pawl.core.internal.node.lifecycle.SimulatedLog.Entry;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
@@ -126,6 +127,9 @@ final class SimulatedNode implements Platform {
   void advance(int effects) {
     for (int i = 0; i < effects && isUp() && !isIdle(); i++) {
       process().step();
+    }
+    if (isUp() && lifecycle().state() instanceof NodeState.Halted) {
+      stop(); // A node that has halted closes itself.
     }
   }
 
@@ -310,6 +314,12 @@ final class SimulatedNode implements Platform {
   }
 
   @Override
+  public void disownAllExcept(List<MemberIdentity> members) {
+    opened.disowned.addAll(opened.logs.keySet());
+    members.forEach(member -> opened.disowned.remove(member.id()));
+  }
+
+  @Override
   public void writeManifest(Optional<MemberIdentity> member) {
     requireOwnDirectory();
     opened.manifest = member;
@@ -319,7 +329,8 @@ final class SimulatedNode implements Platform {
   @Override
   public void cleanUp() {
     requireOwnDirectory();
-    deletions.accept(() -> atPath.logs.keySet().retainAll(Set.of(running.orElseThrow().id())));
+    Set<String> kept = Sets.union(atPath.disowned, Set.of(running.orElseThrow().id()));
+    deletions.accept(() -> atPath.logs.keySet().retainAll(kept));
     isRejoining = false;
   }
 
