@@ -4,6 +4,7 @@ import base64
 import http.client
 import json
 import os
+import re
 import shutil
 import socket
 import subprocess
@@ -16,6 +17,7 @@ from typing import Optional
 # Every card number in the test starts with these digits.
 PREFIX = "499973152864"
 TIMEOUT_SECONDS = 180
+BACKUP_INTERVAL_SECONDS = 10
 JAVA = Path(os.environ["JAVA_HOME"], "bin", "java") if "JAVA_HOME" in os.environ else "java"
 
 
@@ -54,7 +56,7 @@ class Member:
         self.data = self.home / "data"
         self.log = self.home / "log"
         self.kek = root / "kek"
-        self.process = self.logger = None
+        self.database = self.process = self.logger = None
         (self.home / "tmp").mkdir(parents=True)
 
     @staticmethod
@@ -66,10 +68,14 @@ class Member:
     def __str__(self):
         return self.name
 
-    def start(self, jar, clustered=True, restore_from=None):
-        settings = {"server.port": self.port, "pawl.kek": self.kek, "pawl.backup-interval": "10s"}
-        if restore_from:
-            settings["pawl.restore-from"] = restore_from
+    def start(self, jar, *command, clustered=True):
+        settings = {
+            "server.port": self.port,
+            "pawl.kek": self.kek,
+            "pawl.backup-interval": f"{BACKUP_INTERVAL_SECONDS}s",
+        }
+        if self.database:
+            settings["pawl.database"] = self.database
         if clustered:
             settings |= {
                 "pawl.cluster.name": self.name,
@@ -82,7 +88,7 @@ class Member:
             }
         # The optimizing compiler costs more CPU time than it saves in so short a run.
         options = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xms128m", "-Xmx256m"]
-        arguments = [f"--{name}={value}" for name, value in settings.items()]
+        arguments = [*command, *(f"--{name}={value}" for name, value in settings.items())]
         self.process = subprocess.Popen(
             [JAVA, *options, f"-Djava.io.tmpdir={self.home / 'tmp'}", "-jar", jar, *arguments],
             cwd=self.home,
@@ -94,6 +100,25 @@ class Member:
         self.logger = threading.Thread(target=self.copy_to_log, args=[self.process.stdout])
         self.logger.start()
         return self
+
+    def run(self, jar, *command, clustered=True, status=0):
+        """Runs a process that must exit by itself, and returns its output."""
+        start = self.log.stat().st_size if self.log.exists() else 0
+        actual = self.start(jar, *command, clustered=clustered).process.wait(TIMEOUT_SECONDS)
+        self.logger.join()
+        check(actual == status, f"{self} has exited with {actual}, not {status}")
+        return self.log.read_bytes()[start:].decode()
+
+    def new_database(self, jar, *command, clustered=True):
+        """Runs a command that writes a database, and returns the ID that it has printed."""
+        output = self.run(jar, *command, clustered=clustered)
+        (database,) = re.findall(r"^pawl\.database=(\w+)$", output, re.M)
+        return database
+
+    def lose_volume(self):
+        """Returns where the data directory is now. The search for card numbers covers it."""
+        self.kill()
+        return self.data.rename(self.home / f"lost-{time.monotonic_ns()}")
 
     def copy_to_log(self, output):
         with output, self.log.open("ab", buffering=0) as log:
@@ -109,6 +134,14 @@ class Member:
             return self.request("GET", "/actuator/health/readiness").status == 200
 
         await_true(is_ready, f"{self} to become ready")
+
+    def await_problem(self, problem):
+        def has_problem():
+            response = self.request("GET", "/actuator/health/readiness")
+            response.expect(None, 503)
+            return problem in response.text
+
+        await_true(has_problem, f"{self} to report '{problem}'")
 
     def is_leader(self):
         gauge = self.request("GET", "/actuator/metrics/pawl.leader").expect(200)

@@ -4,12 +4,12 @@ package example.cards;
 import io.pawl.core.KekSource;
 import io.pawl.core.Node;
 import io.pawl.core.NodeBuilder;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.DefaultApplicationArguments;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -25,55 +25,56 @@ public class CardService {
   /**
    * The node's properties. A misspelled one stops the start.
    *
-   * @param restoreFrom a backup to start from, or null
+   * @param database the ID that {@link Setup} has printed. Only a single node may leave it out
    * @param cluster null for a single node
    */
   @ConfigurationProperties(prefix = "pawl", ignoreUnknownFields = false)
   record Settings(
+      String database,
       Path kek,
       Path data,
       Path backups,
       Duration backupInterval,
-      Path restoreFrom,
-      Cluster cluster) {}
+      Cluster cluster) {
+
+    /** Leaves out the database's ID, because creating or restoring a database yields a new one. */
+    NodeBuilder builder() {
+      NodeBuilder builder =
+          Node.builder()
+              .data(data)
+              .kek(KekSource.file(kek))
+              .backups(backups, backupInterval, /* keep= */ 24);
+      if (cluster != null) {
+        builder
+            .name(cluster.name())
+            .listen(cluster.raft(), cluster.http())
+            .peers(cluster.peers().toArray(String[]::new))
+            .tls(cluster.cert(), cluster.key(), cluster.ca());
+      }
+      return builder;
+    }
+  }
 
   record Cluster(
       String name, String raft, String http, List<String> peers, Path cert, Path key, Path ca) {}
 
   public static void main(String[] args) {
-    SpringApplication.run(CardService.class, args);
+    List<String> command = new DefaultApplicationArguments(args).getNonOptionArgs();
+    if (command.isEmpty()) {
+      SpringApplication.run(CardService.class, args);
+    } else {
+      Setup.run(command, args);
+    }
   }
 
   /** Spring closes the node after the web server has drained and the scheduler has stopped. */
   @Bean(destroyMethod = "close")
   Node node(Settings settings) {
-    NodeBuilder builder =
-        Node.builder()
-            .data(settings.data())
-            .kek(kek(settings))
-            .backups(settings.backups(), settings.backupInterval(), /* keep= */ 24);
-    Cluster cluster = settings.cluster();
-    if (cluster != null) {
-      builder
-          .name(cluster.name())
-          .listen(cluster.raft(), cluster.http())
-          .peers(cluster.peers().toArray(String[]::new))
-          .tls(cluster.cert(), cluster.key(), cluster.ca());
+    NodeBuilder builder = settings.builder();
+    if (settings.database() != null) {
+      builder.database(settings.database());
     }
-    return settings.restoreFrom() == null ? builder.start() : builder.startWithoutInitializing();
-  }
-
-  /**
-   * Generates a KEK only at the first start of a single node. A new KEK could decrypt neither
-   * existing data nor what a cluster sends, so a missing file is otherwise an error.
-   */
-  private static KekSource kek(Settings settings) {
-    boolean isFirstStart =
-        settings.cluster() == null
-            && settings.restoreFrom() == null
-            && Files.notExists(settings.data())
-            && Files.notExists(settings.kek());
-    return isFirstStart ? KekSource.generate(settings.kek()) : KekSource.file(settings.kek());
+    return builder.start();
   }
 
   /**
@@ -81,14 +82,8 @@ public class CardService {
    * until the service is stopped, because a restart does not help a member that lacks its peers.
    */
   @Bean
-  ApplicationRunner joinCluster(Node node, Settings settings) {
-    Duration untilStopped = ChronoUnit.FOREVER.getDuration();
-    return arguments -> {
-      if (settings.restoreFrom() != null) {
-        node.restore(settings.restoreFrom(), untilStopped);
-      }
-      node.initialize(untilStopped);
-    };
+  ApplicationRunner awaitReady(Node node) {
+    return arguments -> node.awaitReady(ChronoUnit.FOREVER.getDuration());
   }
 
   @Bean
