@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,11 +47,8 @@ final class SystemdTest {
   void a_member_waits_for_its_quorum_until_the_timeout() throws IOException, InterruptedException {
     try (NotifySocket socket = new NotifySocket(directory);
         TestNode node = new TestNode(directory);
-        TestNode peer = new TestNode(Files.createDirectory(directory.resolve("peer")))) {
+        TestNode peer = peerOf(node, "n2")) {
       node.start();
-      peer.name = "n2";
-      peer.kek = node.kek;
-      peer.join = List.of(node.httpAddress());
       peer.launch();
       peer.http().awaitReady();
       peer.awaitAccepted();
@@ -93,11 +91,8 @@ final class SystemdTest {
   @Test
   void a_node_has_not_started_while_it_is_joining() throws IOException {
     try (TestNode leader = new TestNode(directory);
-        TestNode joiner = new TestNode(Files.createDirectory(directory.resolve("joiner")))) {
+        TestNode joiner = peerOf(leader, "n2")) {
       leader.start();
-      joiner.name = "n2";
-      joiner.kek = leader.kek;
-      joiner.join = List.of(leader.httpAddress());
       // The leader cannot reach the address that this node advertises.
       joiner.bindHost = "127.0.0.1";
       joiner.listen = HostAndPort.fromParts("127.0.0.2", joiner.listen.getPort());
@@ -105,6 +100,60 @@ final class SystemdTest {
 
       assertKeepsWaiting(joiner, "Not a member yet.");
     }
+  }
+
+  @Test
+  void a_node_with_a_database_id_has_not_started_until_it_has_joined()
+      throws IOException, InterruptedException {
+    try (NotifySocket socket = new NotifySocket(directory);
+        TestNode member = new TestNode(directory);
+        TestNode empty = peerOf(member, "n2")) {
+      empty.database = member.start().clusterId().database();
+      member.stop();
+      empty.launch();
+
+      CompletableFuture<Void> start = notifyWhenStarted(empty, socket, NO_TIMEOUT);
+      assertKeepsWaiting(empty, "Waiting to join database " + empty.database);
+      assertThat(start).isNotDone();
+
+      member.launch();
+      assertThat(socket.take()).isEqualTo("READY=1");
+      assertThat(empty.clusterId()).isEqualTo(member.clusterId());
+    }
+  }
+
+  @Tag("faults")
+  @Test
+  void a_node_without_data_has_not_started_while_its_peer_has_no_leader()
+      throws IOException, InterruptedException {
+    try (NotifySocket socket = new NotifySocket(directory);
+        TestNode member = new TestNode(directory);
+        TestNode down = peerOf(member, "n2");
+        TestNode empty = peerOf(member, "n3")) {
+      member.start();
+      down.launch();
+      down.awaitSettled();
+      down.stop();
+      member.stop();
+      member.launch();
+      empty.launch();
+
+      CompletableFuture<Void> start = notifyWhenStarted(empty, socket, NO_TIMEOUT);
+      assertKeepsWaiting(empty, member.httpAddress() + ": no leader");
+      assertThat(start).isNotDone();
+
+      down.launch();
+      assertThat(socket.take()).isEqualTo("READY=1");
+      assertThat(empty.clusterId()).isEqualTo(member.clusterId());
+    }
+  }
+
+  private TestNode peerOf(TestNode member, String name) throws IOException {
+    TestNode peer = new TestNode(Files.createDirectory(directory.resolve(name)));
+    peer.name = name;
+    peer.kek = member.kek;
+    peer.join = List.of(member.httpAddress());
+    return peer;
   }
 
   /** Any obstacle would count as a start, at the latest after the grace period. */
