@@ -631,7 +631,8 @@ paths:
       summary: Initialize a cluster with this node as its first member
       description: >-
         With TLS, this requires an operator's certificate. Unless `from` is `data`, it fails with `NODE_NOT_READY` until
-        every node in `--join` confirms that it has no cluster.
+        every node in `--join` confirms that it has no cluster, and with `ALREADY_INITIALIZED` if this node has
+        `--database`. Only a recovery without `force` keeps the database ID.
       security: [{}]
       parameters:
         - name: from
@@ -1488,7 +1489,7 @@ components:
       type: object
       required: [cluster]
       properties:
-        cluster: {type: string, description: The new cluster's ID.}
+        cluster: {type: string, description: The new cluster's ID. Its first 16 digits are the database ID.}
 
     JoinRequest:
       type: object

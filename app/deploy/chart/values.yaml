@@ -66,7 +66,11 @@ replicas: 3
 
 # Additional options for `pawl serve`, without the leading dashes, such as "store: mvstore".
 # Keep shutdown-delay at 15s or less, because a pod is killed 30 seconds after SIGTERM.
-config: {}
+config:
+  # After `pawl init`, set this to the database ID that it prints. A pod that has lost its volume
+  # then waits to join that database, and cannot start another one. Quote the ID, or use
+  # --set-string, because some IDs look like numbers.
+  database: ""
 
 # Adds port 8100, which requires a token but no TLS. Enable it only if a service mesh encrypts the
 # traffic to that port.

@@ -51,8 +51,12 @@ capabilities:
 {{- if .Values.plainHttp }}
   {{- $_ := set $defaults "plain-http" "0.0.0.0:8100" }}
 {{- end }}
+{{- $options := mergeOverwrite $defaults .Values.config }}
+{{- if not $options.database }}
+  {{- $_ := unset $options "database" }}
+{{- end }}
 {{- /* JSON has the same escapes as a properties file, and prints large numbers without an exponent. */}}
-{{- range $option, $value := mergeOverwrite $defaults .Values.config }}
+{{- range $option, $value := $options }}
 {{ $option }} = {{ toJson $value | trimPrefix "\"" | trimSuffix "\"" }}
 {{- end }}
 {{- end }}

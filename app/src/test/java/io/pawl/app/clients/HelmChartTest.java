@@ -43,7 +43,7 @@ final class HelmChartTest {
 
     shell.run(commands("Create the Secrets"));
     assertThat(shell.run(commands("Install the chart")))
-        .contains("pawl init")
+        .contains("pawl init", "--set-string config.database=")
         .doesNotContainIgnoringCase("warning");
   }
 
@@ -134,6 +134,35 @@ final class HelmChartTest {
 
     assertThat(shell.run("! " + render + malformed)).contains("schema");
     assertThat(shell.run(render + valid)).contains("kind: StatefulSet");
+  }
+
+  /** YAML or {@code --set} would read each of these IDs as a number. */
+  @ParameterizedTest
+  @ValueSource(strings = {"1234567890123456", "0123456701234567", "1e00000000000012"})
+  void the_database_id_reaches_the_nodes_unchanged_or_is_rejected(String id) {
+    String fromFile = RENDER + "-f <(echo 'config: {database: %s}')";
+    String option = "database = " + id + "\\n";
+
+    assertThat(shell.run(RENDER + "--set-string config.database=" + id)).contains(option);
+    assertThat(shell.run(fromFile.formatted('"' + id + '"'))).contains(option);
+    assertThat(shell.run("! " + fromFile.formatted(id))).contains("schema", "string");
+    assertThat(shell.run(RENDER + "--set config.database=" + id + " || true"))
+        .containsAnyOf(option, "schema");
+  }
+
+  @Test
+  void the_database_id_is_validated_and_can_be_cleared() {
+    String upgrade =
+        "helm upgrade pawl app/deploy/chart -n pawl --reuse-values --set-string config.database=";
+    String options = "kubectl -n pawl get statefulset/pawl -o jsonpath={..annotations}";
+
+    assertThat(shell.run("! " + upgrade + "0123456789abcdef".repeat(2))).contains("schema");
+
+    assertThat(shell.run(upgrade + "0123456789abcdef")).doesNotContain("config.database");
+    assertThat(shell.run(options)).contains("database = 0123456789abcdef");
+
+    assertThat(shell.run(upgrade)).contains("--set-string config.database=");
+    assertThat(shell.run(options)).contains("data = ").doesNotContain("database");
   }
 
   @Test

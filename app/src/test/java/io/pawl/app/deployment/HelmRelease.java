@@ -60,6 +60,11 @@ final class HelmRelease implements AutoCloseable {
     runInNewNamespace("billing", workstation.kubernetesGuide("create namespace billing"));
   }
 
+  /** Gives the pods the ID of their database, and waits for the rollout. */
+  void setDatabaseId() {
+    operate(workstation.kubernetesGuide("Database ID"));
+  }
+
   /**
    * Runs the command that creates the namespace first, so that an existing one is never deleted.
    */

@@ -48,6 +48,7 @@ final class KubernetesClusterTest {
     workstation = release.workstation();
     workstation.run(kubernetesGuide("docker build"));
     release.install("");
+    release.setDatabaseId();
     writes = new SteadyWrites(release);
   }
 
@@ -144,6 +145,39 @@ final class KubernetesClusterTest {
         .hasSize(3)
         .contains(before.get(0), before.get(2))
         .doesNotContain(before.get(1));
+  }
+
+  @Test
+  void the_last_member_recovers_the_cluster_under_a_new_id() {
+    loseVolumes(List.of("pawl-1", "pawl-2"));
+
+    String recovered = release.operate("pawl recover --force");
+
+    workstation.run(Workstation.assignDatabaseId(recovered) + kubernetesGuide("delete pods"));
+    PODS.forEach(release::awaitReady);
+    assertThat(release.memberIds()).hasSize(3);
+  }
+
+  @Test
+  void after_the_loss_of_all_volumes_a_restore_needs_the_id_to_be_cleared() {
+    String restore = "pawl init --from all.backup --keep-tokens --timeout 2m";
+    release.operate("pawl backup create all.backup");
+    loseVolumes(PODS);
+    assertThat(release.operate("! " + restore)).contains("ALREADY_INITIALIZED");
+
+    workstation.run("DATABASE=\n" + kubernetesGuide("delete pods"));
+    release.kubectl("wait pod/pawl-0 --for create --timeout 2m");
+    release.operate(restore);
+
+    PODS.forEach(release::awaitReady);
+    release.setDatabaseId();
+  }
+
+  /** Deletes the pods together, so that none can rejoin while the others still form a quorum. */
+  private static void loseVolumes(List<String> pods) {
+    pods.forEach(pod -> release.kubectl("delete pvc --wait=false data-" + pod));
+    release.kubectl("delete pod " + String.join(" ", pods));
+    pods.forEach(pod -> release.kubectl("wait --for create --timeout 2m pod/" + pod));
   }
 
   /** The second repetition reuses the removed member's name, certificate and audit volume. */

@@ -39,6 +39,7 @@ final class KubernetesUpgradeTest {
             assertThat(release.operate("pawl upgrade"))
                 .contains("upgraded: cluster version " + ClusterVersion.SUPPORTED.value());
           });
+      writes.assertUndisturbedBy("Setting the database ID", release::setDatabaseId);
       assertThat(release.memberIds()).isEqualTo(members);
       assertThat(release.operate("pawl get secret/app/db/password")).isEqualTo("s3cret");
     }

@@ -43,8 +43,12 @@ final class SystemdClusterTest {
       installKeys(member);
       member.run(installGuide("systemctl enable"));
     }
-    operator.run(installGuide("pawl init") + "printf %s s3cret | pawl put secret/db");
+    String output =
+        operator.run(installGuide("pawl init") + "printf %s s3cret | pawl put secret/db");
     members.forEach(SystemdClusterTest::awaitReady);
+    for (Machine member : members) {
+      member.run(Workstation.assignDatabaseId(output) + installGuide("DATABASE"));
+    }
   }
 
   private static Machine unpack(Workstation workstation, int number) {
@@ -106,6 +110,7 @@ final class SystemdClusterTest {
     "s|^backup-keep = 8|backup-keep = eight|, eight",
     "s|/etc/pawl/kek|/etc/pawl/keg|, /etc/pawl/keg",
     "s|/var/lib/pawl/data|/srv/data|, DIRECTORY_UNWRITABLE",
+    "s|^database = .*|database = 0123456789abcdef|, DATABASE_MISMATCH",
   })
   void a_restart_fails_on_a_broken_configuration(String edit, String reason) {
     Machine member = members.get(1);
@@ -125,6 +130,40 @@ final class SystemdClusterTest {
     assertThat(members).allMatch(member -> property(member, "Result").equals("success"));
 
     members.forEach(member -> member.run("systemctl start pawl"));
+  }
+
+  @Test
+  void a_node_without_its_data_has_not_started() {
+    Machine member = members.get(0);
+    members.forEach(it -> it.run("systemctl stop pawl"));
+    member.run("sed --in-place=.correct 's|/pawl/data|/pawl/typo|' " + CONFIGURATION);
+    try {
+      member.run("systemctl start --no-block pawl");
+
+      await(() -> journal(member), () -> journal(member).contains("Waiting to join database"));
+      assertThat(property(member, "ActiveState")).isEqualTo("activating");
+    } finally {
+      member.run(
+          "mv %1$s.correct %1$s; systemctl restart --no-block pawl".formatted(CONFIGURATION));
+      members.forEach(it -> it.run("systemctl start --no-block pawl"));
+    }
+  }
+
+  @Test
+  void a_node_does_not_start_if_its_volume_fails_to_mount() {
+    Machine member = members.get(2);
+    member.run(
+        """
+        systemctl stop pawl
+        printf '[Mount]\\nWhat=/missing.img\\nWhere=/var/lib/pawl/data\\nType=ext4\\n' \\
+          >/run/systemd/system/var-lib-pawl-data.mount
+        systemctl daemon-reload
+        """);
+    try {
+      assertThat(member.run("! systemctl start pawl")).contains("dependency");
+    } finally {
+      member.run("rm /run/systemd/system/*.mount; systemctl daemon-reload; systemctl start pawl");
+    }
   }
 
   @Test

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.deployment;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.cli.Shell;
 import io.pawl.app.docs.Guide;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** An operator's working directory, which has the parts of a checkout that the guides use. */
 final class Workstation {
@@ -69,6 +73,13 @@ final class Workstation {
 
   Shell.Job start(String commands) {
     return shell.start(PROLOGUE + commands);
+  }
+
+  /** Returns a command that sets {@code DATABASE} to the ID that {@code pawl} has printed. */
+  static String assignDatabaseId(String output) {
+    Matcher line = Pattern.compile("(?m)^Database ID: (\\w+)$").matcher(output);
+    checkArgument(line.find(), "No database ID in: %s", output);
+    return "DATABASE=" + line.group(1) + "\n";
   }
 
   /** Returns text as one word of a shell command. */

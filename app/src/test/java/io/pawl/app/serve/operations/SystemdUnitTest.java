@@ -134,6 +134,24 @@ final class SystemdUnitTest {
     assertThat(restartsAfter(code)).as("restart after exit code " + code).isFalse();
   }
 
+  @Test
+  void a_node_with_a_database_id_waits_for_its_data() throws Exception {
+    Path configuration = etc.resolve("pawl.conf");
+    assertThat(configuration).content().contains("\ndata = " + setting("RequiresMountsFor").get(0));
+    Files.writeString(
+        configuration,
+        Files.readString(configuration).replace("#database =", "database = 0123456789abcdef"));
+
+    var unused = start("");
+
+    TestHttpClient client = newClient();
+    Deadline.await(() -> "the node is up: " + output(), client::isUp);
+    client.awaitNotReady("Waiting to join database 0123456789abcdef");
+    assertThat(client.send("POST", "/v1/cluster?from=new", "").body())
+        .contains("ALREADY_INITIALIZED");
+    assertThat(notifications.isEmpty()).as("systemd was not told of a start").isTrue();
+  }
+
   /** Applies the rules of systemd.service(5) to a nonzero exit code. */
   private boolean restartsAfter(String code) {
     return setting("Restart").equals(List.of("on-failure"))
