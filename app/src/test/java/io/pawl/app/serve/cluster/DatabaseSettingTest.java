@@ -97,7 +97,8 @@ final class DatabaseSettingTest {
 
   @Test
   void a_live_restore_keeps_the_id() {
-    Output restored = pawl(first, "restore", backUp(), "--yes");
+    Output restored =
+        pawl(first, "restore", backUp(), "--yes", "--save=" + directory.resolve("undo"));
     assertThat(restored.code()).as(restored.err()).isZero();
 
     assertThat(printedId(pawl(first, "members", "list"))).isEqualTo(id);
