@@ -55,6 +55,11 @@ public final class Jvm {
     return command(main, options, CLASS_PATH);
   }
 
+  /** Like {@link #command(Class, List)}, but starts faster in the profiles that have the cache. */
+  public static List<String> cachedCommand(Class<?> main, List<String> options) {
+    return USES_CACHE ? CACHE.get().withTestClasses(main, options) : command(main, options);
+  }
+
   static List<String> command(Class<?> main, List<String> options, List<String> classPath) {
     return ImmutableList.<String>builder()
         .add(Path.of(System.getProperty("java.home"), "bin", "java").toString())

@@ -4,8 +4,11 @@ package io.pawl.app.harness;
 import static com.google.common.base.Preconditions.checkState;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.io.Resources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -23,5 +26,14 @@ public final class Programs {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Compiles a C resource with gcc, and returns a library for {@code LD_PRELOAD}. */
+  public static Path compileLibrary(String resource, Path directory) throws IOException {
+    Path source = directory.resolve(resource);
+    Path library = directory.resolve(resource + ".so");
+    Files.write(source, Resources.toByteArray(Resources.getResource(resource)));
+    run("gcc", "-shared", "-fPIC", "-o", library, source);
+    return library;
   }
 }

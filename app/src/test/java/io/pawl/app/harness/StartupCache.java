@@ -35,18 +35,22 @@ final class StartupCache {
 
   private final List<Path> entries;
 
-  private StartupCache(List<Path> entries) {
-    this.entries = entries;
+  /** Not archived, so that a change to a test does not invalidate the cache. */
+  private final List<String> testClasses;
+
+  private StartupCache(List<String> classPath) {
+    this.testClasses = classPath.stream().filter(it -> it.endsWith("test-classes")).toList();
+    this.entries =
+        classPath.stream()
+            .filter(it -> !testClasses.contains(it))
+            .map(Path::of)
+            .filter(Files::exists)
+            .toList();
   }
 
-  /** Returns the cache for a class path without its test classes, and builds it if necessary. */
+  /** Returns the cache for a class path, and builds it if necessary. */
   static StartupCache of(List<String> classPath) {
-    StartupCache cache =
-        new StartupCache(
-            classPath.stream()
-                .map(Path::of)
-                .filter(entry -> Files.exists(entry) && !entry.endsWith("test-classes"))
-                .toList());
+    StartupCache cache = new StartupCache(classPath);
     try (FileChannel lock = FileChannel.open(Path.of(DIRECTORY + ".lock"), CREATE, WRITE)) {
       lock.lock();
       String fingerprint = cache.fingerprint();
@@ -62,9 +66,21 @@ final class StartupCache {
 
   /** Returns the {@code pawl} command that uses this cache. */
   List<String> pawl(List<String> options) {
+    return command(usingCache(options));
+  }
+
+  /** Returns the command that runs a test's main class with this cache. */
+  List<String> withTestClasses(Class<?> main, List<String> options) {
+    // The JVM uses the archive only if the class path starts with the archived entries.
+    Stream<String> classPath =
+        Stream.concat(entries.stream().map(this::jarOf), testClasses.stream());
+    return Jvm.command(main, usingCache(options), classPath.toList());
+  }
+
+  private static List<String> usingCache(List<String> options) {
     Stream<String> cached =
         Stream.of("-XX:SharedArchiveFile=" + ARCHIVE, "-Djava.library.path=" + DIRECTORY);
-    return command(Stream.concat(cached, options.stream()).toList());
+    return Stream.concat(cached, options.stream()).toList();
   }
 
   private List<String> command(List<String> options) {

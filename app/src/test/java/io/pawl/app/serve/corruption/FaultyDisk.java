@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve.corruption;
 
-import com.google.common.io.Resources;
 import io.pawl.app.harness.Programs;
 import io.pawl.app.harness.TestNode;
 import io.pawl.ports.support.ResourceStack;
@@ -26,10 +25,7 @@ final class FaultyDisk implements AutoCloseable {
   /** Takes effect at the node's next start, which is in a child process. */
   FaultyDisk(TestNode node) throws IOException {
     Path home = Files.createTempDirectory(node.data.resolve("..").normalize(), "faulty-disk");
-    Path source = home.resolve("faulty-disk.c");
-    Path library = home.resolve("faulty-disk.so");
-    Files.write(source, Resources.toByteArray(Resources.getResource("faulty-disk.c")));
-    Programs.run("gcc", "-shared", "-fPIC", "-o", library, source);
+    Path library = Programs.compileLibrary("faulty-disk.c", home);
     this.node = node;
     this.rule = home.resolve("rule");
     node.jvmOptions = List.of("-Djava.io.tmpdir=" + home);
