@@ -33,6 +33,7 @@ import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.log.RunningLog;
+import io.pawl.ports.support.FileIdentity;
 import io.pawl.ports.support.Halts;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
@@ -124,6 +125,7 @@ final class RatisLog implements RunningLog {
     logHook =
         LogHook.install(
             division,
+            new FileIdentity(stored.directory()),
             stateMachine.data()::commitLimit,
             log ->
                 history.checkLoaded(

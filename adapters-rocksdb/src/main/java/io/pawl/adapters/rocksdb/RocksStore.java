@@ -173,17 +173,15 @@ final class RocksStore implements WriterRegistryStore {
   /**
    * Stops using a store whose path now leads elsewhere. The log has the commits that were not
    * flushed. If another store is at that path, closing would rewrite its manifest and delete its
-   * files, so the database then stays open, but idle, until the process exits.
+   * files, so the database then stays open and locked, but idle, until the process exits.
    */
-  private void abandon() throws RocksDBException, IOException {
+  private void abandon() throws RocksDBException {
     if (Files.notExists(marker.directory())) {
       resources.close();
       return;
     }
-    try (lock) {
-      db.disableFileDeletions();
-      db.pauseBackgroundWork();
-    }
+    db.disableFileDeletions();
+    db.pauseBackgroundWork();
   }
 
   private Fault failure(String action, RocksDBException e) {

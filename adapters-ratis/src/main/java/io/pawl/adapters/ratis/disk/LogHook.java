@@ -7,6 +7,7 @@ import io.pawl.adapters.ratis.election.VoteTimeout;
 import io.pawl.adapters.ratis.reflection.RatisField;
 import io.pawl.adapters.ratis.sealed.LogChain;
 import io.pawl.domain.fault.LogError;
+import io.pawl.ports.support.FileIdentity;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,6 +51,7 @@ public final class LogHook {
   private static final long MAX_TERMS_WITHOUT_ENTRY = 1L << 33;
 
   private final RaftServer.Division division;
+  private final FileIdentity directory;
   private final LongSupplier commitLimit;
   private final VoteTimeout votes;
 
@@ -62,7 +64,8 @@ public final class LogHook {
   private final AtomicInteger writers = new AtomicInteger();
   private volatile @Nullable TermIndex lastEntry;
 
-  private LogHook(RaftServer.Division division, LongSupplier commitLimit) {
+  private LogHook(RaftServer.Division division, FileIdentity directory, LongSupplier commitLimit) {
+    this.directory = directory;
     this.division = division;
     this.commitLimit = commitLimit;
     this.votes = VoteTimeout.install(division);
@@ -79,13 +82,17 @@ public final class LogHook {
   /**
    * Wraps the log of a division that has not started yet.
    *
+   * @param directory the log's directory. Once its path leads elsewhere, every change fails
    * @param commitLimit supplies the last index that this member may commit
    * @param onOpen called once Ratis has read the log, and before it votes or stands for election.
    *     If it throws, the server does not start
    */
   public static LogHook install(
-      RaftServer.Division division, LongSupplier commitLimit, Consumer<RaftLog> onOpen) {
-    LogHook hook = new LogHook(division, commitLimit);
+      RaftServer.Division division,
+      FileIdentity directory,
+      LongSupplier commitLimit,
+      Consumer<RaftLog> onOpen) {
+    LogHook hook = new LogHook(division, directory, commitLimit);
     Object state = RatisField.SERVER_STATE.get(division);
     Supplier<?> original = (Supplier<?>) RatisField.LOG.get(state);
     RatisField.LOG.set(state, JavaUtils.memoize(() -> hook.wrap((RaftLog) original.get(), onOpen)));
@@ -162,6 +169,7 @@ public final class LogHook {
       }
       try {
         LOG.debug("{}: storing the vote {}", division.getId(), vote);
+        directory.requireInPlace();
         storedLog(division).voteFile().write(vote);
       } catch (IOException e) {
         division.getStateMachine().event().notifyLogFailed(e, null);
@@ -169,6 +177,16 @@ public final class LogHook {
       }
       durableVote = vote;
       return vote;
+    }
+  }
+
+  /** Ratis creates, renames and deletes segments by path, and would do so in another directory. */
+  private void requireInPlace() {
+    try {
+      directory.requireInPlace();
+    } catch (IOException e) {
+      division.getStateMachine().event().notifyLogFailed(e, null);
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -276,6 +294,7 @@ public final class LogHook {
     private <T, X extends Exception> T writing(CheckedSupplier<T, X> change) throws X {
       writers.incrementAndGet();
       try {
+        requireInPlace();
         T result = change.get();
         synchronized (this) {
           lastEntry = log.getLastEntryTermIndex();

@@ -13,6 +13,7 @@ import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.FileIdentity;
 import io.pawl.ports.support.SectorReader;
 import java.io.File;
 import java.io.IOException;
@@ -63,6 +64,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
       Pattern.compile("snapshot\\.(0|[1-9]\\d{0,17})_(0|[1-9]\\d{0,17})");
 
   private final Path directory;
+  private volatile Optional<FileIdentity> opened = Optional.empty();
   private final SnapshotInbox inbox;
   private volatile @Nullable SingleFileSnapshotInfo latest;
 
@@ -92,9 +94,17 @@ public final class SnapshotDirectory implements StateMachineStorage {
     return inbox.scratchDirectory().toFile();
   }
 
+  /** Throws if the path has led elsewhere since {@link #open}, as after a mount. */
+  void requireInPlace() throws IOException {
+    if (opened.isPresent()) {
+      opened.get().requireInPlace();
+    }
+  }
+
   /** Locates the latest snapshot. */
   public synchronized void open() throws IOException {
     DurableFile.createDirectories(directory);
+    opened = Optional.of(new FileIdentity(inbox.groupDirectory()));
     Optional<Path> newest = newest();
     if (newest.isPresent()) {
       setLatest(describe(newest.get()));
@@ -172,6 +182,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
    * because a follower may still be receiving an older one. An operator can request it sooner.
    */
   public void deleteOldSnapshots() throws IOException {
+    requireInPlace();
     for (Path old : newestFirst().stream().skip(1).toList()) {
       Files.deleteIfExists(old);
       Files.deleteIfExists(digestFileOf(old));
@@ -202,6 +213,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
     Path target =
         directory.resolve(
             SimpleStateMachineStorage.getSnapshotFileName(position.getTerm(), position.getIndex()));
+    requireInPlace();
     DurableFile.createDirectories(directory);
     Files.move(file.getPath(), target, StandardCopyOption.ATOMIC_MOVE);
     DurableFile.sync(directory);

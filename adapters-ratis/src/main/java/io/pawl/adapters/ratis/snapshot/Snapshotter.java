@@ -13,6 +13,7 @@ import io.pawl.domain.log.LogPosition;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.LogEngine;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -90,7 +91,12 @@ public final class Snapshotter implements AutoCloseable {
    * the space.
    */
   private void deleteTempFile() {
-    var unused = tempFile.toFile().delete();
+    try {
+      directory.requireInPlace();
+      Files.deleteIfExists(tempFile);
+    } catch (IOException e) {
+      LOG.debug("Cannot delete {}.", tempFile, e);
+    }
   }
 
   /** Counts the log from before a restart toward the next snapshot, in whole segments. */

@@ -3,6 +3,7 @@ package io.pawl.core;
 
 import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.hash.HashCode;
 import io.pawl.core.internal.replica.TestDirectories;
@@ -59,6 +60,29 @@ final class ReplacedDirectoryTest {
 
     try (Node original = standalone("hidden", engine).start()) {
       assertThat(join(Ledger.get(original.database(), "order"))).contains("paid");
+    }
+  }
+
+  /**
+   * The node checks only its data directory periodically, so this shows what happens until then.
+   */
+  @Test
+  void it_appends_no_entry_and_publishes_no_snapshot_once_its_log_has_been_replaced()
+      throws IOException {
+
+    NodeBuilder builder = standalone("data", "mvstore").snapshotEvery(1);
+    try (Node node = builder.database(builder.create()).start()) {
+      join(Ledger.put(node.database(), "order", "paid"));
+      Path log =
+          TestDirectories.largestFile(home.resolve("data"), "raft-meta").getParent().getParent();
+      Files.move(log, home.resolve("hidden"));
+      Files.createDirectory(log);
+
+      assertThatThrownBy(() -> join(Ledger.put(node.database(), "order", "canceled")))
+          .hasMessageContaining("mounted over");
+      node.close();
+
+      assertThat(log).isEmptyDirectory();
     }
   }
 

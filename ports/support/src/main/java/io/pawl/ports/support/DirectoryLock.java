@@ -10,14 +10,9 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -33,15 +28,15 @@ public final class DirectoryLock implements AutoCloseable {
   private static final Set<Path> LOCKED_BY_THIS_PROCESS = Sets.newConcurrentHashSet();
 
   private final Path directory;
-  private final Path file;
   private final FileChannel channel;
-  private final List<Optional<Object>> identity;
+  private final FileIdentity lockedDirectory;
+  private final FileIdentity lockedFile;
 
   private DirectoryLock(Path directory, String fileName, FileChannel channel) throws IOException {
     this.directory = directory;
-    this.file = directory.resolve(fileName);
     this.channel = channel;
-    this.identity = currentIdentity();
+    this.lockedDirectory = new FileIdentity(directory);
+    this.lockedFile = new FileIdentity(directory.resolve(fileName));
   }
 
   /**
@@ -94,23 +89,7 @@ public final class DirectoryLock implements AutoCloseable {
    * else's files, so nothing may be written or deleted through it.
    */
   public boolean isInPlace() throws IOException {
-    try {
-      return currentIdentity().equals(identity);
-    } catch (NoSuchFileException gone) {
-      return false;
-    }
-  }
-
-  /**
-   * Returns the device and inode numbers of the directory and of the locked file. No other file can
-   * take the numbers of the latter while it is open.
-   */
-  private List<Optional<Object>> currentIdentity() throws IOException {
-    return List.of(keyOf(directory), keyOf(file));
-  }
-
-  private static Optional<Object> keyOf(Path path) throws IOException {
-    return Optional.ofNullable(Files.readAttributes(path, BasicFileAttributes.class).fileKey());
+    return lockedDirectory.isInPlace() && lockedFile.isInPlace();
   }
 
   /** Releases the lock. */

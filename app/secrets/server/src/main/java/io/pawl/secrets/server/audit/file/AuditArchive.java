@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.Lists;
 import com.google.common.io.MoreFiles;
 import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.FileIdentity;
 import io.pawl.ports.support.OwnerOnly;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
@@ -16,14 +17,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -51,7 +50,7 @@ public final class AuditArchive {
 
   private final Path log;
   private final Path directory;
-  private final Optional<Object> directoryKey;
+  private final FileIdentity original;
   private final long maxBytes;
   private final Runnable onDeletion;
   private volatile long lastSequence;
@@ -67,7 +66,7 @@ public final class AuditArchive {
     if (!Files.isWritable(directory)) {
       throw new IOException("--audit-log-size requires a writable directory");
     }
-    directoryKey = currentDirectoryKey();
+    original = new FileIdentity(directory);
     lastSequence = segments().stream().mapToLong(Segment::sequence).max().orElse(0);
     if (lastSequence > MAX_SEQUENCE) {
       throw new IOException("remove the rotated file with the implausible number " + lastSequence);
@@ -123,7 +122,7 @@ public final class AuditArchive {
     for (int i = 0; i < segments.size() - 1 && bytes > maxBytes; i++) {
       Segment oldest = segments.get(i);
       bytes -= oldest.bytes();
-      requireSameDirectory();
+      original.requireInPlace();
       if (Files.deleteIfExists(oldest.file())) {
         onDeletion.run();
         LOG.info("Deleted {} to stay within --audit-log-size.", oldest.file());
@@ -144,7 +143,7 @@ public final class AuditArchive {
 
   /** Deletes the original only once its copy is durable, so it is safe to repeat after a crash. */
   private void compress(Path file) throws IOException {
-    requireSameDirectory();
+    original.requireInPlace();
     Path temp = directory.resolve("." + log.getFileName() + ".pawl-tmp");
     Files.deleteIfExists(temp);
     try {
@@ -168,18 +167,7 @@ public final class AuditArchive {
    * volume that was mounted later are not this archive's to rename or delete.
    */
   boolean isInPlace() throws IOException {
-    return currentDirectoryKey().equals(directoryKey);
-  }
-
-  private void requireSameDirectory() throws IOException {
-    if (!isInPlace()) {
-      throw new IOException(directory + " was moved, unmounted or mounted over");
-    }
-  }
-
-  private Optional<Object> currentDirectoryKey() throws IOException {
-    return Optional.ofNullable(
-        Files.readAttributes(directory, BasicFileAttributes.class).fileKey());
+    return original.isInPlace();
   }
 
   /** The rotated files, oldest first. */
