@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
@@ -18,6 +19,9 @@ final class ChecksummedFile {
   private final RandomAccessFile file;
   private int[] checksums = new int[0];
   private long length;
+
+  /** After a failed write, a mismatch is only its consequence. */
+  private Optional<IOException> failedWrite = Optional.empty();
 
   /** A block differs from what was written to it. */
   static final class MismatchException extends IOException {
@@ -63,8 +67,13 @@ final class ChecksummedFile {
       data.get(content, (int) (next % BLOCK_SIZE), count);
       checksums[block] = checksum(content);
     }
-    file.seek(position);
-    file.write(data.array(), data.arrayOffset(), data.limit());
+    try {
+      file.seek(position);
+      file.write(data.array(), data.arrayOffset(), data.limit());
+    } catch (IOException e) {
+      failedWrite = Optional.of(e);
+      throw e;
+    }
     source.position(source.limit());
   }
 
@@ -87,7 +96,9 @@ final class ChecksummedFile {
   private byte[] readVerified(int block) throws IOException {
     byte[] content = readUnverified(block);
     if (checksum(content) != checksums[block]) {
-      throw new MismatchException(offsetOf(block));
+      throw failedWrite
+          .map(it -> new IOException(it.getMessage(), it))
+          .orElseGet(() -> new MismatchException(offsetOf(block)));
     }
     return content;
   }
