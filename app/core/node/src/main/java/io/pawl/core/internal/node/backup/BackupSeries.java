@@ -30,10 +30,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * One node's backups of one cluster, in a directory that others may share. They are named {@code
@@ -45,6 +47,7 @@ import java.util.regex.Pattern;
  */
 final class BackupSeries {
   private static final long MAX_SEQUENCE = 999_999_999;
+  private static final int RECENT_LINES = 200;
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
@@ -85,7 +88,7 @@ final class BackupSeries {
     // Update the ledger first. A crash then leaves a line without a backup, which identifies the
     // partial file.
     String fingerprint = fingerprint(source);
-    List<String> lines = new ArrayList<>(own().keySet());
+    List<String> lines = new ArrayList<>(linesToKeep());
     lines.add(fingerprint + " " + target.getFileName());
     DurableFile.replace(ledger.get(), Bytes.utf8(String.join("\n", lines) + "\n"));
     Path partial = partial(fingerprint);
@@ -131,6 +134,18 @@ final class BackupSeries {
       files.stream().filter(it -> matches(line, it.file())).forEach(it -> own.put(line, it));
     }
     return own;
+  }
+
+  /**
+   * Also keeps the latest lines without a file, in case the backup disk is only missing for now.
+   */
+  private List<String> linesToKeep() throws IOException {
+    Set<String> own = own().keySet();
+    List<String> lines = ledgerLines();
+    return IntStream.range(0, lines.size())
+        .filter(i -> own.contains(lines.get(i)) || lines.size() - i <= RECENT_LINES)
+        .mapToObj(lines::get)
+        .toList();
   }
 
   private List<String> ledgerLines() throws IOException {

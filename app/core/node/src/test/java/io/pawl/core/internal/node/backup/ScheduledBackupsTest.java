@@ -179,6 +179,22 @@ final class ScheduledBackupsTest {
         .containsExactlyInAnyOrder("backup 1", "backup 2", "backup 5", "backup 6");
   }
 
+  @Test
+  void backups_are_still_pruned_after_their_disk_was_briefly_missing(@TempDir Path elsewhere)
+      throws IOException {
+    attemptAfter(INTERVAL);
+    attemptAfter(INTERVAL);
+    Path unmounted = Files.move(directory, elsewhere.resolve("volume"));
+    attemptAfter(INTERVAL);
+    Files.move(directory, elsewhere.resolve("mount point"));
+    Files.move(unmounted, directory);
+
+    attemptAfter(INTERVAL);
+    attemptAfter(INTERVAL);
+
+    assertThat(contents()).containsExactlyInAnyOrder("backup 4", "backup 5");
+  }
+
   /** A clone has the same name and schedule, so its backup is due in the same second. */
   @Test
   void a_backup_that_a_clone_publishes_meanwhile_is_not_replaced() throws IOException {
