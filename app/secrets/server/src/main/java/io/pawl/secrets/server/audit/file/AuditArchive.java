@@ -122,7 +122,7 @@ public final class AuditArchive {
     for (int i = 0; i < segments.size() - 1 && bytes > maxBytes; i++) {
       Segment oldest = segments.get(i);
       bytes -= oldest.bytes();
-      original.requireInPlace();
+      requireInPlace();
       if (Files.deleteIfExists(oldest.file())) {
         onDeletion.run();
         LOG.info("Deleted {} to stay within --audit-log-size.", oldest.file());
@@ -143,7 +143,7 @@ public final class AuditArchive {
 
   /** Deletes the original only once its copy is durable, so it is safe to repeat after a crash. */
   private void compress(Path file) throws IOException {
-    original.requireInPlace();
+    requireInPlace();
     Path temp = directory.resolve("." + log.getFileName() + ".pawl-tmp");
     Files.deleteIfExists(temp);
     try {
@@ -163,11 +163,14 @@ public final class AuditArchive {
   }
 
   /**
-   * Returns whether the path still leads to the directory that it did at startup. The files of a
-   * volume that was mounted later are not this archive's to rename or delete.
+   * Throws unless the path still leads to the directory that it did at startup. The files of a
+   * volume that was mounted later are not this archive's to change.
    */
-  boolean isInPlace() throws IOException {
-    return original.isInPlace();
+  void requireInPlace() throws IOException {
+    if (!original.isInPlace()) {
+      throw new IOException(
+          directory + " was moved, unmounted or mounted over, so restart the node");
+    }
   }
 
   /** The rotated files, oldest first. */

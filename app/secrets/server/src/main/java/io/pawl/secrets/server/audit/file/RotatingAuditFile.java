@@ -35,7 +35,6 @@ final class RotatingAuditFile implements AuditSink {
   private final AuditArchive archive;
   private final long segmentBytes;
   private final ExecutorService archiver;
-  private boolean hasWarned;
 
   /** Takes ownership of {@code archiver}, which must run one task at a time. */
   RotatingAuditFile(Path file, long maxBytes, Runnable onDeletion, ExecutorService archiver)
@@ -74,24 +73,14 @@ final class RotatingAuditFile implements AuditSink {
 
   @Override
   public void append(String lines) throws IOException {
+    archive.requireInPlace();
     long size = current.size();
-    if (size > 0 && size + lines.length() > segmentBytes && mayRotate()) {
+    if (size > 0 && size + lines.length() > segmentBytes) {
       current.close();
       archive.takeCurrentFile();
       archiver.execute(archive::maintain);
     }
     current.append(lines);
-  }
-
-  private boolean mayRotate() throws IOException {
-    boolean isInPlace = archive.isInPlace();
-    if (!isInPlace && !hasWarned) {
-      hasWarned = true;
-      LOG.warn(
-          "The directory of the audit log was moved, unmounted or mounted over, so the log is no"
-              + " longer rotated. Restart the node.");
-    }
-    return isInPlace;
   }
 
   @Override

@@ -153,18 +153,18 @@ final class RotatingAuditFileTest {
   }
 
   @Test
-  void no_file_is_renamed_or_deleted_in_a_directory_that_was_mounted_later(@TempDir Path elsewhere)
+  void no_file_is_changed_in_a_directory_that_was_mounted_later(@TempDir Path elsewhere)
       throws IOException {
     try (AuditSink sink = open()) {
       Files.move(directory, elsewhere.resolve("hidden"));
       Files.writeString(Files.createDirectory(directory).resolve(ROTATED), "x".repeat(MAX_BYTES));
       Files.writeString(log(), "earlier\n");
 
-      append(sink, 30);
+      assertThatThrownBy(() -> append(sink, 30)).hasMessageContaining("mounted over");
     }
 
     assertThat(files()).containsExactly(directory.resolve(ROTATED), log());
-    assertThat(log()).content().startsWith("earlier");
+    assertThat(log()).hasContent("earlier");
   }
 
   @Test
