@@ -58,10 +58,11 @@ public final class SnapshotDirectory implements StateMachineStorage {
 
   /**
    * Rejects leading zeros, so that each position has only one file name, and a new snapshot
-   * overwrites an existing one at the same position.
+   * overwrites an existing one at the same position. No snapshot ends at index 0, and such a file
+   * would never be authenticated.
    */
   private static final Pattern NAME =
-      Pattern.compile("snapshot\\.(0|[1-9]\\d{0,17})_(0|[1-9]\\d{0,17})");
+      Pattern.compile("snapshot\\.(0|[1-9]\\d{0,17})_([1-9]\\d{0,17})");
 
   private final Path directory;
   private volatile Optional<FileIdentity> opened = Optional.empty();
