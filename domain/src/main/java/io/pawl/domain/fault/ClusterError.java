@@ -21,9 +21,9 @@ public enum ClusterError implements Sentinel {
   DATABASE_MISMATCH(
       Kind.CONFLICT,
       "The data directory holds another database than the node is configured with.",
-      "Check the path, the volume and the configured ID, which must be the same on every node. If"
-          + " the directory's database is not the one that you want, move the directory away and keep"
-          + " it."),
+      "Check the path, the volume and the configured ID, which must be the same on every node."
+          + " After a restore or a forced recovery, give every node the new ID. If the directory's"
+          + " database is not the one that you want, move the directory away and keep it."),
   NODE_NOT_READY(
       Kind.NOT_SERVING,
       "The node did not become ready in time.",

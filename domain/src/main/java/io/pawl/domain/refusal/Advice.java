@@ -37,8 +37,9 @@ public enum Advice {
           + " directory, or salvage what is still readable with a forced `NodeBuilder.recover`."),
   CONFIGURE_PEERS("Pass it its addresses with `NodeBuilder.listen` and `NodeBuilder.peers`."),
   MOVE_OR_FORK(
-      "If the original will never run again, call `NodeBuilder.recover` without force, which keeps"
-          + " the ID. To run this directory as a separate database with a new ID, start it once"
+      "If this is the only current copy, and the original will never run again, call"
+          + " `NodeBuilder.recover` without force, which keeps the ID."
+          + " To run this directory as a separate database with a new ID, start it once"
           + " without `NodeBuilder.database`."),
   READ_OR_REMOVE("Transactions can still read and remove rows."),
   ONLY_READ("Transactions can still read rows, but not remove them."),

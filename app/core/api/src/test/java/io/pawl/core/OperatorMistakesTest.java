@@ -10,6 +10,7 @@ import com.google.common.hash.HashCode;
 import com.google.common.io.MoreFiles;
 import io.pawl.core.DataKey.Purpose;
 import io.pawl.core.internal.replica.TestDirectories;
+import io.pawl.domain.fault.Fault;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.ports.testkit.InMemoryKek;
 import java.io.IOException;
@@ -99,17 +100,55 @@ final class OperatorMistakesTest {
   }
 
   @Test
-  void a_database_that_is_copied_before_its_first_start_does_not_run_twice_under_one_id()
-      throws IOException {
-    String id = standalone("data").create();
+  void a_copy_from_before_the_first_start_does_not_run_under_the_same_id() throws IOException {
+    NodeBuilder copy = standalone("copy").database(standalone("data").create());
     TestDirectories.copy(home.resolve("data"), home.resolve("copy"));
-    TestDirectories.copy(home.resolve("data"), home.resolve("moved"));
 
-    standalone("copy").start().close();
+    assertThatThrownBy(copy::start).hasMessageContaining("before its first start");
+    assertThatThrownBy(() -> copy.recover(/* force= */ false))
+        .hasMessageStartingWith("RECOVERY_UNSAFE");
+  }
 
-    assertThat(Node.databaseIdOf(home.resolve("copy"))).get().isNotEqualTo(id);
-    assertThat(standalone("moved").recover(/* force= */ false)).isEqualTo(id);
-    standalone("moved").database(id).start().close();
+  @Test
+  void a_forced_recovery_that_cannot_read_the_only_copy_does_not_return_an_empty_database()
+      throws IOException {
+    var unused = createWithEntry("data");
+    NodeBuilder restored = standalone("restored");
+    String id = restored.restore(home.resolve("backup"));
+    Path votes = TestDirectories.largestFile(home.resolve("restored"), "raft-meta");
+    TestDirectories.delete(votes.getParent().getParent());
+
+    assertThatThrownBy(() -> standalone("restored").kek(kek(2)).recover(/* force= */ true))
+        .isInstanceOf(Fault.class);
+    assertThatThrownBy(() -> standalone("restored").store("rocksdb").recover(/* force= */ true))
+        .isInstanceOf(Fault.class);
+
+    assertThat(restored.recover(/* force= */ true)).isNotEqualTo(id);
+    try (Node node = restored.start()) {
+      assertHasEntry(node);
+    }
+  }
+
+  @Test
+  @Tag("faults")
+  void an_old_copy_from_before_the_cluster_grew_is_not_recovered_under_its_id() throws IOException {
+    try (Nodes nodes = new Nodes(home, 2)) {
+      nodes.start(0).awaitReady(TIMEOUT);
+      nodes.stop(0);
+      TestDirectories.copy(nodes.data(0), home.resolve("old copy"));
+      nodes.startAll();
+      join(Ledger.put(nodes.database(0), "key", "value"));
+      nodes.stopAll();
+      assertThatThrownBy(() -> standalone("n0").name("n0").recover(/* force= */ true))
+          .hasMessageContaining("but this node is standalone");
+      TestDirectories.copy(home.resolve("old copy"), nodes.data(0));
+
+      assertThatThrownBy(() -> nodes.builder(0).recover(/* force= */ false))
+          .hasMessageContainingAll("RECOVERY_UNSAFE", "may be an old copy", nodes.http(1));
+      nodes.start(1);
+      assertThatThrownBy(() -> nodes.builder(0).recover(/* force= */ false))
+          .hasMessageContainingAll("RECOVERY_UNSAFE", "n1 has a newer one");
+    }
   }
 
   @Test

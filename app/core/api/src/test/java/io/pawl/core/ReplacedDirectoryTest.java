@@ -58,7 +58,9 @@ final class ReplacedDirectoryTest {
       assertLeavesTheVolumeAlone(node);
     }
 
-    try (Node original = standalone("hidden", engine).start()) {
+    // RocksDB keeps the original locked until the process exits.
+    TestDirectories.copy(home.resolve("hidden"), home.resolve("original"));
+    try (Node original = standalone("original", engine).start()) {
       assertThat(join(Ledger.get(original.database(), "order"))).contains("paid");
     }
   }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node that missed its cluster's recovery must not start a second cluster. */
 @Tag("faults")
 final class SecondRecoveryTest {
-  private static final String ADVICE = "Start this node with an empty data directory.";
+  private static final String ADVICE = "Start this node with an empty data directory";
 
   @TempDir Path directory;
 

@@ -113,7 +113,7 @@ public final class OperatorAdvice {
           remedy(
               ClusterError.NOT_INITIALIZED,
               "If the node has had data, check --data and its volume. A node with --join enters an"
-                  + " existing cluster by itself. Only if there is no cluster yet, run `pawl init` on one node."),
+                  + " existing cluster by itself. Only if there is no cluster yet, run `pawl init` on one node, without --database."),
           remedy(
               ClusterError.RECOVERY_UNSAFE,
               "Start every node that still has its data, and recover from the one that `pawl"
@@ -198,7 +198,7 @@ public final class OperatorAdvice {
           "Otherwise, restore a backup with `pawl init --from` on a node with an empty data"
               + " directory, or salvage what is still readable with `pawl recover --force`.";
       case MOVE_OR_FORK ->
-          "If the original will never run again, run `pawl recover --yes`, which keeps the ID.";
+          "If this is the only current copy, run `pawl recover --yes`, which keeps the ID.";
       case CONFIGURE_PEERS -> "Pass it its addresses with --listen, --http and --join.";
       case READ_OR_REMOVE -> "Reads, revocations and purges of existing values still work.";
       case ONLY_READ -> "Only reads and revocations still work.";

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node;
 
+import io.pawl.core.internal.node.directory.StoredIdentity;
 import io.pawl.core.internal.node.frontend.Initializer;
 import io.pawl.core.internal.node.lifecycle.Event;
 import io.pawl.core.internal.node.lifecycle.Lifecycle;
@@ -8,6 +9,7 @@ import io.pawl.core.internal.node.lifecycle.NodeState;
 import io.pawl.core.internal.node.lifecycle.Platform;
 import io.pawl.core.internal.node.lifecycle.RecoveryMode;
 import io.pawl.core.internal.node.lifecycle.Survey;
+import io.pawl.core.internal.node.peers.PeerFailure;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
@@ -43,6 +45,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements Initia
 
   private ClusterId initialize(Optional<Platform.Backup> backup) {
     Fault.throwIfPresent(supervisor.lifecycle().refusalToInitialize());
+    StoredIdentity.read(node.settings().data(), node.build().log()).requireNoUnrecordedMember();
     List<MemberStatus> others = node.peers().statuses(node.settings().otherNodes()).join();
     return supervisor.whileCreatingCluster(
         () -> {
@@ -93,8 +96,33 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements Initia
   }
 
   ClusterId recover(RecoveryMode mode, Consumer<State> authorization) {
-    Event request = new Event.Recover(surveyLostCluster(), mode, authorization);
+    Survey survey = surveyLostCluster();
+    if (mode == RecoveryMode.LOSSLESS && survey.members().size() == 1) {
+      requireEveryPeer();
+    }
+    Event request = new Event.Recover(survey, mode, authorization);
     return supervisor.request(request).cluster().orElseThrow();
+  }
+
+  /**
+   * Requires every configured peer to have responded to the survey. A log with one member needs no
+   * other member's promise, but it may be an old copy, from before those peers joined.
+   */
+  private void requireEveryPeer() {
+    List<String> silent =
+        node.settings().otherNodes().stream()
+            .filter(
+                peer ->
+                    node.peers()
+                        .lastFailure(peer)
+                        .filter(it -> !it.equals(PeerFailure.NO_CLUSTER))
+                        .isPresent())
+            .toList();
+    if (!silent.isEmpty()) {
+      throw ClusterError.RECOVERY_UNSAFE.fault(
+          "This directory may be an old copy, and these peers may have joined since: %s. They do not respond. Start them, or leave out any that was never a member.",
+          String.join(", ", silent));
+    }
   }
 
   @Override

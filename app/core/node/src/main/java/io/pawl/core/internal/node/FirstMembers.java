@@ -54,19 +54,12 @@ record FirstMembers(NodeStorage node) {
   private static final ClusterId NO_CLUSTER = new ClusterId(0, 0);
 
   /** How much of a log was replayed. */
-  private record Extent(LogPosition applied, boolean isComplete) {
-    boolean isEmpty() {
-      return applied.index() == 0;
-    }
-  }
+  private record Extent(LogPosition applied, boolean isComplete) {}
 
   /** Creates the first member of a new, empty database. */
   MemberIdentity empty() {
-    return empty(newDatabase());
-  }
-
-  private MemberIdentity empty(ClusterId cluster) {
-    MemberIdentity first = node.directory().allocateMember(cluster, /* isFirstMember= */ true);
+    MemberIdentity first =
+        node.directory().allocateMember(newDatabase(), /* isFirstMember= */ true);
     node.directory().logOf(first).create();
     return first;
   }
@@ -96,12 +89,10 @@ record FirstMembers(NodeStorage node) {
     Extent extent = writeBackup(stopped, mode == RecoveryMode.FORCED, authorization);
     ClusterId cluster = mode.successorOf(stopped.clusterId(), name(), random());
     MemberIdentity first =
-        extent.isEmpty()
-            ? empty(cluster)
-            : fromBackup(
-                cluster,
-                node.directory().source(),
-                new Platform.Backup(/* keepCredentials= */ true, state -> List.of()));
+        fromBackup(
+            cluster,
+            node.directory().source(),
+            new Platform.Backup(/* keepCredentials= */ true, state -> List.of()));
     return new Platform.Rebuilt(first, extent.applied(), extent.isComplete());
   }
 
@@ -211,10 +202,6 @@ record FirstMembers(NodeStorage node) {
       }
       State state = node.catalog().state(replayed);
       authorization.accept(state);
-      Extent extent = new Extent(replay.applied(), isComplete);
-      if (extent.isEmpty() && member.isFirstMember()) {
-        return extent; // The database was created, but has never run, so it has no state to keep.
-      }
       var unused = replay.writeSnapshot(directory.source());
       if (!isComplete) {
         directory.disown(member);
@@ -222,7 +209,7 @@ record FirstMembers(NodeStorage node) {
             "The entries that were not recovered remain in {}. Delete that directory when you no longer need them.",
             directory.filesOf(member).home());
       }
-      return extent;
+      return new Extent(replay.applied(), isComplete);
     } finally {
       directory.discard(scratch);
     }

@@ -125,15 +125,9 @@ final class LocalPlatform implements Platform {
     }
   }
 
-  /** A first member is its cluster's only one, although its log says so only once it has run. */
   @Override
   public LogSummary summarize(MemberIdentity stopped) {
-    LogSummary log = directory.logOf(stopped).summarize();
-    if (!stopped.isFirstMember() || !log.members().isEmpty()) {
-      return log;
-    }
-    List<Member> alone = List.of(node.settings().self(stopped.id()));
-    return new LogSummary(log.last(), alone, log.oldMembers(), log.isIntact());
+    return directory.logOf(stopped).summarize();
   }
 
   @Override

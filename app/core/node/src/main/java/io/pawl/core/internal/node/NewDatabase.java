@@ -35,7 +35,8 @@ public record NewDatabase(Build build, NodeSettings settings) {
     return write(
         storage -> {
           MemberIdentity first = new FirstMembers(storage).empty();
-          // The KEK wraps the store's key, so the first start refuses any other KEK.
+          // The KEK wraps the store's key, which tests the KEK and keeps another from opening the
+          // store.
           storage.openStore(first).close();
           return first;
         });

@@ -96,7 +96,7 @@ public final class RunningNode implements AutoCloseable {
   /** Runs a node only for as long as it takes to recover its cluster from its data. */
   public static DatabaseId recover(Build build, NodeSettings settings, boolean force) {
     try (RunningNode node = launch(build, settings, /* mayJoin= */ false, reason -> {})) {
-      return node.setup.recover(force, state -> {}).database();
+      return node.startup.recover(force).database();
     }
   }
 

@@ -8,6 +8,7 @@ import io.pawl.core.internal.node.lifecycle.RecoveryMode;
 import io.pawl.core.internal.node.lifecycle.Suspension;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.refusal.Advice;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Waits for a node that has been started to become ready. */
+/** What the caller of a node that has just been launched does next: wait for it, or recover it. */
 record Startup(NodeResources node, Supervisor supervisor, ClusterSetup setup) {
   private static final Logger LOG = LoggerFactory.getLogger(Startup.class);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -32,6 +33,21 @@ record Startup(NodeResources node, Supervisor supervisor, ClusterSetup setup) {
     await(timeout, this::resumeIfSuspended);
   }
 
+  /** Recovers the cluster. A standalone node cannot ask other members, so it must have none. */
+  ClusterId recover(boolean force) {
+    if (node.settings().isStandalone()) {
+      supervisor.lifecycle().state().suspended().ifPresent(this::requireAlone);
+    }
+    return setup.recover(force, state -> {});
+  }
+
+  private void requireAlone(Suspension member) {
+    int size = member.log().members().size();
+    if (size > 1) {
+      throw notStandalone("a cluster of %s members".formatted(size));
+    }
+  }
+
   private void resumeIfSuspended() {
     NodeState state = supervisor.lifecycle().state();
     if (state instanceof NodeState.Suspended suspended) {
@@ -43,10 +59,7 @@ record Startup(NodeResources node, Supervisor supervisor, ClusterSetup setup) {
 
   /** Recovers a member that has all of its writes, and that was its cluster's only one. */
   private void resume(Suspension member) {
-    int size = member.log().members().size();
-    if (size > 1) {
-      throw notStandalone("a cluster of %s members".formatted(size));
-    }
+    requireAlone(member);
     if (!member.role().hasCompleteLog()) {
       throw damaged(member);
     }

@@ -216,7 +216,7 @@ public final class DataDirectory implements AutoCloseable {
     try {
       return MemberIdentity.of(id, cluster, isFirstMember, listen, members.add(id));
     } catch (IOException e) {
-      throw DiskFaults.unavailable(root, e);
+      throw replacement().orElseGet(() -> DiskFaults.unavailable(root, e));
     }
   }
 

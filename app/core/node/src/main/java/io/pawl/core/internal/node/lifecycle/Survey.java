@@ -102,7 +102,7 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
                         last.toShortString(),
                         follows(other)
                             ? "This node joins the new cluster automatically."
-                            : "Start this node with an empty data directory."));
+                            : "Start this node with an empty data directory, and keep the old one."));
   }
 
   private boolean follows(MemberStatus other) {
@@ -119,19 +119,21 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
 
   /** Tells the operator about the nodes in another cluster, if there are any. */
   public Optional<String> advice() {
+    // A cluster that still has a leader was not fenced, so the recovery has split it instead.
     return earlierRecovery()
+        .filter(any -> self.leader().isEmpty())
         .map(Fault::detail)
         .or(() -> foreigners().stream().findFirst().map(this::describeForeigner));
   }
 
   private String describeForeigner(MemberStatus other) {
     String name = other.member().node();
-    if (recoveredUpTo(self, other.cluster().toString()).isPresent()) {
-      return "%s missed the recovery of its cluster. Start it with an empty data directory."
+    if (other.leader().isEmpty() && recoveredUpTo(self, other.cluster().toString()).isPresent()) {
+      return "%s missed the recovery of its cluster. Start it with an empty data directory, and keep its old one."
           .formatted(name);
     }
     return ("%s belongs to cluster %s, and this node to %s. Decide which cluster to keep, and start"
-            + " the nodes of the other with empty data directories.")
+            + " the nodes of the other with empty data directories. Keep their old ones.")
         .formatted(name, other.cluster(), self.cluster());
   }
 
