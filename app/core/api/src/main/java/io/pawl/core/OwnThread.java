@@ -24,7 +24,7 @@ final class OwnThread {
     thread.start();
     Uninterruptibles.joinUninterruptibly(thread);
     try {
-      return Futures.getDone(result);
+      return requireNonNull(Futures.getDone(result));
     } catch (ExecutionException e) {
       Throwables.throwIfUnchecked(requireNonNull(e.getCause()));
       throw new AssertionError(e);

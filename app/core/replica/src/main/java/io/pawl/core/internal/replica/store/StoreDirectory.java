@@ -49,7 +49,9 @@ record StoreDirectory(Path path) {
 
   /** Replaces the store with its copy. Both must be closed. */
   void replace() throws IOException {
-    DurableFile.sync(copy()); // Fails if the path now leads to a directory without the copy.
+    if (Files.notExists(copy())) {
+      throw new IOException("the copy is gone, so the directory may have been replaced");
+    }
     move(path, original());
     finishReplacing();
   }
