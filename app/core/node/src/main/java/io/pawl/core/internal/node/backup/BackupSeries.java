@@ -2,8 +2,8 @@
 package io.pawl.core.internal.node.backup;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.Objects.requireNonNull;
 
-import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
@@ -47,7 +47,7 @@ import java.util.stream.IntStream;
  */
 final class BackupSeries {
   private static final long MAX_SEQUENCE = 999_999_999;
-  private static final int RECENT_LINES = 200;
+  private static final int RECENT_LINES = 1000;
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
@@ -90,7 +90,7 @@ final class BackupSeries {
     String fingerprint = fingerprint(source);
     List<String> lines = new ArrayList<>(linesToKeep());
     lines.add(fingerprint + " " + target.getFileName());
-    DurableFile.replace(ledger.get(), Bytes.utf8(String.join("\n", lines) + "\n"));
+    writeLedger(lines);
     Path partial = partial(fingerprint);
     try (InputStream in = Files.newInputStream(source, LinkOption.NOFOLLOW_LINKS)) {
       try (OutputStream out = OwnerOnly.newOutputStream(partial)) {
@@ -116,10 +116,19 @@ final class BackupSeries {
         Files.deleteIfExists(partial(fingerprint.group()));
       }
     }
-    List<Entry> own = List.copyOf(own().values());
-    for (Entry old : Lists.reverse(own).stream().skip(keep).toList()) {
-      Files.deleteIfExists(old.file());
+    Map<String, Entry> own = own();
+    List<String> oldest = own.keySet().stream().limit(Math.max(0, own.size() - keep)).toList();
+    for (String line : oldest) {
+      Files.deleteIfExists(requireNonNull(own.get(line)).file());
     }
+    if (!oldest.isEmpty()) {
+      // If an operator later brings one of these back from an archive, it must stay.
+      writeLedger(ledgerLines().stream().filter(line -> !oldest.contains(line)).toList());
+    }
+  }
+
+  private void writeLedger(List<String> lines) throws IOException {
+    DurableFile.replace(ledger.get(), Bytes.utf8(String.join("\n", lines) + "\n"));
   }
 
   private Path partial(String fingerprint) {

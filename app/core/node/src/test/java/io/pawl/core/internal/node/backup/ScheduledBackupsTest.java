@@ -195,6 +195,19 @@ final class ScheduledBackupsTest {
     assertThat(contents()).containsExactlyInAnyOrder("backup 4", "backup 5");
   }
 
+  @Test
+  void a_backup_that_is_brought_back_from_an_archive_stays() throws IOException {
+    attemptAfter(INTERVAL);
+    Path first = MoreFiles.listFiles(directory).get(0);
+    attemptAfter(INTERVAL);
+    attemptAfter(INTERVAL);
+
+    Files.writeString(first, "backup 1");
+    attemptAfter(INTERVAL);
+
+    assertThat(contents()).containsExactlyInAnyOrder("backup 1", "backup 3", "backup 4");
+  }
+
   /** A clone has the same name and schedule, so its backup is due in the same second. */
   @Test
   void a_backup_that_a_clone_publishes_meanwhile_is_not_replaced() throws IOException {
