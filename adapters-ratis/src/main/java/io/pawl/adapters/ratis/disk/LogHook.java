@@ -256,6 +256,12 @@ public final class LogHook {
     }
 
     @Override
+    public CompletableFuture<Long> purge(long index) {
+      requireInPlace();
+      return log.purge(index);
+    }
+
+    @Override
     public long append(long term, TransactionContext transaction) throws StateMachineException {
       return appending(() -> log.append(term, transaction));
     }

@@ -12,6 +12,7 @@ import io.pawl.ports.testkit.InMemoryKek;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -82,7 +83,7 @@ final class ReplacedDirectoryTest {
 
       assertThatThrownBy(() -> join(Ledger.put(node.database(), "order", "canceled")))
           .hasMessageContaining("mounted over");
-      node.close();
+      node.stop(Duration.ZERO);
 
       assertThat(log).isEmptyDirectory();
     }
