@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 
 import com.google.common.net.HostAndPort;
 import io.pawl.app.harness.TestNode;
+import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.client.PawlClient;
@@ -53,6 +54,21 @@ final class InitializationTest {
     peer.launch();
     node.awaitReady();
     assertThat(node.clusterId()).isEqualTo(peer.clusterId());
+  }
+
+  @Test
+  void a_directory_that_only_seems_empty_is_not_initialized() throws IOException {
+    peer.start().stop();
+    TestDirectories.delete(peer.data.resolve("pawl.internal"));
+    Path marker =
+        peer.data.resolve("pawl.internal/created").resolve(peer.memberDirectory().getFileName());
+    peer.launch();
+
+    assertThat(peer.http().send("POST", "/v1/cluster?from=new", "").body())
+        .contains("create the empty file");
+    Files.createFile(marker);
+    assertThat(peer.http().send("POST", "/v1/cluster?from=new", "").body())
+        .contains("Restart the node to open it");
   }
 
   @Test

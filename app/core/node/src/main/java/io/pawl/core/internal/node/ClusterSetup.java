@@ -45,7 +45,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements Initia
 
   private ClusterId initialize(Optional<Platform.Backup> backup) {
     Fault.throwIfPresent(supervisor.lifecycle().refusalToInitialize());
-    StoredIdentity.read(node.settings().data(), node.build().log()).requireNoUnrecordedMember();
+    requireEmptyDirectory();
     List<MemberStatus> others = node.peers().statuses(node.settings().otherNodes()).join();
     return supervisor.whileCreatingCluster(
         () -> {
@@ -55,6 +55,17 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements Initia
           }
           return supervisor.request(new Event.Initialize(backup, others)).cluster().orElseThrow();
         });
+  }
+
+  /** Reads the directory again, because an operator may have put data there since the start. */
+  private void requireEmptyDirectory() {
+    StoredIdentity stored = StoredIdentity.read(node.settings().data(), node.build().log());
+    if (stored.database().isPresent()) {
+      throw ClusterError.ALREADY_INITIALIZED.fault(
+          "%s now holds database %s. Restart the node to open it.",
+          node.settings().data(), stored.database().get());
+    }
+    stored.requireNoUnrecordedMember();
   }
 
   /**
@@ -98,31 +109,34 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements Initia
   ClusterId recover(RecoveryMode mode, Consumer<State> authorization) {
     Survey survey = surveyLostCluster();
     if (mode == RecoveryMode.LOSSLESS && survey.members().size() == 1) {
-      requireEveryPeer();
+      requireNoLaterMember(survey);
     }
     Event request = new Event.Recover(survey, mode, authorization);
     return supervisor.request(request).cluster().orElseThrow();
   }
 
   /**
-   * Requires every configured peer to have responded to the survey. A log with one member needs no
-   * other member's promise, but it may be an old copy, from before those peers joined.
+   * Requires every configured peer to show that it has no later state of this database. A log with
+   * one member needs no other member's promise, but it may be an old copy, from before those peers
+   * joined.
    */
-  private void requireEveryPeer() {
-    List<String> silent =
+  private void requireNoLaterMember(Survey survey) {
+    List<String> doubtful =
         node.settings().otherNodes().stream()
-            .filter(
-                peer ->
-                    node.peers()
-                        .lastFailure(peer)
-                        .filter(it -> !it.equals(PeerFailure.NO_CLUSTER))
-                        .isPresent())
+            .filter(peer -> !isAccountedFor(peer, survey))
             .toList();
-    if (!silent.isEmpty()) {
+    if (!doubtful.isEmpty()) {
       throw ClusterError.RECOVERY_UNSAFE.fault(
-          "This directory may be an old copy, and these peers may have joined since: %s. They do not respond. Start them, or leave out any that was never a member.",
-          String.join(", ", silent));
+          "This directory may be an old copy. These peers do not respond, or have a later cluster of this database: %s. Start them, or leave out any that was never a member.",
+          String.join(", ", doubtful));
     }
+  }
+
+  private boolean isAccountedFor(String peer, Survey survey) {
+    List<MemberStatus> response = node.peers().statuses(List.of(peer)).join();
+    return response.isEmpty()
+        ? node.peers().lastFailure(peer).equals(Optional.of(PeerFailure.NO_CLUSTER))
+        : survey.accountsFor(response.get(0));
   }
 
   @Override

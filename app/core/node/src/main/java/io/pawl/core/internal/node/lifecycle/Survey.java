@@ -102,7 +102,8 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
                         last.toShortString(),
                         follows(other)
                             ? "This node joins the new cluster automatically."
-                            : "Start this node with an empty data directory, and keep the old one."));
+                            : "Start this node with an empty data directory, and keep the old one. That"
+                                + " has acknowledged writes if the recovery used an outdated copy."));
   }
 
   private boolean follows(MemberStatus other) {
@@ -129,7 +130,8 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
   private String describeForeigner(MemberStatus other) {
     String name = other.member().node();
     if (other.leader().isEmpty() && recoveredUpTo(self, other.cluster().toString()).isPresent()) {
-      return "%s missed the recovery of its cluster. Start it with an empty data directory, and keep its old one."
+      return ("%s missed the recovery of its cluster. Start it with an empty data directory, and keep"
+              + " its old one. That has acknowledged writes if the recovery used an outdated copy.")
           .formatted(name);
     }
     return ("%s belongs to cluster %s, and this node to %s. Decide which cluster to keep, and start"
@@ -141,6 +143,17 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
   public Stream<MemberStatus> reachable() {
     return Stream.concat(Stream.of(self), others.stream())
         .filter(status -> status.cluster().equals(self.cluster()));
+  }
+
+  /**
+   * Whether a recovery from this survey cannot overlook a later state on a node. That is so if the
+   * survey has the node's log, or the node has another database, or the cluster that this one was
+   * recovered from.
+   */
+  public boolean accountsFor(MemberStatus node) {
+    return reachable().anyMatch(it -> it.member().equals(node.member()))
+        || !node.cluster().database().equals(self.cluster().database())
+        || recoveredUpTo(self, node.cluster().toString()).isPresent();
   }
 
   /** The client address of a reachable member. */

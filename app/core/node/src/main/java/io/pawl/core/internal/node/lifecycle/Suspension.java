@@ -36,10 +36,14 @@ public record Suspension(MemberIdentity identity, LogSummary log, MemberRole rol
       String reason = "This member's data was copied or damaged.";
       return new Suspension(member, log, MemberRole.REJOINING, reason + REJOINS);
     }
-    if (member.bootstrapper() && log.isIntact() && log.members().isEmpty()) {
+    if (member.bootstrapper()
+        && log.isIntact()
+        && log.members().isEmpty()
+        && log.last().index() <= 1) {
       String reason =
           "The data directory was copied or moved before its first start, so it cannot resume."
-              + " Start the original, or create or restore the database where it is going to run.";
+              + " Start the original, or create an empty database where it is going to run. "
+              + Advice.RESTORE_OR_SALVAGE.text();
       return new Suspension(member, log, MemberRole.DAMAGED, reason);
     }
     return log.isIntact()

@@ -100,6 +100,8 @@ final class SurveyTest {
     "up up copied,",
     "up foreign, n1 belongs to cluster",
     "recovered up, n1 missed the recovery",
+    "recovered following, Decide which cluster to keep",
+    "following recovered, Decide which cluster to keep",
     "copied recovered, joins the new cluster automatically",
   })
   void the_operator_is_told_about_nodes_in_another_cluster(String members, String advice) {
@@ -110,6 +112,20 @@ final class SurveyTest {
     } else {
       assertThat(actual.orElseThrow()).contains(advice);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "copied up, true",
+    "copied foreign, true",
+    "recovered up, true",
+    "copied later, false"
+  })
+  void a_recovery_cannot_rule_out_a_later_cluster_of_its_database(
+      String members, boolean expected) {
+    Survey survey = survey(members);
+
+    assertThat(survey.accountsFor(survey.others().get(0))).isEqualTo(expected);
   }
 
   @Test
@@ -145,7 +161,11 @@ final class SurveyTest {
     MemberStatus status =
         new MemberStatus(
             member,
-            List.of("foreign", "recovered").contains(state) ? new ClusterId(3, 4) : CLUSTER,
+            switch (state) {
+              case "foreign" -> new ClusterId(3, 4);
+              case "recovered", "later" -> CLUSTER.recoveredBy(member.node(), 1);
+              default -> CLUSTER;
+            },
             new ReplicatedLog.Status(MemberRole.valueOf(Ascii.toUpperCase(role)), 1, 1, 1, last),
             state.equals("following") ? Optional.of("n2") : Optional.empty(),
             1,
