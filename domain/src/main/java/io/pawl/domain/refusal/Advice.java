@@ -17,6 +17,8 @@ public enum Advice {
   RESTORE_WITHOUT_NEW_KEYS(
       "Pass `NodeBuilder.restore` a backup from before the key ring was full."),
   RESTORE_AROUND_DAMAGE("`NodeBuilder.restore` restores the rest."),
+  // Only the secret store runs a node with neither data nor an ID, so only its wording of these two
+  // names an action.
   INITIALIZE_WITHOUT_PEERS("This node has neither peers nor a database ID."),
   INITIALIZE_PEERS("No peer has a cluster yet, and this node has no database ID."),
   LIST_PEERS("No other peers are configured. List the members with `NodeBuilder.peers`."),
@@ -35,7 +37,8 @@ public enum Advice {
   RESTORE_OR_SALVAGE(
       "Otherwise, restore a backup with `NodeBuilder.restore` on a node with an empty data"
           + " directory, or salvage what is still readable with a forced `NodeBuilder.recover`."),
-  CONFIGURE_PEERS("Pass it its addresses with `NodeBuilder.listen` and `NodeBuilder.peers`."),
+  CONFIGURE_PEERS(
+      "Configure it with `NodeBuilder.listen`, and with its name, peers and database ID."),
   MOVE_OR_FORK(
       "If this is the only current copy, and the original will never run again, call"
           + " `NodeBuilder.recover` without force, which keeps the ID."

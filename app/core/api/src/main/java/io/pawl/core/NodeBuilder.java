@@ -39,9 +39,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Configures a {@link Node}, whose documentation has an example. It then starts the node, or
- * creates, restores or recovers the node's database. Those four methods block, and ignore
- * interrupts. Not thread-safe.
+ * Configures and starts a {@link Node}, or creates, restores or recovers its database. The
+ * documentation of {@code Node} has an example. Those methods block, and ignore interrupts. Not
+ * thread-safe.
  */
 public final class NodeBuilder {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
@@ -240,8 +240,9 @@ public final class NodeBuilder {
    * Creates an empty database in the data directory, with this node as its only member. Do this
    * once, on one node, and not as part of every start. The directory is created if necessary.
    *
-   * <p>If this method is interrupted, by a crash for example, call it again. Should the first call
-   * have completed after all, the second one fails and names the ID.
+   * <p>Start the database before you copy or move its directory. If the process crashes during this
+   * call, call it again. Should the first call have completed after all, the second one fails and
+   * names the ID.
    *
    * @return the new database's random ID, for {@link #database}
    * @throws Fault {@code ALREADY_INITIALIZED} if the directory holds a database, which stays as it
@@ -255,6 +256,8 @@ public final class NodeBuilder {
   /**
    * Like {@link #create}, but the new database has the rows of a backup. It gets a new ID, so no
    * member of the original database can join it. The backup's KEK is required.
+   *
+   * @return the new database's ID
    */
   public String restore(Path backup) {
     NewDatabase target = newDatabase();
@@ -272,9 +275,9 @@ public final class NodeBuilder {
   }
 
   /**
-   * Starts a new cluster from the data of this node, which must be stopped. Use this after a
-   * majority of the members has been lost for good, or after all directories have been moved. Leave
-   * the other nodes running, and {@link #start} this one afterwards.
+   * Starts a new cluster from the data of this node, which must be stopped. Use this after all data
+   * directories have been moved, or with force, after a majority has been lost for good. Leave the
+   * other nodes running, and {@link #start} this one afterwards.
    *
    * <p>Without force, no acknowledged write is lost. The database keeps its ID, and the other nodes
    * join by themselves. Do not recover a copy whose original may still run.
@@ -295,8 +298,9 @@ public final class NodeBuilder {
    * Starts the node, which opens its database or joins it, but never creates one.
    *
    * <p>A standalone node is ready when this method returns, which it waits for up to two minutes.
-   * If its directory was copied or moved, it continues under new keys and a new ID, unless an ID is
-   * configured. A node with peers does not wait for them: see {@link Node#awaitReady}.
+   * If its directory was copied or moved, it continues under new keys and a new ID. With a
+   * configured ID, it fails until {@link #recover} has been called. A node with peers does not wait
+   * for them: see {@link Node#awaitReady}.
    *
    * @throws Fault {@code NOT_INITIALIZED} if a standalone node's directory holds no database, or
    *     {@code DATABASE_MISMATCH} if the directory holds another than the configured one. Nothing

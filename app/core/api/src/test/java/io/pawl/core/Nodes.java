@@ -42,6 +42,12 @@ final class Nodes implements AutoCloseable {
     return Stream.generate(() -> "127.0.0.1:" + PortRange.OF_THIS_JVM.next()).limit(count).toList();
   }
 
+  /** Returns the directory with the log and the snapshots of a data directory's only member. */
+  static Path logIn(Path data) throws IOException {
+    Path segments = requireNonNull(TestDirectories.largestFile(data, "raft-meta").getParent());
+    return requireNonNull(segments.getParent());
+  }
+
   NodeBuilder builder(int node) {
     return builderWithoutId(node).database(id());
   }

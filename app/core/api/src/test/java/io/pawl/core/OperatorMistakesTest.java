@@ -115,8 +115,7 @@ final class OperatorMistakesTest {
     var unused = createWithEntry("data");
     NodeBuilder restored = standalone("restored");
     String id = restored.restore(home.resolve("backup"));
-    Path votes = TestDirectories.largestFile(home.resolve("restored"), "raft-meta");
-    TestDirectories.delete(votes.getParent().getParent());
+    TestDirectories.delete(Nodes.logIn(home.resolve("restored")));
 
     assertThatThrownBy(() -> standalone("restored").kek(kek(2)).recover(/* force= */ true))
         .isInstanceOf(Fault.class);

@@ -76,8 +76,7 @@ final class ReplacedDirectoryTest {
     NodeBuilder builder = standalone("data", "mvstore").snapshotEvery(1);
     try (Node node = builder.database(builder.create()).start()) {
       join(Ledger.put(node.database(), "order", "paid"));
-      Path log =
-          TestDirectories.largestFile(home.resolve("data"), "raft-meta").getParent().getParent();
+      Path log = Nodes.logIn(home.resolve("data"));
       Files.move(log, home.resolve("hidden"));
       Files.createDirectory(log);
 

@@ -83,6 +83,7 @@ final class StandaloneNodeTest {
     try (Node node = moved.start()) {
       assertHasEntry(node);
     }
+    assertThat(moved.recover(/* force= */ false)).isEqualTo(id);
     assertThatThrownBy(() -> moved.recover(/* force= */ true))
         .hasMessageStartingWith("RECOVERY_REFUSED");
   }

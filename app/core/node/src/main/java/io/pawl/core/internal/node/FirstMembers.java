@@ -39,7 +39,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Creates the store and the log of a new cluster's first member. */
-record FirstMembers(NodeStorage node) {
+record FirstMembers(NodeStorage storage) {
   private static final Logger LOG = LoggerFactory.getLogger(FirstMembers.class);
 
   /** Errors for which a recovery ignores the store. A wrong KEK still fails the log replay. */
@@ -59,26 +59,26 @@ record FirstMembers(NodeStorage node) {
   /** Creates the first member of a new, empty database. */
   MemberIdentity empty() {
     MemberIdentity first =
-        node.directory().allocateMember(newDatabase(), /* isFirstMember= */ true);
-    node.directory().logOf(first).create();
+        storage.directory().allocateMember(newClusterId(), /* isFirstMember= */ true);
+    storage.directory().logOf(first).create();
     return first;
   }
 
   /** Creates the first member of a new database that has the state of a backup. */
   MemberIdentity fromBackup(Path backup, Platform.Backup options) {
-    return fromBackup(newDatabase(), backup, options);
+    return fromBackup(newClusterId(), backup, options);
   }
 
   private MemberIdentity fromBackup(ClusterId cluster, Path backup, Platform.Backup options) {
-    MemberIdentity first = node.directory().allocateMember(cluster, /* isFirstMember= */ true);
+    MemberIdentity first = storage.directory().allocateMember(cluster, /* isFirstMember= */ true);
     try {
       convertBackup(cluster, backup, options);
       build(first);
     } catch (RuntimeException e) {
-      node.directory().discard(first);
+      storage.directory().discard(first);
       throw e;
     } finally {
-      node.directory().deleteSource();
+      storage.directory().deleteSource();
     }
     return first;
   }
@@ -91,25 +91,25 @@ record FirstMembers(NodeStorage node) {
     MemberIdentity first =
         fromBackup(
             cluster,
-            node.directory().source(),
+            storage.directory().source(),
             new Platform.Backup(/* keepCredentials= */ true, state -> List.of()));
     return new Platform.Rebuilt(first, extent.applied(), extent.isComplete());
   }
 
-  private ClusterId newDatabase() {
+  private ClusterId newClusterId() {
     return ClusterId.initializedBy(name(), random());
   }
 
   private String name() {
-    return node.settings().name().value();
+    return storage.settings().name().value();
   }
 
   private long random() {
-    return node.entropy().nextBytes(Long.BYTES).getLong();
+    return storage.entropy().nextBytes(Long.BYTES).getLong();
   }
 
   void writeChunk(long offset, Bytes chunk) {
-    Path file = node.directory().source();
+    Path file = storage.directory().source();
     try (FileChannel backup =
         FileChannel.open(
             file,
@@ -121,7 +121,7 @@ record FirstMembers(NodeStorage node) {
           offset,
           backup.size());
       backup.truncate(offset);
-      DiskSpace space = node.settings().diskSpace();
+      DiskSpace space = storage.settings().diskSpace();
       if (space.isBelowReserve()) {
         backup.truncate(0);
         throw StoreError.DISK_SPACE_LOW.fault(
@@ -140,32 +140,32 @@ record FirstMembers(NodeStorage node) {
    * someone with access to the disk could put them back.
    */
   private void convertBackup(ClusterId cluster, Path backup, Platform.Backup options) {
-    MemberIdentity scratch = node.directory().allocateMember(NO_CLUSTER, false);
-    try (WriterRegistryStore store = node.openStore(scratch);
-        UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(cluster))) {
-      State state = node.catalog().state(store);
-      StoreApplier applier = new StoreApplier(node.catalog(), cluster, store, keys::find);
+    MemberIdentity scratch = storage.directory().allocateMember(NO_CLUSTER, false);
+    try (WriterRegistryStore store = storage.openStore(scratch);
+        UnwrappedKeys keys = new UnwrappedKeys(storage.kek(), new Keystore(cluster))) {
+      State state = storage.catalog().state(store);
+      StoreApplier applier = new StoreApplier(storage.catalog(), cluster, store, keys::find);
       applier.restore(
           backup,
           options.keepCredentials(),
           options.amendments(),
-          () -> node.keyGenerator(keys).bootstrap(state));
+          () -> storage.keyGenerator(keys).bootstrap(state));
 
       keys.load(KeyTable.ring(state).orElseThrow());
-      var unused = applier.writeSnapshot(node.directory().source());
+      var unused = applier.writeSnapshot(storage.directory().source());
     } finally {
-      node.directory().discard(scratch);
+      storage.directory().discard(scratch);
     }
   }
 
   /** Builds a member's store and log from the converted backup. */
   private void build(MemberIdentity first) {
-    try (WriterRegistryStore store = node.openStore(first)) {
+    try (WriterRegistryStore store = storage.openStore(first)) {
       StoreApplier applier =
-          new StoreApplier(node.catalog(), first.clusterId(), store, node.kek()::unwrap);
-      applier.readSnapshot(node.directory().source());
+          new StoreApplier(storage.catalog(), first.clusterId(), store, storage.kek()::unwrap);
+      applier.readSnapshot(storage.directory().source());
 
-      node.directory().logOf(first).createAfter(applier);
+      storage.directory().logOf(first).createAfter(applier);
     }
   }
 
@@ -179,18 +179,18 @@ record FirstMembers(NodeStorage node) {
    *     alone may be missing a revocation
    */
   private Extent writeBackup(MemberIdentity member, boolean force, Consumer<State> authorization) {
-    DataDirectory directory = node.directory();
+    DataDirectory directory = storage.directory();
     MemberIdentity scratch = directory.allocateMember(member.clusterId(), false);
-    try (WriterRegistryStore replayed = node.openStore(scratch);
-        UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(member.clusterId()))) {
+    try (WriterRegistryStore replayed = storage.openStore(scratch);
+        UnwrappedKeys keys = new UnwrappedKeys(storage.kek(), new Keystore(member.clusterId()))) {
       StoreApplier replay =
-          new StoreApplier(node.catalog(), member.clusterId(), replayed, node.kek()::unwrap);
+          new StoreApplier(storage.catalog(), member.clusterId(), replayed, storage.kek()::unwrap);
       if (exportStore(member)) {
         replay.readSnapshot(directory.source());
       }
       directory.deleteSource();
       boolean isComplete = true;
-      RaftCipher cipher = RaftCipher.of(node.catalog(), keys, node.catalog().state(replayed));
+      RaftCipher cipher = RaftCipher.of(storage.catalog(), keys, storage.catalog().state(replayed));
       try {
         directory.logOf(member).replay(replay, cipher);
       } catch (Fault fault) {
@@ -200,7 +200,7 @@ record FirstMembers(NodeStorage node) {
         LOG.warn("Recovering only up to entry {}. {}", replay.applied().index(), fault.detail());
         isComplete = false;
       }
-      State state = node.catalog().state(replayed);
+      State state = storage.catalog().state(replayed);
       authorization.accept(state);
       var unused = replay.writeSnapshot(directory.source());
       if (!isComplete) {
@@ -220,10 +220,10 @@ record FirstMembers(NodeStorage node) {
    * unusable, in which case the state has to come from the member's snapshot and log.
    */
   private boolean exportStore(MemberIdentity member) {
-    try (WriterRegistryStore store = node.openStore(member)) {
+    try (WriterRegistryStore store = storage.openStore(member)) {
       var unused =
-          new StoreApplier(node.catalog(), member.clusterId(), store, node.kek()::unwrap)
-              .writeSnapshot(node.directory().source());
+          new StoreApplier(storage.catalog(), member.clusterId(), store, storage.kek()::unwrap)
+              .writeSnapshot(storage.directory().source());
       return true;
     } catch (Fault fault) {
       if (UNUSABLE_STORE.contains(fault.sentinel()) || Damage.isDamage(fault)) {

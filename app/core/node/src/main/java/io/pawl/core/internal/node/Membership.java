@@ -167,15 +167,17 @@ final class Membership implements AutoCloseable {
       return ifAllAreEmpty.text();
     }
     ExpectedDatabase expected = supervisor.lifecycle().settings().database();
+    String advice = Advice.CHECK_PEERS.text();
     for (MemberStatus peer : responses) {
       String address = peer.member().clientAddress();
       if (!expected.accepts(peer.cluster())) {
         failures.put(address, new PeerFailure("another database, " + peer.cluster().database()));
+        advice = "Check the configured ID, which a restore or a forced recovery changes.";
       } else if (peer.leader().isEmpty()) {
         failures.put(address, new PeerFailure("no leader"));
       }
     }
-    return Advice.CHECK_PEERS.text()
+    return advice
         + failures.entrySet().stream()
             .map(failure -> " %s: %s.".formatted(failure.getKey(), failure.getValue().reason()))
             .collect(joining());
@@ -186,7 +188,6 @@ final class Membership implements AutoCloseable {
       Lifecycle lifecycle, NodeState.Running running, RunningMember local) {
     long acknowledged;
     try {
-
       acknowledged = client.requestJoin(local, running.self(), formerPeers(running));
     } catch (Fault refusal) {
       boolean isOrphan =

@@ -35,8 +35,7 @@ public record NewDatabase(Build build, NodeSettings settings) {
     return write(
         storage -> {
           MemberIdentity first = new FirstMembers(storage).empty();
-          // The KEK wraps the store's key, which tests the KEK and keeps another from opening the
-          // store.
+          // Opening the store wraps its key with the KEK, so a start with another KEK fails.
           storage.openStore(first).close();
           return first;
         });
@@ -64,7 +63,8 @@ public record NewDatabase(Build build, NodeSettings settings) {
     build.check(settings);
     try (ResourceStack resources = new ResourceStack()) {
       Kek kek = resources.add(new CachingKek(build.kek().get()));
-      DataDirectory directory = resources.add(build.openDirectory(settings, this::requireEmpty));
+      DataDirectory directory =
+          resources.add(build.openDirectory(settings, this::requireNoDatabase));
       directory.deleteDisposableMembers();
       MemberIdentity first =
           firstMember.apply(
@@ -83,7 +83,7 @@ public record NewDatabase(Build build, NodeSettings settings) {
     }
   }
 
-  private void requireEmpty(StoredIdentity stored) {
+  private void requireNoDatabase(StoredIdentity stored) {
     if (stored.database().isPresent()) {
       throw ClusterError.ALREADY_INITIALIZED.fault(
           "Nothing was changed, because %s already holds database %s.",

@@ -14,7 +14,7 @@ import io.pawl.ports.kek.Kek;
 import io.pawl.ports.system.Entropy;
 import java.util.function.LongSupplier;
 
-/** What it takes to work on a node's files. None of it needs a network or a thread. */
+/** The resources needed to work on a node's files without starting it. */
 record NodeStorage(
     Catalog catalog,
     NodeSettings settings,

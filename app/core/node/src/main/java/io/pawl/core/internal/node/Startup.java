@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the caller of a node that has just been launched does next: wait for it, or recover it. */
+/** Waits for a node that has been launched to become ready, or recovers its cluster. */
 record Startup(NodeResources node, Supervisor supervisor, ClusterSetup setup) {
   private static final Logger LOG = LoggerFactory.getLogger(Startup.class);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -36,7 +36,11 @@ record Startup(NodeResources node, Supervisor supervisor, ClusterSetup setup) {
   /** Recovers the cluster. A standalone node cannot ask other members, so it must have none. */
   ClusterId recover(boolean force) {
     if (node.settings().isStandalone()) {
-      supervisor.lifecycle().state().suspended().ifPresent(this::requireAlone);
+      NodeState state = supervisor.lifecycle().state();
+      state.suspended().ifPresent(this::requireAlone);
+      if (!force && state instanceof NodeState.Running running && !running.self().isJoining()) {
+        return running.self().clusterId(); // It was only renamed, or has been recovered already.
+      }
     }
     return setup.recover(force, state -> {});
   }
@@ -67,11 +71,12 @@ record Startup(NodeResources node, Supervisor supervisor, ClusterSetup setup) {
     boolean isCopy = node.directory().isCopy();
     if (isCopy && node.settings().database().isPresent()) {
       throw ClusterError.NODE_NOT_READY.fault(
-          "%s was copied or moved. %s", node.settings().data(), Advice.MOVE_OR_FORK.text());
+          "%s was copied or moved, or has lost its identity. %s",
+          node.settings().data(), Advice.MOVE_OR_FORK.text());
     }
     LOG.warn(
         isCopy
-            ? "{} was copied or moved. Continuing under new keys and a new database ID."
+            ? "{} was copied or moved, or has lost its identity. Continuing under new keys and a new database ID."
             : "{} has lost its vote, or its recovery was interrupted. Continuing under new keys.",
         node.settings().data());
     var unused = setup.recover(isCopy ? RecoveryMode.FORK : RecoveryMode.LOSSLESS, state -> {});

@@ -105,12 +105,12 @@ final class Supervisor implements Standby, AutoCloseable {
 
   /** Halts the node if its data directory has been replaced. Must be called periodically. */
   void checkDirectory() {
-    node.directory().replacement().ifPresent(this::crash);
+    node.directory().faultIfReplaced().ifPresent(this::crash);
   }
 
   /** A replaced directory makes other operations fail too, and is then the real cause. */
   private void halt(Fault reason) {
-    halted.complete(node.directory().replacement().orElse(reason));
+    halted.complete(node.directory().faultIfReplaced().orElse(reason));
   }
 
   /** Why the node cannot continue. It stays empty if the node is closed first. */

@@ -204,7 +204,6 @@ public final class ScheduledBackups implements AutoCloseable {
       Files.deleteIfExists(staging.get());
     }
     series.prune(schedule.keep());
-
     succeed(now);
     return schedule.interval();
   }

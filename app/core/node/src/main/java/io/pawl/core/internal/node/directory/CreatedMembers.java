@@ -55,12 +55,12 @@ record CreatedMembers(Layout layout, Engine engine) {
 
   private void markDisposable(String id) throws IOException {
     DurableFile.createDirectories(layout.disposable());
-    if (Files.notExists(mark(id), LinkOption.NOFOLLOW_LINKS)) {
-      DurableFile.create(mark(id), Bytes.EMPTY);
+    if (Files.notExists(disposableFile(id), LinkOption.NOFOLLOW_LINKS)) {
+      DurableFile.create(disposableFile(id), Bytes.EMPTY);
     }
   }
 
-  private Path mark(String id) {
+  private Path disposableFile(String id) {
     return layout.disposable().resolve(id);
   }
 
@@ -69,26 +69,28 @@ record CreatedMembers(Layout layout, Engine engine) {
     if (Files.notExists(layout.disposable())) {
       return;
     }
-    for (Path mark : MoreFiles.listFiles(layout.disposable())) {
-      String id = String.valueOf(mark.getFileName());
+    for (Path file : MoreFiles.listFiles(layout.disposable())) {
+      String id = String.valueOf(file.getFileName());
       if (kept.contains(id)) {
-        Files.delete(mark(id));
+        Files.delete(disposableFile(id));
       } else {
         delete(id);
       }
     }
   }
 
-  /** Deletes the mark last, so that an interrupted deletion is finished later. */
+  /**
+   * Keeps the member disposable until the end, so that an interrupted deletion is finished later.
+   */
   void delete(String id) throws IOException {
     filesOf(id).delete();
     Files.deleteIfExists(layout.marker(id).file());
-    Files.deleteIfExists(mark(id));
+    Files.deleteIfExists(disposableFile(id));
   }
 
   /** Forgets a member, whose files then belong to the operator. */
   void disown(String id) throws IOException {
-    Files.deleteIfExists(mark(id));
+    Files.deleteIfExists(disposableFile(id));
     Files.deleteIfExists(layout.marker(id).file());
   }
 

@@ -145,7 +145,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /** Returns why this node must stop, if the directory's path no longer leads to it. */
-  public Optional<Fault> replacement() {
+  public Optional<Fault> faultIfReplaced() {
     try {
       return lock.isInPlace()
           ? Optional.empty()
@@ -159,7 +159,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   private Path lockedRoot() {
-    Fault.throwIfPresent(replacement());
+    Fault.throwIfPresent(faultIfReplaced());
     return root;
   }
 
@@ -216,7 +216,7 @@ public final class DataDirectory implements AutoCloseable {
     try {
       return MemberIdentity.of(id, cluster, isFirstMember, listen, members.add(id));
     } catch (IOException e) {
-      throw replacement().orElseGet(() -> DiskFaults.unavailable(root, e));
+      throw faultIfReplaced().orElseGet(() -> DiskFaults.unavailable(root, e));
     }
   }
 

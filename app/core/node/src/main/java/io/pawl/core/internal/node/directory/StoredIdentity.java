@@ -142,7 +142,7 @@ public final class StoredIdentity {
             && Files.notExists(marker)
             && logs.findIn(layout.log(id)).isPresent()) {
           throw ClusterError.NODE_NOT_READY.fault(
-              "%s has a member's log, but %s does not record it. Copy the whole data directory. If the rest is lost, create the empty file %s and its directories. To do without that data, move it away.",
+              "%s has a member's log, but %s does not record it. Copy the whole data directory. If the rest is lost, create the empty file %s and its directories. To start without that data, move it out of the data directory.",
               entry, Layout.INTERNAL, marker);
         }
       }

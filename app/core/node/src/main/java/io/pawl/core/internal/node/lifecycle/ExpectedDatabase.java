@@ -8,13 +8,13 @@ import io.pawl.domain.key.DatabaseId;
 import java.util.Optional;
 
 /**
- * Which database a node may open, join or create. The contents of its directory never decide that:
- * an empty directory may be a typo or a missing volume, and a full one may be someone else's.
+ * Which database a node may open, join or create. An empty directory may be a typo or a missing
+ * volume, so it never asks for a new database. Only the ID can show that a full one is the wrong
+ * one.
  *
  * @param id the configured ID. Without one, the node opens or joins any database
  */
 public record ExpectedDatabase(Optional<DatabaseId> id) {
-  public static final ExpectedDatabase ANY = new ExpectedDatabase(Optional.empty());
 
   public boolean accepts(ClusterId cluster) {
     return id.isEmpty() || id.get().equals(cluster.database());

@@ -8,7 +8,7 @@ public enum RecoveryMode {
   /** Loses no acknowledged write, and leaves no other cluster, so the database keeps its ID. */
   LOSSLESS,
 
-  /** Loses nothing from a copied directory whose original may still run, so the ID changes. */
+  /** Turns a copied directory into a separate database, because its original may still run. */
   FORK,
 
   /** May lose writes that other members still have, so the ID changes. */

@@ -42,7 +42,7 @@ public record Suspension(MemberIdentity identity, LogSummary log, MemberRole rol
         && log.last().index() <= 1) {
       String reason =
           "The data directory was copied or moved before its first start, so it cannot resume."
-              + " Start the original, or create an empty database where it is going to run. "
+              + " Start the original, or move this directory away and create the database here. "
               + Advice.RESTORE_OR_SALVAGE.text();
       return new Suspension(member, log, MemberRole.DAMAGED, reason);
     }

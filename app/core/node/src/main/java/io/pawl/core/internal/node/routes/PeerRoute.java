@@ -44,7 +44,6 @@ public enum PeerRoute {
 
     @Override
     public PeerCall parse(HttpInput request, LocalNode node) {
-
       return PeerCall.of("status", threads -> completedFuture(MemberApi.Member.of(status(node))))
           .with(MONITORING, ROUTINE);
     }

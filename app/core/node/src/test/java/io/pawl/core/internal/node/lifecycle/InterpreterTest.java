@@ -27,7 +27,8 @@ final class InterpreterTest {
               throw bug;
             });
     Lifecycle empty =
-        Lifecycle.of(new Lifecycle.Settings("n1:7001", ExpectedDatabase.ANY, false, Duration.ZERO));
+        Lifecycle.of(
+            new Lifecycle.Settings("n1:7001", SimulatedNode.ANY_DATABASE, false, Duration.ZERO));
     Interpreter interpreter = new Interpreter(empty, broken);
 
     interpreter.accept(new Event.Initialize(Optional.empty(), List.of()));
@@ -51,7 +52,8 @@ final class InterpreterTest {
               throw StoreError.STORE_UNAVAILABLE.fault("No space left on device.");
             });
     Lifecycle empty =
-        Lifecycle.of(new Lifecycle.Settings("n1:7001", ExpectedDatabase.ANY, false, Duration.ZERO));
+        Lifecycle.of(
+            new Lifecycle.Settings("n1:7001", SimulatedNode.ANY_DATABASE, false, Duration.ZERO));
     Interpreter interpreter = new Interpreter(empty, fullDisk);
     Event initialize = new Event.Initialize(Optional.empty(), List.of());
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RecoveryTest {
 
   private static final Lifecycle.Settings SETTINGS =
-      new Lifecycle.Settings("n1:1", ExpectedDatabase.ANY, true, Duration.ZERO);
+      new Lifecycle.Settings("n1:1", SimulatedNode.ANY_DATABASE, true, Duration.ZERO);
   private static final MemberIdentity SELF =
       MemberIdentity.of("n1-0000abcd", new ClusterId(1, 2), false, "n1:1", "");
   private static final Event INSPECTED =

@@ -36,6 +36,8 @@ import org.slf4j.event.Level;
 
 /** A node that runs the production lifecycle on a disk in memory. */
 final class SimulatedNode implements Platform {
+  static final ExpectedDatabase ANY_DATABASE = new ExpectedDatabase(Optional.empty());
+
   final String name;
   final List<String> messages = new ArrayList<>();
   private final BiFunction<Member, ClusterId, Optional<Promise>> network;
@@ -57,7 +59,7 @@ final class SimulatedNode implements Platform {
   private boolean isRejoining;
 
   // The configuration, which a launch reads.
-  ExpectedDatabase expected = ExpectedDatabase.ANY;
+  ExpectedDatabase expected = ANY_DATABASE;
   boolean isStandalone;
 
   /** A bit for each node that is configured as a peer. */

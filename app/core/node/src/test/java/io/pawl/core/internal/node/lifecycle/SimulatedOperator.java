@@ -33,7 +33,7 @@ final class SimulatedOperator {
   private final SimulatedRaft raft;
 
   /** The ID in the deployment's configuration. */
-  private ExpectedDatabase intended = ExpectedDatabase.ANY;
+  private ExpectedDatabase intended = SimulatedNode.ANY_DATABASE;
 
   SimulatedOperator(Simulation simulation, List<SimulatedNode> nodes, SimulatedRaft raft) {
     this.simulation = simulation;

@@ -38,7 +38,7 @@ final class SimulatedRaft {
    * ID, no loss is acceptable.
    */
   void acceptLoss() {
-    acknowledged.remove(ExpectedDatabase.ANY);
+    acknowledged.remove(SimulatedNode.ANY_DATABASE);
   }
 
   void elect(SimulatedNode candidate, List<SimulatedNode> reachable) {

@@ -41,7 +41,6 @@ public final class Calls {
   private static final Duration MAX_TIMEOUT = Duration.ofDays(36_500);
 
   private final Supplier<Replica> serving;
-
   private final Scheduler scheduler;
   private final Entropy entropy;
   private final Executor functionThreads;
@@ -68,7 +67,6 @@ public final class Calls {
       Executor functionThreads,
       Executor callbackThreads) {
     this.serving = serving;
-
     this.scheduler = scheduler;
     this.entropy = entropy;
     this.functionThreads = functionThreads;
