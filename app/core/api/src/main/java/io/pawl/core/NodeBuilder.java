@@ -244,7 +244,7 @@ public final class NodeBuilder {
    * call, call it again. Should the first call have completed after all, the second one fails and
    * names the ID.
    *
-   * @return the new database's random ID, for {@link #database}
+   * @return the new database's random ID, for {@link #database(String)}
    * @throws Fault {@code ALREADY_INITIALIZED} if the directory holds a database, which stays as it
    *     is
    * @throws IllegalStateException if an ID is configured, or a required setting is missing

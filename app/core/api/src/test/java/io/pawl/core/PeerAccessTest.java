@@ -89,6 +89,7 @@ final class PeerAccessTest {
             new HttpTransport(
                 Credentials.of(ca.issueForServer("n2")).context(), Problem.NODE_SENTINELS));
     try (Nodes nodes = new Nodes(home, 2)) {
+      nodes.expect(TestStates.CLUSTER.database().toString());
       nodes.start(0, nodes.builder(0).tls(own.certificate(), own.key(), ca.file()));
       String address = nodes.http(0);
       Deadline.await(() -> member.objectionToNewCluster(address).join().isEmpty());
