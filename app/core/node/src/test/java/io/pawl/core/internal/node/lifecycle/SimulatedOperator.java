@@ -66,11 +66,14 @@ final class SimulatedOperator {
     hasLostData = true;
   }
 
-  void createIfEmpty(SimulatedNode node, boolean adoptsId) {
-    Optional<DatabaseId> created = node.createIfEmpty();
-    if (adoptsId && created.isPresent()) {
-      node.expected = new ExpectedDatabase(created);
-    }
+  void createIfEmpty(SimulatedNode node) {
+    var unused = node.createIfEmpty();
+    node.restart();
+  }
+
+  void createAndAdopt(SimulatedNode node) {
+    startOnWrongPath(node);
+    node.expected = new ExpectedDatabase(node.createIfEmpty());
     node.restart();
   }
 
@@ -82,7 +85,7 @@ final class SimulatedOperator {
     String messages = messagesOf(node);
     List<Runnable> steps =
         ImmutableMap.<String, Runnable>of(
-                "`NodeBuilder.create`", () -> createIfEmpty(node, /* adoptsId= */ false),
+                "`NodeBuilder.create`", () -> createIfEmpty(node),
                 "`NodeBuilder.restore`", () -> restore(node),
                 "`NodeBuilder.recover`", () -> simulation.recover(node, /* force= */ false),
                 "(?i)forc(e|ing)", () -> forceRecovery(node),

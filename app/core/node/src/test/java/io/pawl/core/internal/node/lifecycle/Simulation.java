@@ -62,7 +62,7 @@ final class Simulation {
     /** Restarts a node with any subset of the nodes as its peers. With none, it is standalone. */
     WRONG_PEERS,
     CREATE_IF_EMPTY,
-    /** Like {@link #CREATE_IF_EMPTY}, but also configures that node with the new ID. */
+    /** Creates a database on a wrong path, and configures that one node with the new ID. */
     CREATE_AND_ADOPT,
     FOLLOW_ADVICE
   }
@@ -170,8 +170,8 @@ final class Simulation {
         node.isStandalone = peersOf(node).isEmpty();
         node.restart();
       }
-      case CREATE_IF_EMPTY -> operator.createIfEmpty(node, /* adoptsId= */ false);
-      case CREATE_AND_ADOPT -> operator.createIfEmpty(node, /* adoptsId= */ true);
+      case CREATE_IF_EMPTY -> operator.createIfEmpty(node);
+      case CREATE_AND_ADOPT -> operator.createAndAdopt(node);
       case FOLLOW_ADVICE -> operator.followAnyAdvice(node, action.peers());
     }
     node.advance(action.effects());
