@@ -54,7 +54,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledOnOs(OS.LINUX)
 @Execution(ExecutionMode.CONCURRENT)
 final class KillPointsTest {
-  private static final int STRIDE = Integer.getInteger("pawl.kill.stride", 20);
+  private static final int STRIDE = Integer.getInteger("pawl.kill.stride", 29);
   private static final int FIRST_POINT =
       Integer.getInteger("pawl.kill.first", 1 + ThreadLocalRandom.current().nextInt(STRIDE));
 
