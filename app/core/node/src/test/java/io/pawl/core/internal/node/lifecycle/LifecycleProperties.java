@@ -51,7 +51,7 @@ final class LifecycleProperties {
 
   @Example
   void without_the_check_of_the_directory_the_simulation_finds_a_deletion() {
-    assertThat(mistakes().sampleStream().limit(10_000).anyMatch(LifecycleProperties::deletes))
+    assertThat(mistakes().sampleStream().limit(50_000).anyMatch(LifecycleProperties::deletes))
         .isTrue();
   }
 

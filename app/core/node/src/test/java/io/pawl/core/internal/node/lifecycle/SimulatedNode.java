@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.lifecycle;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Sets;
@@ -217,8 +216,8 @@ final class SimulatedNode implements Platform {
   }
 
   private SimulatedLog logOf(MemberIdentity member) {
-    return requireNonNull(
-        opened.logs.get(member.id()), "The files of a member in use were deleted.");
+    return Optional.ofNullable(opened.logs.get(member.id()))
+        .orElseThrow(() -> new AssertionError("The files of a member in use were deleted."));
   }
 
   private Member memberOf(MemberIdentity member) {
