@@ -306,9 +306,20 @@ final class Recovery {
     }
     return promises.stream()
         .flatMap(promise -> promise.recoverers().stream())
-        .filter(recoverer -> promises.stream().noneMatch(it -> it.node().equals(recoverer)))
+        .filter(recoverer -> !hasPromised(recoverer, members, promises))
         .findFirst()
         .map("%s has started a recovery too, and may have completed it."::formatted);
+  }
+
+  /**
+   * Whether a node has made a promise. One from a member that the node has since replaced does not
+   * count: that member runs on another disk, and knows nothing of its successor's recovery.
+   */
+  private static boolean hasPromised(String node, List<Member> members, List<Promise> promises) {
+    Optional<String> current =
+        members.stream().filter(it -> it.node().equals(node)).map(Member::id).findFirst();
+    return promises.stream()
+        .anyMatch(it -> current.map(it.id()::equals).orElse(it.node().equals(node)));
   }
 
   /** Returns the names of the members that have made no promise that meets a condition. */

@@ -89,6 +89,24 @@ final class LifecycleProperties {
     simulation.settle();
   }
 
+  /** The recovery succeeds on n0's mount point, and n0's volume then makes a promise for it. */
+  @Example
+  void an_earlier_member_of_a_node_cannot_vouch_for_that_nodes_recovery() {
+    Simulation simulation = Simulation.withDatabaseId(3);
+
+    simulation.perform(new Action(Kind.ELECT, 1));
+    simulation.perform(new Action(Kind.WRONG_PATH, 0));
+    simulation.perform(new Action(Kind.POLL, 0));
+    simulation.perform(new Action(Kind.POLL, 0));
+    simulation.perform(new Action(Kind.POLL, 1));
+    simulation.perform(new Action(Kind.WRONG_PATH, 1));
+    simulation.perform(new Action(Kind.RECOVER, 0));
+    simulation.perform(new Action(Kind.ELECT, 0));
+    simulation.perform(new Action(Kind.WRITE, 0));
+
+    simulation.settle();
+  }
+
   private static boolean deletes(List<Action> schedule) {
     Simulation simulation = Simulation.withDatabaseId(3);
     simulation.disableDirectoryChecks();
