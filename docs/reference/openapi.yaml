@@ -263,8 +263,10 @@ paths:
     post:
       tags: [keys]
       operationId: rewrapKeys
-      summary: Rewrap every key with the serving member's KEK
-      description: Members need the old KEK until `POST /v1/compaction` has succeeded.
+      summary: Rewrap every key with the members' new KEK
+      description: >-
+        Every member then rewrites its files, which can take minutes. After a success, no member needs the old KEK.
+        Idempotent.
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:
@@ -279,15 +281,42 @@ paths:
     post:
       tags: [keys]
       operationId: retireKey
-      summary: Remove an old key from the key ring
+      summary: Remove an old key from the key ring, and from every member's files
       description: >-
-        Refused with `KEY_ACTIVE`, `KEY_IN_USE` or `KEY_IN_LOG` while the key is needed. Snapshots contain the wrapped
-        key until `POST /v1/compaction` has succeeded.
+        Refused with `KEY_ACTIVE`, `KEY_IN_USE` or `KEY_IN_LOG` while the key is needed. Every member rewrites its files,
+        which can take minutes. Idempotent: after any failure, repeat the request even if the key is no longer listed.
       parameters:
         - $ref: '#/components/parameters/KeyId'
+        - name: defer_erasure
+          in: query
+          description: >-
+            Leave the key in the members' files until the next request without this parameter. Use it for all but the
+            last of several keys.
+          schema: {type: boolean}
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '200': {$ref: '#/components/responses/Written'}
+        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/keys/rekey:
+    post:
+      tags: [keys]
+      operationId: rekey
+      summary: Take one step of replacing every key and erasing what was deleted
+      description: >-
+        Start without `since`, which only checks that a rekey can finish. Then repeat the request with the response's
+        `since`, on any member, until the stage is `done`. A step can take minutes, and can be repeated.
+      parameters:
+        - name: since
+          in: query
+          description: The revision at which the rekey began.
+          schema: {type: integer, format: int64}
+      responses:
+        '200':
+          description: What the rekey does next.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RekeyProgress'}
         '409': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Error'}
   /v1/writers:
@@ -918,6 +947,25 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Ring'}
         default: {$ref: '#/components/responses/Error'}
+  /v1/keys/erasure:
+    post:
+      tags: [internal]
+      operationId: eraseOldKeys
+      summary: Remove every earlier key ring from the serving member's log, snapshots and store
+      security: [{}]
+      parameters:
+        - name: member
+          in: query
+          required: true
+          description: The ID of the serving member.
+          schema: {type: string}
+      responses:
+        '200':
+          description: The member's files hold only the current keys.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Compacted'}
+        default: {$ref: '#/components/responses/Error'}
   /v1/keys/needed:
     get:
       tags: [internal]
@@ -1141,6 +1189,22 @@ components:
         cluster: {type: string, description: The cluster's ID.}
         keys: {type: array, items: {$ref: '#/components/schemas/Key'}}
         schedule: {$ref: '#/components/schemas/Schedule'}
+        kek: {$ref: '#/components/schemas/Keks'}
+    Keks:
+      description: The IDs of the cluster's KEKs. Absent until the cluster has recorded its KEK, at cluster version 6.
+      type: object
+      required: [current, still_needed, released]
+      properties:
+        current: {type: string, description: The KEK that wraps the keys.}
+        still_needed: {type: array, items: {type: string}, description: Replaced KEKs that a member's files may need.}
+        released: {type: array, items: {type: string}, description: Replaced KEKs that only earlier backups need.}
+    RekeyProgress:
+      type: object
+      required: [since, stage, remaining]
+      properties:
+        since: {type: integer, format: int64, description: The revision at which the rekey began.}
+        stage: {type: string, description: '`rotating`, `reencrypting`, `retiring`, `erasing` or `done`.'}
+        remaining: {type: integer, format: int64, description: How many keys or ciphertexts this stage has left.}
     Key:
       description: A data key and its usage.
       type: object

@@ -68,7 +68,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <!-- Shares a small application with the tests of other modules. -->
+          <!-- Shares a small application and the thief with the tests of other modules. -->
           <execution>
             <id>fixtures</id>
             <goals>
@@ -77,6 +77,8 @@
             <configuration>
               <includes>
                 <include>**/Ledger.class</include>
+                <include>**/Thief.class</include>
+                <include>**/EngineFiles*.class</include>
               </includes>
             </configuration>
           </execution>

@@ -33,6 +33,7 @@ import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.store.BatchWriter;
 import io.pawl.core.internal.replica.store.CachedStore;
 import io.pawl.core.internal.replica.store.EncryptedStore;
+import io.pawl.core.internal.replica.store.RewritableStore;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
@@ -181,7 +182,10 @@ class ArchitectureTest {
               BatchWriter.class,
               InterceptedStore.class,
               CachedStore.class,
+              RewritableStore.class,
               EncryptedStore.class)
+          .and()
+          .doNotHaveFullyQualifiedName("io.pawl.core.internal.replica.store.StoreCopy")
           .and()
           .doNotHaveFullyQualifiedName("io.pawl.app.demo.StoreTampering")
           .and()

@@ -6,12 +6,15 @@ import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.core.internal.kek.KekLocation;
+import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.replica.keys.KeyGenerator;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.secrets.api.KeyApi;
 import io.pawl.secrets.client.PawlClient;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -24,6 +27,7 @@ import picocli.CommandLine.Parameters;
     subcommands = {
       KekCommand.Generate.class,
       KekCommand.Check.class,
+      KekCommand.Status.class,
       KekCommand.Replace.class,
     })
 final class KekCommand extends PawlCommand {
@@ -79,28 +83,71 @@ final class KekCommand extends PawlCommand {
   }
 
   @Command(
+      name = "status",
+      description = "Show which KEK the cluster needs, and whether a replaced one can go.",
+      footer = "pawl kek status")
+  static final class Status extends ClusterCommand {
+
+    private record Needed(String current, List<String> stillNeeded, List<String> released) {
+      @Override
+      public String toString() {
+        List<String> lines = new ArrayList<>();
+        lines.add("KEK %s: needed. It wraps the cluster's keys.".formatted(current));
+        stillNeeded.forEach(
+            id ->
+                lines.add(
+                    "KEK %s: still needed. Keep it until `pawl kek replace` has succeeded."
+                        .formatted(id)));
+        released.forEach(
+            id ->
+                lines.add(
+                    "KEK %s: no longer needed, except by backups from before its replacement."
+                        .formatted(id)));
+        return String.join("\n", lines);
+      }
+    }
+
+    @Override
+    protected Stream<Needed> run(PawlClient pawl, Console console) {
+      KeyApi.Keks keks = keksOf(pawl);
+      return Stream.of(new Needed(keks.current(), keks.stillNeeded(), keks.released()));
+    }
+  }
+
+  private static KeyApi.Keks keksOf(PawlClient pawl) {
+    return pawl.keys()
+        .kek()
+        .orElseThrow(
+            () ->
+                CoreError.UPGRADE_REQUIRED.fault(
+                    "The cluster has not recorded its KEK. It does so a few seconds after reaching cluster version 6, unless its log warns that the keys need two KEKs."));
+  }
+
+  @Command(
       name = "replace",
       description = {
         "Rewrap all data encryption keys with a new KEK.",
         "First restart every node with both the new KEK and the old one (--old-kek)."
             + " The data encryption keys themselves do not change. Every member"
-            + " then takes a snapshot and compacts its log. Keep the old KEK until every node"
-            + " has restarted without it. This command is idempotent."
+            + " then rewrites its files, and no longer needs the old KEK. This command is idempotent."
       },
       footer = "pawl kek replace")
   static final class Replace extends ClusterCommand {
 
-    private record Replaced(String outcome, long revision, int keys, List<String> members) {
+    private record Replaced(
+        String outcome, long revision, int keys, String kek, List<String> members) {
       @Override
       public String toString() {
         String rewrap =
             keys == 0
                 ? "unchanged: all keys are already wrapped with the nodes' --kek"
                 : "rewrapped: %s keys, revision %s".formatted(keys, revision);
-        // Only a restart shows that the nodes had the intended KEK, and not the old one, as --kek.
-        return ("%s\nNow restart %s with only the new KEK. Keep the old one until that has succeeded,"
-                + " and for as long as you keep earlier backups.")
-            .formatted(rewrap, String.join(", ", members));
+        return """
+        %s
+        The cluster needs only KEK %s, so %s can restart without --old-kek.
+        Keep the old KEK for as long as you keep earlier backups. If it may have leaked, run `pawl rekey`.\
+        """
+            .formatted(rewrap, kek, String.join(", ", members));
       }
     }
 
@@ -112,7 +159,8 @@ final class KekCommand extends PawlCommand {
               rewrapped.keys() == 0 ? "unchanged" : "accepted",
               rewrapped.revision(),
               rewrapped.keys(),
-              pawl.cluster().compact().members()));
+              keksOf(pawl).current(),
+              pawl.cluster().members().stream().map(MemberApi.Member::name).toList()));
     }
   }
 }

@@ -6,8 +6,10 @@ import static java.util.Objects.requireNonNull;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
+import io.pawl.app.cli.command.Progress;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.app.cli.command.TimeArguments;
+import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.secrets.api.KeyApi;
@@ -17,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -125,8 +128,8 @@ final class KeyCommands {
       name = "retire",
       description = {
         "Destroy keys that are no longer needed.",
-        "Every member then compacts its log, so that no snapshot contains the keys. Earlier backups"
-            + " still do. This command is idempotent."
+        "Every member then compacts its log and rewrites its store, so that none of its files contains the"
+            + " keys. Earlier backups still do. This command is idempotent."
       },
       footer = "pawl keys retire 1926352102")
   static final class Retire extends ClusterCommand {
@@ -145,16 +148,58 @@ final class KeyCommands {
 
     @Override
     protected Stream<Retired> run(PawlClient pawl, Console console) {
-      parseArgument(() -> ids.stream().map(DekId::new).toList()).forEach(pawl::retireKey);
-      List<String> members = pawl.cluster().compact().members();
+      pawl.retireKey(parseArgument(() -> ids.stream().map(DekId::new).toArray(DekId[]::new)));
+      List<String> members = pawl.cluster().members().stream().map(MemberApi.Member::name).toList();
       return ids.stream().map(id -> new Retired(id, members));
     }
   }
 
   @Command(
       description = {
+        "Replace every data encryption key, and erase what has been deleted.",
+        "Rotates both keys, waits for re-encryption, retires all old keys, and has every member replace"
+            + " its files. The cluster keeps serving. Every member must be running, and needs the disk"
+            + " space for a snapshot and a copy of its store. Earlier backups still contain the old keys"
+            + " and data. If the command fails or is interrupted, run it again."
+      },
+      footer = "pawl rekey")
+  static final class Rekey extends ClusterCommand {
+    private record Rekeyed(long revision) {
+      @Override
+      public String toString() {
+        return "rekeyed: no member's files hold a key that existed at revision %s, or data that was deleted by then"
+            .formatted(revision);
+      }
+    }
+
+    @Override
+    protected Stream<Rekeyed> run(PawlClient pawl, Console console) {
+      AtomicLong since = new AtomicLong();
+      try (Progress display = new Progress(console, /* isVisible= */ true)) {
+        pawl.rekey(
+            progress -> {
+              since.set(progress.since());
+              show(progress, display);
+            });
+      }
+      return Stream.of(new Rekeyed(since.get()));
+    }
+
+    private static void show(KeyApi.RekeyProgress progress, Progress display) {
+      switch (progress.stage()) {
+        case "rotating" -> display.show("Rotating the keys");
+        case "reencrypting" -> display.showRemaining("Re-encrypting", progress.remaining());
+        case "retiring" -> display.showRemaining("Retiring the old keys", progress.remaining());
+        case "erasing" -> display.show("Rewriting every member's files");
+        default -> display.close();
+      }
+    }
+  }
+
+  @Command(
+      description = {
         "Replace every member's log entries and snapshots with one new snapshot.",
-        "Run it after rotating the raft key, so that the old key can be retired."
+        "This frees disk space. To erase what has been deleted, run `pawl rekey` instead."
       },
       footer = "pawl compact")
   static final class Compact extends ClusterCommand {

@@ -118,6 +118,7 @@ public final class Pawl extends PawlCommand {
           .put(CLUSTER, "recover", RecoverCommand.class)
           .put(KEYS, "keys", KeyCommands.Keys.class)
           .put(KEYS, "rotate", KeyCommands.Rotate.class)
+          .put(KEYS, "rekey", KeyCommands.Rekey.class)
           .put(KEYS, "compact", KeyCommands.Compact.class)
           .put(KEYS, "writers", KeyCommands.Writers.class)
           .put(LOCAL, "demo", DemoCommand.class)

@@ -78,12 +78,14 @@ final class BankControlsTest {
             "Retired keys in the key ring"),
         argumentSet(
             "a retired key stays in a snapshot",
-            Patch.of(
-                "KeyCalls",
-                "new ClusterCalls(calls)\n        .compact()",
-                "completedFuture(result)"),
+            Patch.of("KeyCalls", "member.erasure().eraseAll(call)", "completedFuture(List.of())"),
             RETIREMENT,
             "Retired keys in the snapshot"),
+        argumentSet(
+            "a rekey leaves the stores as they are",
+            Patch.of("Erasure", "eraseStore.run();", ""),
+            "bank,1,rekey,pause",
+            "The data keys in the files"),
         argumentSet(
             "re-encryption damages a row",
             CoreBugs.UNREADABLE_REENCRYPTION,

@@ -4,6 +4,7 @@ package io.pawl.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.harness.TestNode;
+import io.pawl.core.KekSource;
 import io.pawl.core.internal.replica.TestDirectories;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,7 +55,8 @@ final class KekCommandTest {
       String[] replace = {"kek", "replace", "--addr", node.http().url(), Output.UNTIL_DEADLINE};
       assertThat(Output.of(replace).out())
           .startsWith("rewrapped: 2 keys, revision ")
-          .contains("Now restart n1 with only the new KEK. Keep the old one until that has");
+          .contains(
+              "needs only KEK %s, so n1 can restart".formatted(KekSource.file(node.kek).id()));
       assertThat(TestDirectories.listRecursively(node.data))
           .map(file -> file.getFileName().toString())
           .filteredOn(name -> name.matches("log_.*|snapshot\\.\\d+_\\d+"))

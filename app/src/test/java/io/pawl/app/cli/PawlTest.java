@@ -124,7 +124,7 @@ final class PawlTest {
       }
       if (!verbs.isEmpty()) {
         assertThat(command.getCommandSpec().positionalParameters()).as(name).isEmpty();
-        assertThat(List.of(run(name), run(name + " status")))
+        assertThat(List.of(run(name), run(name + " unknown")))
             .allSatisfy(
                 output -> {
                   assertThat(output.code()).isEqualTo(ExitCode.USAGE.code());
@@ -147,7 +147,7 @@ final class PawlTest {
         .isEqualTo("Unknown option: '--jsn'. See pawl keys list --help.\n");
     assertThat(Output.of("kek").err())
         .isEqualTo(
-            "Missing subcommand. Available: generate, check, replace. See pawl kek --help.\n");
+            "Missing subcommand. Available: generate, check, status, replace. See pawl kek --help.\n");
   }
 
   @ParameterizedTest

@@ -10,6 +10,7 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.keyring.KekChange;
 import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.keyring.KeyChange.Bootstrap;
 import io.pawl.domain.log.ClusterVersion;
@@ -130,7 +131,7 @@ public final class Samples {
                     false,
                     new ValueSettings.Update(Optional.of(2L), Optional.of(true), Optional.of(9L)),
                     Optional.of(ImmutableSortedMap.of("a", "b"))))),
-        new KeyChange.Rewrap(TIME, List.of(key(STORAGE, 4), key(RAFT, 5), key(ROTATED, 6))),
+        new KekChange.Rewrap(TIME, List.of(key(STORAGE, 4), key(RAFT, 5), key(ROTATED, 6))),
         AccessFixtures.create(PARENT),
         AccessFixtures.create(CHILD),
         new TokenChange.Use(CHILD.digest(), 6),

@@ -81,16 +81,15 @@ public enum ClusterError implements Sentinel {
   KEY_IN_LOG(
       Kind.CONFLICT,
       "A member's log may still need the key.",
-      "Start or remove any member that `Database.members` shows as down, call"
-          + " `Database.compact`, and retry."),
+      "Start or remove any member that `Database.members` shows as down, and retry."),
   MEMBERS_NOT_READY(
       Kind.CONFLICT,
-      "Not every member has the new KEK. The request had no effect.",
-      "Start all members with the new KEK, then retry."),
+      "A change to the keys needs every member, but one is down or lacks the new KEK. The request had no effect.",
+      "Start or remove the members that are down. To replace the KEK, first restart every member with both KEKs."),
   COMPACTION_INCOMPLETE(
       Kind.CONFLICT,
-      "Some members have not compacted their logs, so they may still hold old keys.",
-      "Start or repair those members, then retry. If you are replacing the KEK, keep the old"
+      "Some members have not replaced their old files, so they may still hold old keys and removed rows.",
+      "Start or repair those members, or give them the space that they lack, and retry. If you are replacing the KEK, keep the old"
           + " one until that succeeds.");
 
   private final Definition definition;

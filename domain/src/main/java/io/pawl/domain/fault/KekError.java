@@ -26,6 +26,11 @@ public enum KekError implements Sentinel {
       "The KEK cannot unwrap this cluster's keys.",
       "Use the KEK that wrapped the keys. While replacing a KEK, combine the new and the"
           + " old one with `KekSource.replacing`."),
+  KEKS_SWAPPED(
+      Kind.DEPENDENCY_FAILED,
+      "The new and the old KEK do not fit the cluster's record of its KEKs, so they may be swapped.",
+      "Keep both KEKs. To replace a KEK, configure one that the cluster has never used as the new"
+          + " one, and the KEK that the cluster needs as the old one. Otherwise, configure only the KEK that the cluster needs."),
   KEK_UNAVAILABLE(
       Kind.DEPENDENCY_FAILED,
       "The KEK file, PKCS#11 token or key service is unavailable.",

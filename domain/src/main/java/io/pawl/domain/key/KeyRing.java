@@ -21,8 +21,10 @@ import java.util.Set;
  * bytes.
  *
  * @param keys in id order
+ * @param kek which KEK that is. Empty until the cluster has recorded it, at cluster version 6
  */
-public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys) {
+public record KeyRing(
+    DekId activeStorage, DekId activeRaft, List<RingKey> keys, Optional<KekHistory> kek) {
   public static final int MAX_KEYS = 4096;
 
   public KeyRing {
@@ -40,6 +42,11 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys)
         "An active key is missing or has the wrong purpose.");
   }
 
+  /** A ring that does not name its KEK. */
+  public KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys) {
+    this(activeStorage, activeRaft, keys, Optional.empty());
+  }
+
   /** The ring that a bootstrap creates. */
   public static KeyRing initial(RingKey storage, RingKey raft) {
     return new KeyRing(storage.id(), raft.id(), sorted(List.of(storage, raft)));
@@ -51,8 +58,20 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys)
 
   /** This ring as restored from a backup of the given cluster. */
   public KeyRing restoredFrom(ClusterId cluster) {
-    return new KeyRing(
-        activeStorage, activeRaft, keys.stream().map(key -> key.restoredFrom(cluster)).toList());
+    return withKeys(keys.stream().map(key -> key.restoredFrom(cluster)).toList());
+  }
+
+  private KeyRing withKeys(List<RingKey> others) {
+    return new KeyRing(activeStorage, activeRaft, others, kek);
+  }
+
+  public KeyRing withKek(Optional<KekHistory> history) {
+    return new KeyRing(activeStorage, activeRaft, keys, history);
+  }
+
+  /** The KEK that wraps every key, if the cluster has recorded it. */
+  public Optional<KekId> currentKek() {
+    return kek.map(KekHistory::current);
   }
 
   public Optional<RingKey> find(DekId id) {
@@ -85,13 +104,13 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys)
     return new KeyRing(
         forStorage ? added.id() : activeStorage,
         forStorage ? activeRaft : added.id(),
-        sorted(extended));
+        sorted(extended),
+        kek);
   }
 
   /** Returns this ring without a key, which must not be active. */
   public KeyRing without(DekId id) {
-    return new KeyRing(
-        activeStorage, activeRaft, keys.stream().filter(key -> !key.id().equals(id)).toList());
+    return withKeys(keys.stream().filter(key -> !key.id().equals(id)).toList());
   }
 
   /**
@@ -105,10 +124,7 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys)
         "Got %s wrapped keys, expected %s.",
         wrapped.size(),
         keys.size());
-    return new KeyRing(
-        activeStorage,
-        activeRaft,
-        Streams.zip(keys.stream(), wrapped.stream(), RingKey::rewrapped).toList());
+    return withKeys(Streams.zip(keys.stream(), wrapped.stream(), RingKey::rewrapped).toList());
   }
 
   private DekId activeId(Purpose purpose) {

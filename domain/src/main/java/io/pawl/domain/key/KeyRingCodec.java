@@ -13,30 +13,39 @@ import java.util.Optional;
  *
  * <pre>
  * key    "!encryption|keyring" 19
- * value  version u8 = 1 | active_storage u32 | active_raft u32 | count u32 (2..4096)
+ * value  version u8 (1 or 2) | active_storage u32 | active_raft u32 | count u32 (2..4096)
  *          | count keys in id order, each:
  *            id u32 | purpose u8 | recorded u8 (0 or 1) | [created_at_ms u64] | revision u64
  *              | has_origin u8 (0 or 1) | [cluster_id 16] | wrapped_len u32 (1..4096) | wrapped
+ *          | only in version 2: kek_id u32 | unreleased u8 | count u8 | count former KEKs, each: kek_id u32
  * </pre>
  *
- * A field in brackets is present only if the preceding byte is 1.
+ * A field in brackets is present only if the preceding byte is 1. Version 2 exists from cluster
+ * version 6, and ends with the {@link KekHistory}.
  */
 public final class KeyRingCodec {
   public static final Bytes KEY = Bytes.utf8("!encryption|keyring");
 
-  private static final int VERSION = 1;
+  private static final int WITHOUT_KEK = 1;
+  private static final int WITH_KEK = 2;
 
   private KeyRingCodec() {}
 
   public static Bytes encode(KeyRing ring) {
     ByteWriter out =
         new ByteWriter()
-            .u8(VERSION)
+            .u8(ring.kek().isPresent() ? WITH_KEK : WITHOUT_KEK)
             .u32(ring.activeStorage().value())
             .u32(ring.activeRaft().value())
             .u32(ring.keys().size());
     ring.keys().forEach(key -> write(out, key));
+    ring.kek().ifPresent(history -> write(out, history));
     return out.toBytes();
+  }
+
+  private static void write(ByteWriter out, KekHistory history) {
+    history.current().writeTo(out).u8(history.unreleased()).u8(history.former().size());
+    history.former().forEach(kek -> kek.writeTo(out));
   }
 
   private static void write(ByteWriter out, RingKey key) {
@@ -69,11 +78,21 @@ public final class KeyRingCodec {
   private static KeyRing read(ByteReader in) {
     int version = in.u8("version");
     in.require(
-        version == VERSION, CoreError.KEY_RING_VERSION_UNKNOWN, "Unknown version %02x.", version);
+        version == WITHOUT_KEK || version == WITH_KEK,
+        CoreError.KEY_RING_VERSION_UNKNOWN,
+        "Unknown version %02x.",
+        version);
     return new KeyRing(
         new DekId(in.u32("active_storage")),
         new DekId(in.u32("active_raft")),
-        in.list(in.u32("count"), KeyRingCodec::readKey));
+        in.list(in.u32("count"), KeyRingCodec::readKey),
+        version == WITH_KEK ? Optional.of(readHistory(in)) : Optional.empty());
+  }
+
+  private static KekHistory readHistory(ByteReader in) {
+    KekId current = KekId.read(in);
+    int unreleased = in.u8("unreleased");
+    return new KekHistory(current, in.list(in.u8("count"), KekId::read), unreleased);
   }
 
   private static RingKey readKey(ByteReader in) {

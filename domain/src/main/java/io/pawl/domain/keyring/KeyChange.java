@@ -3,17 +3,13 @@ package io.pawl.domain.keyring;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Lists;
-import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.Fault;
-import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KekHistory;
+import io.pawl.domain.key.KekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
-import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Refusal;
@@ -24,21 +20,16 @@ import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.RestoreSurvivor;
-import io.pawl.domain.machine.State;
-import io.pawl.domain.refusal.Advice;
 import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.registry.RegistrationCodec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.writer.Registration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
-/** A change to the key ring. {@link KeyChangeCodec} describes the encoding. */
+/** Adds or removes keys of the key ring. {@link KeyChangeCodec} describes the encoding. */
 public sealed interface KeyChange extends Command, RestoreSurvivor {
   /** The raft key that this command would add, with 0 as a placeholder for its revision. */
   default Optional<RingKey> addedRaftKey() {
@@ -51,13 +42,15 @@ public sealed interface KeyChange extends Command, RestoreSurvivor {
    * @param cohort the writers to register under these keys. Members leave it empty, and register
    *     when they first encrypt
    * @param clusterVersion the version at which a new cluster starts. A restore ignores it
+   * @param kek the KEK that has wrapped both keys. Empty before cluster version 6
    */
   record Bootstrap(
       CreatedAt createdAt,
       WrappedKey storage,
       WrappedKey raft,
       List<Registration> cohort,
-      ClusterVersion clusterVersion)
+      ClusterVersion clusterVersion,
+      Optional<KekId> kek)
       implements KeyChange, Prioritized {
     static final int OPCODE = 0x04;
     static final int OPCODE_WITH_VERSION = 0x17;
@@ -70,6 +63,20 @@ public sealed interface KeyChange extends Command, RestoreSurvivor {
           cohort.size() <= MAX_COHORT_SIZE,
           "A cohort must not exceed %s writers.",
           MAX_COHORT_SIZE);
+      checkArgument(
+          kek.isEmpty() || clusterVersion.isAtLeast(ClusterVersion.V6),
+          "Cluster version %s does not record the KEK.",
+          clusterVersion);
+    }
+
+    /** A bootstrap that does not name its KEK. */
+    public Bootstrap(
+        CreatedAt createdAt,
+        WrappedKey storage,
+        WrappedKey raft,
+        List<Registration> cohort,
+        ClusterVersion clusterVersion) {
+      this(createdAt, storage, raft, cohort, clusterVersion, Optional.empty());
     }
 
     @Override
@@ -91,13 +98,15 @@ public sealed interface KeyChange extends Command, RestoreSurvivor {
       if (storageKey.conflictsWith(raftKey)) {
         return conflict(storageKey, raftKey);
       }
-      KeyTable.put(tx, KeyRing.initial(storageKey, raftKey));
+      KeyTable.put(
+          tx, KeyRing.initial(storageKey, raftKey).withKek(kek.map(KekHistory::startingWith)));
       tx.raiseClusterVersion(clusterVersion);
       return register(tx, List.of(storage.id(), raft.id()), cohort);
     }
 
     @Override
     public void writeTo(ByteWriter out) {
+      KeyChangeCodec.writeKek(out, kek);
       if (clusterVersion.equals(ClusterVersion.INITIAL)) {
         out.u8(OPCODE);
       } else {
@@ -121,50 +130,22 @@ public sealed interface KeyChange extends Command, RestoreSurvivor {
           ? Optional.empty()
           : Optional.of(new RingKey(raft, Purpose.RAFT, createdAt, 0));
     }
-
-    /**
-     * Activates these keys in a restored backup. The backup's own keys become decrypt-only, because
-     * later epochs may have been used under them, so a nonce could repeat. To make room in a full
-     * ring, up to two keys that encrypt no data are retired.
-     *
-     * @throws Fault {@code KEY_RING_FULL} if too few keys are unused
-     */
-    public void activateInBackup(CommandTransaction tx, ClusterId origin) {
-      List<RingKey> inherited = KeyTable.ring(tx).orElseThrow().restoredFrom(origin).keys();
-      List<RingKey> keys = new ArrayList<>(inherited);
-      keys.add(new RingKey(storage, Purpose.STORAGE, createdAt, tx.newRevision()));
-      keys.add(new RingKey(raft, Purpose.RAFT, createdAt, tx.newRevision()));
-      int excess = Math.max(0, keys.size() - KeyRing.MAX_KEYS);
-      List<RingKey> unused = unusedKeys(tx, inherited).limit(excess).toList();
-      if (unused.size() < excess) {
-        throw CoreError.KEY_RING_FULL.fault(
-            "Every storage key still encrypts data, so a new cluster has no room for its own keys. "
-                + Advice.RESTORE_WITHOUT_NEW_KEYS.text());
-      }
-      for (RingKey retired : unused) {
-        keys.remove(retired);
-        KeyTable.markRetired(tx, retired.id());
-      }
-      keys.sort(Comparator.comparing(RingKey::id));
-      KeyTable.put(tx, new KeyRing(storage.id(), raft.id(), keys));
-    }
-
-    /**
-     * The keys that encrypt no stored data, oldest first. They include every raft key, because a
-     * new cluster starts with an empty log.
-     */
-    private static Stream<RingKey> unusedKeys(State state, List<RingKey> keys) {
-      return keys.stream()
-          .filter(key -> KeyTable.ciphertextsUnder(state, key.id()) == 0)
-          .sorted(Comparator.comparingLong(RingKey::revision));
-    }
   }
 
-  /** Adds a key, activates it for its purpose, and registers the member that generated it. */
+  /**
+   * Adds a key, activates it for its purpose, and registers the member that generated it.
+   *
+   * @param kek the ring's KEK when the key was wrapped. Empty if the ring did not name one
+   */
   record Rotate(
-      CreatedAt createdAt, Kind kind, Purpose purpose, WrappedKey key, Registration proposer)
+      CreatedAt createdAt,
+      Kind kind,
+      Purpose purpose,
+      WrappedKey key,
+      Registration proposer,
+      Optional<KekId> kek)
       implements KeyChange {
-    /** Shared with {@link Rewrap}. */
+    /** Shared with {@link KekChange.Rewrap}. */
     static final int OPCODE = 0x05;
 
     /**
@@ -194,6 +175,17 @@ public sealed interface KeyChange extends Command, RestoreSurvivor {
       checkArgument(kind.allows(purpose, key), "Wrong purpose or key for %s.", kind);
     }
 
+    /** A rotation for a ring that does not name its KEK. */
+    public Rotate(
+        CreatedAt createdAt, Kind kind, Purpose purpose, WrappedKey key, Registration proposer) {
+      this(createdAt, kind, purpose, key, proposer, Optional.empty());
+    }
+
+    @Override
+    public ClusterVersion since() {
+      return kek.isPresent() ? ClusterVersion.V6 : ClusterVersion.INITIAL;
+    }
+
     @Override
     public StoredResult decide(CommandTransaction tx) {
       DekId id = key.id();
@@ -205,6 +197,9 @@ public sealed interface KeyChange extends Command, RestoreSurvivor {
         return Refusal.of(CoreRefusal.NOT_BOOTSTRAPPED);
       }
       KeyRing existing = ring.get();
+      if (!kek.equals(existing.currentKek())) {
+        return Refusal.of(CoreRefusal.KEK_CHANGED);
+      }
       RingKey added = new RingKey(key, purpose, createdAt, tx.newRevision());
       Optional<RingKey> conflict = existing.conflictWith(added);
       if (conflict.isPresent()) {
@@ -222,6 +217,7 @@ public sealed interface KeyChange extends Command, RestoreSurvivor {
 
     @Override
     public void writeTo(ByteWriter out) {
+      KeyChangeCodec.writeKek(out, kek);
       int version = KeyChangeCodec.writeHeader(out.u8(OPCODE), createdAt);
       out.u8(kind.subtag).u32(key.id().value()).u8(purpose.code()).blob(key.wrapped().bytes());
       RegistrationCodec.write(out, proposer, version);
@@ -232,54 +228,6 @@ public sealed interface KeyChange extends Command, RestoreSurvivor {
       return kind == Kind.ROTATE && purpose == Purpose.RAFT
           ? Optional.of(new RingKey(key, purpose, createdAt, 0))
           : Optional.empty();
-    }
-  }
-
-  /**
-   * Rewraps every key with a new KEK. The keys themselves and all registrations are unchanged.
-   *
-   * @param keys every key in the ring, in id order
-   */
-  record Rewrap(CreatedAt.Recorded createdAt, List<WrappedKey> keys) implements KeyChange {
-    static final int SUBTAG = 2;
-
-    public Rewrap {
-      keys = List.copyOf(keys);
-      checkArgument(
-          keys.size() >= 2 && keys.size() <= KeyRing.MAX_KEYS,
-          "A key ring must have 2 to %s keys.",
-          KeyRing.MAX_KEYS);
-    }
-
-    @Override
-    public StoredResult decide(CommandTransaction tx) {
-      List<WrappedDek> wrapped = Lists.transform(keys, WrappedKey::wrapped);
-      Optional<KeyRing> ring = KeyTable.ring(tx);
-      if (ring.isEmpty()) {
-        return Refusal.of(CoreRefusal.NOT_BOOTSTRAPPED);
-      }
-      KeyRing existing = ring.get();
-      if (!Lists.transform(existing.keys(), RingKey::id)
-          .equals(Lists.transform(keys, WrappedKey::id))) {
-        return Refusal.of(CoreRefusal.KEY_RING_CHANGED, wrapped.size(), existing.keys().size());
-      }
-      for (WrappedKey key : keys) {
-        if (key.wrapped().isEmpty()) {
-          return Refusal.of(CoreRefusal.KEY_EMPTY, key.id().value());
-        }
-      }
-      if (ImmutableSet.copyOf(wrapped).size() < wrapped.size()) {
-        return Refusal.of(CoreRefusal.REWRAP_DUPLICATE);
-      }
-      KeyTable.put(tx, existing.rewrapped(wrapped));
-      return tx.done();
-    }
-
-    @Override
-    public void writeTo(ByteWriter out) {
-      KeyChangeCodec.writeHeader(out.u8(Rotate.OPCODE), createdAt);
-      out.u8(SUBTAG).u32(keys.size());
-      keys.forEach(key -> KeyChangeCodec.write(out, key));
     }
   }
 
@@ -303,6 +251,11 @@ public sealed interface KeyChange extends Command, RestoreSurvivor {
     @Override
     public Optional<RingKey> addedRaftKey() {
       return rotation.addedRaftKey();
+    }
+
+    @Override
+    public ClusterVersion since() {
+      return rotation.since();
     }
   }
 

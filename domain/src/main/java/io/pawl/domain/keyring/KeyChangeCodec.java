@@ -3,11 +3,14 @@ package io.pawl.domain.keyring;
 
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KekId;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.registry.RegistrationCodec;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
+import java.util.Optional;
 
 /**
  * Encodes the fields that the commands of the key ring share. Members write version 2 and read both
@@ -25,10 +28,20 @@ import io.pawl.domain.wire.ByteWriter;
  * 14 schedule   version u8 = 2 | period_ms u64
  * 15 automatic  version u8 = 2 | dek_id u32 of the key to replace | rotate, with its opcode
  * 17 initialize cluster_version u16, at least 2 | bootstrap, without its opcode
+ * 22 under KEK  version u8 = 2 | kek_id u32 | initialize or rotate, with its opcode
+ * 23 replace    version u8 = 2 | kek_id u32 of the old KEK | kek_id u32 | rewrap, with its opcode
+ * 24 release    version u8 = 2 | kek_id u32
  * </pre>
  */
 final class KeyChangeCodec {
+  /** Precedes a command that adds keys, and names the KEK that has wrapped them. */
+  static final int UNDER_KEK = 0x22;
+
   private KeyChangeCodec() {}
+
+  static void writeKek(ByteWriter out, Optional<KekId> kek) {
+    kek.ifPresent(id -> id.writeTo(CommandHeader.write(out, UNDER_KEK)));
+  }
 
   /** Writes the format version and the time, and returns the version that it chose. */
   static int writeHeader(ByteWriter out, CreatedAt createdAt) {

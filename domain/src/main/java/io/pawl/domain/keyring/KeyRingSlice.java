@@ -6,13 +6,14 @@ import static io.pawl.domain.machine.CommandHeader.requireCurrentFormat;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.keyring.KekChange.Rewrap;
 import io.pawl.domain.keyring.KeyChange.AutoRotate;
 import io.pawl.domain.keyring.KeyChange.Bootstrap;
 import io.pawl.domain.keyring.KeyChange.Retire;
-import io.pawl.domain.keyring.KeyChange.Rewrap;
 import io.pawl.domain.keyring.KeyChange.Rotate;
 import io.pawl.domain.keyring.KeyChange.ScheduleRotation;
 import io.pawl.domain.log.ClusterVersion;
@@ -28,15 +29,18 @@ import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.writer.WriterKey;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The key ring. Every encrypted state machine needs this slice, and the {@link RegistrySlice}. */
 public final class KeyRingSlice implements Slice, KeyOwner {
   @Override
   public void declare(Schema schema) {
-    schema.command(Bootstrap.OPCODE, in -> readBootstrap(in, ClusterVersion.INITIAL));
-    schema.command(Bootstrap.OPCODE_WITH_VERSION, KeyRingSlice::readBootstrapWithVersion);
-    schema.command(Rotate.OPCODE, KeyRingSlice::readRotateOrRewrap);
+    schema.command(
+        Bootstrap.OPCODE, in -> readBootstrap(in, ClusterVersion.INITIAL, Optional.empty()));
+    schema.command(
+        Bootstrap.OPCODE_WITH_VERSION, in -> readBootstrapWithVersion(in, Optional.empty()));
+    schema.command(Rotate.OPCODE, in -> readRotateOrRewrap(in, Optional.empty()));
     schema.command(Retire.OPCODE, in -> new Retire(DekId.read(requireCurrentFormat(in))));
     schema.command(
         ScheduleRotation.OPCODE,
@@ -44,6 +48,11 @@ public final class KeyRingSlice implements Slice, KeyOwner {
     schema.command(
         AutoRotate.OPCODE,
         in -> new AutoRotate(DekId.read(requireCurrentFormat(in)), readRotation(in)));
+    schema.command(KeyChangeCodec.UNDER_KEK, KeyRingSlice::readUnderKek);
+    schema.command(KekChange.Replace.OPCODE, KeyRingSlice::readReplace);
+    schema.command(
+        KekChange.Release.OPCODE,
+        in -> new KekChange.Release(KekId.read(requireCurrentFormat(in))));
     schema.tables(TableSpec.Content.CLUSTER, KeyTable.tables());
   }
 
@@ -65,30 +74,59 @@ public final class KeyRingSlice implements Slice, KeyOwner {
   @Override
   public void writerAdded(CommandTransaction tx, WriterKey writer) {}
 
-  private static Bootstrap readBootstrapWithVersion(ByteReader in) {
-    ClusterVersion first = ClusterVersion.read(in);
-    in.require(first.isAfter(ClusterVersion.INITIAL), "The cluster version must be at least 2.");
-    return readBootstrap(in, first);
+  private static KeyChange readUnderKek(ByteReader in) {
+    Optional<KekId> kek = Optional.of(KekId.read(requireCurrentFormat(in)));
+    int opcode = in.u8("opcode");
+    if (opcode == Bootstrap.OPCODE_WITH_VERSION) {
+      return readBootstrapWithVersion(in, kek);
+    }
+    if (opcode == Rotate.OPCODE && readRotateOrRewrap(in, kek) instanceof Rotate rotation) {
+      return rotation;
+    }
+    throw CoreError.ENTRY_MALFORMED.fault("Expected a bootstrap or a rotation.");
   }
 
-  private static Bootstrap readBootstrap(ByteReader in, ClusterVersion clusterVersion) {
+  private static KekChange.Replace readReplace(ByteReader in) {
+    KekId from = KekId.read(requireCurrentFormat(in));
+    KekId to = KekId.read(in);
+    if (in.u8("opcode") == Rotate.OPCODE
+        && readRotateOrRewrap(in, Optional.empty()) instanceof Rewrap rewrap) {
+      return new KekChange.Replace(from, to, rewrap);
+    }
+    throw CoreError.ENTRY_MALFORMED.fault("Expected a rewrap.");
+  }
+
+  private static Bootstrap readBootstrapWithVersion(ByteReader in, Optional<KekId> kek) {
+    ClusterVersion first = ClusterVersion.read(in);
+    in.require(first.isAfter(ClusterVersion.INITIAL), "The cluster version must be at least 2.");
+    return readBootstrap(in, first, kek);
+  }
+
+  private static Bootstrap readBootstrap(
+      ByteReader in, ClusterVersion clusterVersion, Optional<KekId> kek) {
     int version = CommandHeader.readVersion(in);
     return new Bootstrap(
         KeyChangeCodec.readCreatedAt(in, version),
         KeyChangeCodec.readKey(in),
         KeyChangeCodec.readKey(in),
         in.list(in.u32("count"), each -> RegistrationCodec.read(each, version)),
-        clusterVersion);
+        clusterVersion,
+        kek);
   }
 
   private static Rotate readRotation(ByteReader in) {
-    if (in.u8("opcode") == Rotate.OPCODE && readRotateOrRewrap(in) instanceof Rotate rotation) {
+    int opcode = in.u8("opcode");
+    if (opcode == KeyChangeCodec.UNDER_KEK && readUnderKek(in) instanceof Rotate rotation) {
+      return rotation;
+    }
+    if (opcode == Rotate.OPCODE
+        && readRotateOrRewrap(in, Optional.empty()) instanceof Rotate rotation) {
       return rotation;
     }
     throw CoreError.ENTRY_MALFORMED.fault("Expected a rotation.");
   }
 
-  private static Command readRotateOrRewrap(ByteReader in) {
+  private static Command readRotateOrRewrap(ByteReader in, Optional<KekId> kek) {
     int version = CommandHeader.readVersion(in);
     CreatedAt createdAt = KeyChangeCodec.readCreatedAt(in, version);
     int subtag = in.u8("kind");
@@ -103,6 +141,6 @@ public final class KeyRingSlice implements Slice, KeyOwner {
     DekId id = DekId.read(in);
     Purpose purpose = Purpose.ofCode(in.u8("purpose"));
     WrappedKey key = new WrappedKey(id, new WrappedDek(in.blob("wrapped")));
-    return new Rotate(createdAt, kind, purpose, key, RegistrationCodec.read(in, version));
+    return new Rotate(createdAt, kind, purpose, key, RegistrationCodec.read(in, version), kek);
   }
 }

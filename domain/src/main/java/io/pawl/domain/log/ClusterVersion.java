@@ -30,11 +30,14 @@ public record ClusterVersion(int value) {
   /** The version of Pawl 4.0, which adds transactions. */
   public static final ClusterVersion V5 = new ClusterVersion(5);
 
+  /** The version of Pawl 5.0, which records the KEK and erases retired keys. */
+  public static final ClusterVersion V6 = new ClusterVersion(6);
+
   /** The lowest version at which this release runs a cluster. */
   public static final ClusterVersion MINIMUM = V4;
 
   /** The highest version of this release, at which a new cluster starts. */
-  public static final ClusterVersion SUPPORTED = V5;
+  public static final ClusterVersion SUPPORTED = V6;
 
   public ClusterVersion {
     checkArgument(value >= 1 && value <= 0xffff, "Invalid cluster version %s.", value);

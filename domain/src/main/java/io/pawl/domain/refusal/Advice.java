@@ -14,6 +14,7 @@ import io.pawl.domain.fault.Sentinel;
 public enum Advice {
   ROTATE_STORAGE_KEY("Rotate the storage key with `Keys.rotate`."),
   ROTATE_RAFT_KEY("Rotate the Raft key with `Keys.rotate`."),
+  FINISH_KEK_REPLACEMENT("Call `Keys.rewrap` first."),
   RESTORE_WITHOUT_NEW_KEYS(
       "Pass `NodeBuilder.restore` a backup from before the key ring was full."),
   RESTORE_AROUND_DAMAGE("`NodeBuilder.restore` restores the rest."),

@@ -61,6 +61,10 @@ public enum CoreRefusal implements RefusalCode {
       CoreError.KEY_RING_CHANGED,
       "The key ring changed during the rewrap: {rewrapped} keys were rewrapped, and it has {size}."),
   REWRAP_DUPLICATE(code(48), CoreError.KEY_CONFLICT, "Two of the rewrapped keys are identical."),
+  KEK_CHANGED(
+      code(49),
+      CoreError.KEY_REPLACED,
+      "The cluster's KEK has changed since the request was prepared."),
   KEY_NOT_IN_RING(
       code(130).withNumbers("key"), CoreError.KEY_UNKNOWN, "Key {key} is not in the key ring."),
   STORAGE_KEY_ACTIVE(

@@ -4,6 +4,7 @@ package io.pawl.domain.seal;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 
@@ -22,6 +23,11 @@ public record KeyBinding(String label, ClusterId cluster, DekId id, Purpose purp
   /** The binding of a key in the key ring. */
   public KeyBinding(ClusterId cluster, DekId id, Purpose purpose) {
     this("pawl.kek.v1", cluster, id, purpose);
+  }
+
+  /** The binding of a key in a cluster's ring. A restored key stays bound to its origin. */
+  public static KeyBinding of(RingKey key, ClusterId cluster) {
+    return new KeyBinding(key.origin().orElse(cluster), key.id(), key.purpose());
   }
 
   /** The binding of the key that encrypts a member's store, which is not in the key ring. */

@@ -3,12 +3,14 @@ package io.pawl.domain.arbitrary;
 
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.keyring.KekChange;
+import io.pawl.domain.keyring.KekChange.Rewrap;
 import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.keyring.KeyChange.Bootstrap;
-import io.pawl.domain.keyring.KeyChange.Rewrap;
 import io.pawl.domain.keyring.KeyChange.Rotate;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
@@ -22,6 +24,7 @@ import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.NodeSlot;
 import io.pawl.domain.writer.Registration;
+import java.util.Optional;
 import java.util.Random;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -116,13 +119,45 @@ public class DomainArbitraries extends DomainContextBase {
                     Arbitraries.integers().between(1, 0xffff).map(ClusterVersion::new),
                     Arbitraries.of("n1-1", "n2-2").list().ofMaxSize(3))
                 .as(Upgrade::new)),
-        Tuple.of(
-            1,
-            wrappedKeys()
-                .list()
-                .ofMinSize(2)
-                .ofMaxSize(3)
-                .map(keys -> new Rewrap(new CreatedAt.Recorded(5), keys))));
+        Tuple.of(1, rewraps()),
+        Tuple.of(1, Combinators.combine(keks(), keks(), rewraps()).as(KekChange.Replace::new)),
+        Tuple.of(1, keks().map(KekChange.Release::new)),
+        Tuple.of(1, changesUnderKek()));
+  }
+
+  private Arbitrary<Rewrap> rewraps() {
+    return wrappedKeys()
+        .list()
+        .ofMinSize(2)
+        .ofMaxSize(3)
+        .map(keys -> new Rewrap(new CreatedAt.Recorded(5), keys));
+  }
+
+  private static Arbitrary<KekId> keks() {
+    return Arbitraries.integers().map(KekId::new);
+  }
+
+  private Arbitrary<Command> changesUnderKek() {
+    Arbitrary<Optional<KekId>> named = keks().map(Optional::of);
+    Arbitrary<Rotate> rotations =
+        Combinators.combine(rotations(presentIncarnations(), recorded()), named)
+            .as(
+                (it, kek) ->
+                    new Rotate(
+                        it.createdAt(), it.kind(), it.purpose(), it.key(), it.proposer(), kek));
+    return Arbitraries.oneOf(
+        rotations,
+        rotations.map(rotation -> new KeyChange.AutoRotate(new DekId(7), rotation)),
+        Combinators.combine(bootstraps(presentIncarnations(), recorded()), named)
+            .as(
+                (it, kek) ->
+                    new Bootstrap(
+                        it.createdAt(),
+                        it.storage(),
+                        it.raft(),
+                        it.cohort(),
+                        ClusterVersion.V6,
+                        kek)));
   }
 
   private Arbitrary<Bootstrap> bootstraps(

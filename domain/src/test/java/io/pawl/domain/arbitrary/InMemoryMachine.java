@@ -5,6 +5,7 @@ import com.google.common.collect.Lists;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.keyring.KeyChange.Bootstrap;
 import io.pawl.domain.keyring.KeyRingSlice;
+import io.pawl.domain.keyring.RestoredKeys;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
@@ -96,7 +97,7 @@ public class InMemoryMachine implements OrderedBytes {
 
   public void restore(Bootstrap keys, ClusterId origin, boolean keepCredentials) {
     StateMachine machine = new StateMachine(view());
-    machine.restore(tx -> keys.activateInBackup(tx, origin), keepCredentials);
+    machine.restore(tx -> RestoredKeys.activate(tx, keys, origin), keepCredentials);
     commit(machine.pendingWrites());
   }
 

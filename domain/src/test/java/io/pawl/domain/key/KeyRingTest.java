@@ -134,11 +134,11 @@ class KeyRingTest {
   @Test
   void an_unknown_format_version_is_rejected() {
     byte[] bytes = KeyRingCodec.encode(INITIAL).toArray();
-    bytes[0] = 2;
+    bytes[0] = 3;
 
     assertThat(KeyRingCodec.decode(Bytes.wrap(bytes)))
         .isEqualTo(
-            new Decoded.Malformed<>(CoreError.KEY_RING_VERSION_UNKNOWN, "Unknown version 02."));
+            new Decoded.Malformed<>(CoreError.KEY_RING_VERSION_UNKNOWN, "Unknown version 03."));
   }
 
   @Test

@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * The pair of KEKs that a process holds during a KEK rotation. It unwraps with either one, so it
  * works both before and after the cluster's keys are rewrapped. All other operations use the new
- * KEK.
+ * KEK. A caller that must wrap with the cluster's KEK picks that from {@link #all}.
  */
 @Internal
 public record KekReplacement(Kek current, Kek previous) implements Kek {

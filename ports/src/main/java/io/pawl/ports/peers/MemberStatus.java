@@ -14,8 +14,8 @@ import java.util.Optional;
  * The status that a member reports about itself.
  *
  * @param leader the leader's node name, if known
- * @param kekIds the ids of the KEKs that the member holds, starting with the one that wraps new
- *     keys
+ * @param kekIds the ids of the KEKs that the member holds, starting with the new one during a
+ *     replacement
  * @param notReadyReason why the member is not ready to participate fully; empty if it is ready
  * @param certificate empty if TLS is disabled
  * @param clock empty if the member runs release 1.0. Such a status must still be readable, so that

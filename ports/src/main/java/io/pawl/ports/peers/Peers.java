@@ -20,6 +20,12 @@ public interface Peers {
   /** Makes a member compact its log, which can take minutes. */
   CompletableFuture<?> compact(Member member);
 
+  /**
+   * Makes a member compact its log and rewrite its store, so that its files hold no keys but the
+   * current ones. This can take minutes, and needs cluster version 6.
+   */
+  CompletableFuture<?> erase(Member member);
+
   /** Asks whether a member's log needs a key, or may come to need it. This can take a minute. */
   CompletableFuture<Boolean> needsKey(Member member, DekId key);
 

@@ -106,10 +106,15 @@ public final class KekSource {
    * KEK:
    *
    * <ol>
-   *   <li>Restart every node with {@code newKek.replacing(oldKek)}.
-   *   <li>Call {@link Keys#rewrap} until it succeeds.
-   *   <li>Restart every node with only {@code newKek}. <b>Keep the old KEK until all of them have
-   *       started without it,</b> and for as long as you keep earlier backups.
+   *   <li>Restart every node with {@code newKek.replacing(oldKek)}. The cluster still uses only the
+   *       old KEK, so this step can be rolled back. A node whose KEKs are swapped fails with {@code
+   *       KEKS_SWAPPED}.
+   *   <li>Call {@link Keys#rewrap} until it succeeds. {@link Keys#kekStatus} then lists the old KEK
+   *       as released.
+   *   <li>Restart every node with only {@code newKek}. Keep the old KEK for as long as you keep
+   *       earlier backups.
+   *   <li>If the old KEK may have leaked, call {@link Keys#rekey()}. Until then, that KEK and an
+   *       old backup or disk yield the keys that encrypt new rows.
    * </ol>
    *
    * @throws IllegalArgumentException if either KEK is itself a replacement
@@ -120,6 +125,18 @@ public final class KekSource {
         "A node can have only one old KEK. Finish one replacement before you start the next.");
     return new KekSource(
         () -> KekLocation.Replacing.openBoth(this::open, old::open), /* isReplacement= */ true);
+  }
+
+  /**
+   * Reads the KEK's public fingerprint, by which {@link KekStatus} and errors name it. For a
+   * replacement, it is that of the new KEK.
+   *
+   * @throws Fault if the KEK is missing, malformed or insecure
+   */
+  public String id() {
+    try (Kek kek = open()) {
+      return kek.id();
+    }
   }
 
   Kek open() {

@@ -2,11 +2,16 @@
 package io.pawl.core;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Lists;
 import io.pawl.core.internal.replica.database.KeyCalls;
 import io.pawl.core.internal.replica.keys.KeyLifecycle.KeyUsage;
+import io.pawl.core.internal.replica.keys.Rekey;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KekHistory;
+import io.pawl.domain.key.KekId;
 import io.pawl.domain.key.KeyState;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
@@ -21,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * Manages the cluster's data encryption keys. Calls behave like those of the {@link Database}.
@@ -67,7 +73,7 @@ public final class Keys {
 
   /**
    * Activates a new key, and returns its id. The leader then re-encrypts the stored rows in the
-   * background.
+   * background, and each member then rewrites its store under a new key of its own.
    */
   public CompletableFuture<Long> rotate(DataKey.Purpose purpose) {
     return Results.map(calls.rotate(toDomain(purpose)), key -> key.id().value());
@@ -92,9 +98,13 @@ public final class Keys {
   }
 
   /**
-   * Destroys a key that is no longer active, once nothing needs it. This waits for re-encryption
-   * while that makes progress, and has every member compact its log, so all members must be
-   * running. Earlier backups still contain the key.
+   * Destroys a key that is no longer active, once nothing needs it. When this call completes, the
+   * key is in no member's files. It can survive in earlier backups, in copies of a disk, and in the
+   * file system's free blocks.
+   *
+   * <p>The call waits for re-encryption while that makes progress. Every member then compacts its
+   * log and rewrites its store, so all must be running, and need the disk space for a copy of the
+   * store. To destroy all old keys, {@link #rekey()} is cheaper than one call for each.
    *
    * <p>Idempotent. After a failure or a cancellation, call it again even if the key is no longer
    * listed, because the members' files may still contain the key.
@@ -103,13 +113,45 @@ public final class Keys {
     return Results.withoutValue(calls.retire(new DekId(id)));
   }
 
+  /** Like {@link #rekey(Consumer)}, without reports of its progress. */
+  public CompletableFuture<Void> rekey() {
+    return rekey(progress -> {});
+  }
+
+  /**
+   * Replaces every key, and erases what was removed. When this call completes, no member's files
+   * hold a key that existed before the call, or a row that was removed or overwritten before it.
+   * Both can survive in earlier backups, in copies of a disk, and in the file system's free blocks.
+   * Use it to erase personal data, and as the last step after a KEK has leaked.
+   *
+   * <p>The cluster keeps serving meanwhile. Every member must be running, and needs the disk space
+   * for a snapshot and a copy of its store. The call continues after an election or a member's
+   * restart, and fails if a step makes no progress for 30 seconds. No row is lost if it fails, is
+   * canceled, or if this node crashes, but nothing counts as erased until another call succeeds.
+   *
+   * @param listener told what happens next, on one thread at a time. An exception from it ends the
+   *     call
+   */
+  public CompletableFuture<Void> rekey(Consumer<RekeyProgress> listener) {
+    requireNonNull(listener);
+    return Results.withoutValue(calls.rekey(progress -> listener.accept(describe(progress))));
+  }
+
+  /**
+   * Says which KEK the cluster needs, and whether a replaced one can go. Empty until a cluster from
+   * Pawl 4.0 has been {@linkplain Database#upgrade upgraded}, and has then recorded its KEK.
+   */
+  public CompletableFuture<Optional<KekStatus>> kekStatus() {
+    return Results.map(calls.list(), ring -> ring.kek().map(Keys::describe));
+  }
+
   /**
    * Wraps all keys with the new KEK, as the second step of {@linkplain KekSource#replacing
-   * replacing a KEK}. Fails with {@code MEMBERS_NOT_READY} unless this node has two KEKs, and every
-   * node has the new one. Idempotent.
+   * replacing a KEK}. When this call completes, no member needs the old KEK, and neither does any
+   * later backup. Every member rewrites its files, as for {@link #retire}.
    *
-   * <p>The call cannot tell if the two KEKs are swapped, so keep both until every node has started
-   * with only the new one.
+   * <p>Fails with {@code MEMBERS_NOT_READY} unless this node has two KEKs, and every node has the
+   * new one. Idempotent.
    *
    * @return how many keys the last attempt has rewrapped. It is 0 if the new KEK had already
    *     wrapped all of them, for example in an attempt whose response was lost
@@ -148,6 +190,25 @@ public final class Keys {
       case ADVANCED -> Registered.ADVANCED;
       case REPLAYED -> Registered.REPLAYED;
     };
+  }
+
+  private static RekeyProgress describe(Rekey.Progress progress) {
+    return new RekeyProgress(
+        switch (progress.stage()) {
+          case ROTATING -> RekeyProgress.Stage.ROTATING;
+          case REENCRYPTING -> RekeyProgress.Stage.REENCRYPTING;
+          case RETIRING -> RekeyProgress.Stage.RETIRING;
+          case ERASING -> RekeyProgress.Stage.ERASING;
+          case DONE -> RekeyProgress.Stage.DONE;
+        },
+        progress.remaining());
+  }
+
+  private static KekStatus describe(KekHistory history) {
+    return new KekStatus(
+        history.current().toString(),
+        Lists.transform(history.stillNeeded(), KekId::toString),
+        Lists.transform(history.released(), KekId::toString));
   }
 
   private static DataKey describe(KeyUsage usage) {

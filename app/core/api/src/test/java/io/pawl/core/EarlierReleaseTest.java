@@ -108,6 +108,7 @@ final class EarlierReleaseTest {
 
   /** Both backups have two rows, which must end up counted under the new storage key. */
   private static void retireOldKeysAndRestart(Nodes nodes) {
+    join(nodes.database(0).upgrade());
     Keys keys = nodes.database(0).keys();
     List<Long> active = Stream.of(Purpose.values()).map(it -> join(keys.active(it))).toList();
     List<Long> old =

@@ -23,7 +23,7 @@ public final class KekOptions {
   @Option(
       names = "--old-kek",
       paramLabel = "KEK",
-      description = "Previous KEK, needed until `pawl kek replace` has run.")
+      description = "Previous KEK, needed until `pawl kek replace` has succeeded.")
   private @Nullable KekLocation old;
 
   /**

@@ -3,6 +3,7 @@ package io.pawl.app.cli.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.Strings;
 import java.io.OutputStream;
 import java.io.PrintStream;
 
@@ -36,12 +37,18 @@ public final class Progress implements AutoCloseable {
     draw(step, step + ": " + (bytes >> 20) + " MiB" + share);
   }
 
+  /** Shows how many items a step has left. */
+  public void showRemaining(String step, long items) {
+    draw(step, step + ": " + items + " left");
+  }
+
   private void draw(String step, String line) {
     if (!step.equals(currentStep)) {
       close();
     }
     if (!line.equals(currentLine)) {
-      display.print("\r" + line);
+      // Pad the line, because a falling count may be shorter than the previous one.
+      display.print("\r" + Strings.padEnd(line, currentLine.length(), ' '));
     }
     currentStep = step;
     currentLine = line;

@@ -3,6 +3,7 @@ package io.pawl.app.cli.offline;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import io.pawl.core.internal.replica.keys.KekChoice;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.domain.fault.Fault;
@@ -15,6 +16,7 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.ObjLongConsumer;
 
 /**
@@ -22,9 +24,17 @@ import java.util.function.ObjLongConsumer;
  *
  * @param values the number of values, including deleted ones
  * @param ciphertexts the number of ciphertexts, in all tables
+ * @param keks the IDs of the KEKs that it needs. Only a backup that an earlier release took during
+ *     a KEK replacement can need two
  */
 public record BackupCheck(
-    String file, String cluster, long revision, long values, long ciphertexts, int keys) {
+    String file,
+    String cluster,
+    long revision,
+    long values,
+    long ciphertexts,
+    int keys,
+    List<String> keks) {
 
   /**
    * Verifies a backup, and reports the current step and how many bytes it has read.
@@ -44,17 +54,32 @@ public record BackupCheck(
           visitor.revision,
           visitor.rowsByTable.count("!value"),
           visitor.ciphertexts,
-          visitor.keyCount);
+          visitor.keyCount,
+          neededKeks(backup, kek));
     }
+  }
+
+  private static List<String> neededKeks(SnapshotFile backup, Kek configured) {
+    KekChoice choice = new KekChoice(configured, backup.cluster());
+    KeyRing ring = backup.ring();
+    if (ring.kek().isPresent() || !KekChoice.isReplacing(configured)) {
+      return List.of(choice.wrapping(ring).id());
+    }
+    return configured.all().stream()
+        .filter(kek -> choice.unwrapsAny(kek, ring))
+        .map(Kek::id)
+        .toList();
   }
 
   @Override
   public String toString() {
     return """
     %s: revision %s of cluster %s, %s values, %s ciphertexts, %s keys. \
-    The backup is authentic, and all ciphertexts were decrypted successfully.\
+    The backup is authentic, and all ciphertexts were decrypted successfully. \
+    It needs KEK %s.\
     """
-        .formatted(file, revision, cluster, values, ciphertexts, keys);
+        .formatted(
+            file, revision, cluster, values, ciphertexts, keys, String.join(" and KEK ", keks));
   }
 
   private static final class RowVisitor {

@@ -6,7 +6,8 @@ import java.time.Duration;
 
 /**
  * The KEK is replaced, as docs/secrets/kek.md describes. The faults strike while the keys are being
- * rewrapped or the logs compacted. Afterwards, every member must start without the old KEK.
+ * rewrapped or the members' files rewritten. Afterwards, every member must start without the old
+ * KEK.
  */
 public record KekReplacement(Testbed cluster) implements Transition {
 
@@ -20,7 +21,6 @@ public record KekReplacement(Testbed cluster) implements Transition {
   public void perform(Trigger trigger) {
     trigger.fireWithin(Duration.ofMillis(500));
     cluster.operator().run("POST", "/v1/keys/rewrap", "");
-    cluster.operator().compact();
   }
 
   @Override

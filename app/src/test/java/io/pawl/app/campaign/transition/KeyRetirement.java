@@ -20,14 +20,7 @@ public record KeyRetirement(Operator operator) implements Transition {
   @Override
   public void perform(Trigger trigger) {
     trigger.fireWithin(Duration.ofSeconds(1));
-    Operator.retry(() -> "these keys are retired: " + oldKeys(), this::retireOldKeys);
-    operator.compact();
-  }
-
-  private boolean retireOldKeys() {
-    operator.compact();
-    oldKeys().forEach(key -> operator.attempt("POST", "/v1/keys/retire?key=" + key.id(), ""));
-    return oldKeys().isEmpty();
+    oldKeys().forEach(key -> operator.run("POST", "/v1/keys/retire?key=" + key.id(), ""));
   }
 
   private List<KeyApi.Key> oldKeys() {

@@ -38,6 +38,7 @@ final class OpenApiResponsesTest {
       Set.of(
           "POST /v1/keys/rewrap",
           "POST /v1/keys/retire",
+          "POST /v1/keys/rekey",
           "POST /v1/backup",
           "GET /v1/backup",
           "POST /v1/cluster",
@@ -114,6 +115,7 @@ final class OpenApiResponsesTest {
     for (int i = 0; i < api.states().size(); i++) {
       check(member, "POST", "/v1/members", node);
       check(member, "POST", "/v1/compaction?member=n1-1", "");
+      check(member, "POST", "/v1/keys/erasure?member=n1-1", "");
       check(member, "GET", "/v1/keys/needed?member=n1-1&key=" + key, "");
       check(member, "GET", "/v1/digest?index=1", "");
     }

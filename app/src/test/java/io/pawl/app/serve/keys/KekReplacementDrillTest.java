@@ -89,6 +89,9 @@ final class KekReplacementDrillTest {
         }
         load.awaitProgress();
         assertThat(pawl(cluster.node(0), "kek", "replace")).contains("rewrapped: 2 keys");
+        assertThat(pawl(cluster.node(1), "kek", "status")).contains("no longer needed");
+        load.awaitProgress();
+        assertThat(pawl(cluster.node(2), "rekey")).startsWith("rekeyed: ");
         load.awaitProgress();
       }
       restartWithTheNewKekAlone(cluster);

@@ -9,6 +9,7 @@ import io.pawl.adapters.ratis.disk.StoredEntry;
 import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.app.harness.LogFiles;
 import io.pawl.app.harness.TestCluster;
+import io.pawl.core.Thief;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.TestDirectories;
@@ -67,30 +68,26 @@ final class KeyRetirementTest {
   }
 
   @Test
-  void members_restart_rebuild_lag_and_join_without_the_first_keys() throws IOException {
+  void members_restart_rebuild_lag_and_join_without_the_first_keys() throws Exception {
     List<String> ids = memberIds();
     assertRefused(raft, CoreError.KEY_ACTIVE, "pawl rotate --purpose raft");
     cluster.stop(2);
     rotateBoth();
-    assertRefused(storage, ClusterError.KEY_IN_LOG, "n3 is unreachable.");
+    assertRefused(storage, ClusterError.MEMBERS_NOT_READY, "n3 is unreachable.");
     cluster.start(2);
     cluster.awaitReady();
-    assertRefused(
-        raft,
-        ClusterError.KEY_IN_LOG,
-        "n1 still needs",
-        "n2 still needs",
-        "n3 still needs",
-        "pawl compact");
 
     retireBoth();
     assertThat(pawl.keys().keys()).hasSize(2);
     assertThat(cluster.member(1).send("POST", "/v1/writers/w", registration(raft, 0)).body())
         .contains("KEY_UNKNOWN");
 
-    // Without another compaction, so the snapshots still hold the keys and the logs their
-    // retirement.
     cluster.stopAll();
+    for (int i = 0; i < cluster.size(); i++) {
+      assertThat(new Thief(cluster.node(i).kek).steal(cluster.node(i).data).dataKeys())
+          .hasSize(2)
+          .doesNotContain(raft.id(), storage.id());
+    }
     TestDirectories.delete(cluster.node(1).memberDirectory().resolve("store-mvstore"));
     startAll();
     assertServes(0, 1, 2);
@@ -119,7 +116,6 @@ final class KeyRetirementTest {
     List<String> ids = memberIds();
     rotateBoth();
     retireBoth();
-    compact();
     // Every term starts with a configuration, whereas a compaction may or may not leave one.
     cluster.stopAll();
     startAll();
@@ -222,22 +218,8 @@ final class KeyRetirementTest {
     Deadline.await(() -> "re-encryption ends", () -> pawl.keys().leftToReencrypt() == 0);
   }
 
-  /** A member may switch to the new raft key only after the first compaction. */
   private void retireBoth() {
-    Deadline.await(
-        () -> "no log needs the first raft key",
-        () -> {
-          compact();
-          return cluster.member(0).send("POST", "/v1/keys/retire?key=" + raft.id(), "").statusCode()
-              == 200;
-        });
-    pawl.retireKey(new DekId(storage.id()));
-  }
-
-  private void compact() {
-    Deadline.await(
-        () -> "all members compact",
-        () -> cluster.member(0).send("POST", "/v1/compaction", "").statusCode() == 200);
+    pawl.retireKey(new DekId(raft.id()), new DekId(storage.id()));
   }
 
   private void compactRunningMembers() {

@@ -35,7 +35,7 @@ public final class NextFeature implements Feature, Slice {
 
     @Override
     public ClusterVersion since() {
-      return new ClusterVersion(6);
+      return new ClusterVersion(7);
     }
   }
 

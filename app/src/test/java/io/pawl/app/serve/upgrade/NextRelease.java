@@ -15,7 +15,7 @@ final class NextRelease {
               "Features",
               "KvFeature(),",
               "KvFeature(), new %s(),".formatted(NextFeature.class.getName()))
-          .and(Patch.of("ClusterVersion", "SUPPORTED = V5;", "SUPPORTED = new ClusterVersion(6);"));
+          .and(Patch.of("ClusterVersion", "SUPPORTED = V6;", "SUPPORTED = new ClusterVersion(7);"));
 
   private NextRelease() {}
 

@@ -86,6 +86,7 @@ final class SimulatedNode {
                 0,
                 version -> {},
                 this::status,
+                /* eraseStore= */ () -> {},
                 () -> {},
                 this::checkJobFailure),
             store,

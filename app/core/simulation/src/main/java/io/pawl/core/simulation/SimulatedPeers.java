@@ -43,6 +43,11 @@ record SimulatedPeers(
   }
 
   @Override
+  public CompletableFuture<?> erase(Member member) {
+    return callOnceCurrent(member, replica -> replica.erasure().eraseLocally(member.id()));
+  }
+
+  @Override
   public CompletableFuture<Boolean> needsKey(Member member, DekId key) {
     return callOnceCurrent(
         member, replica -> replica.retirement().isNeededBy(member.id(), key, replica.state()));

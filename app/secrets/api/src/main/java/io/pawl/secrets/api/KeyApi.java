@@ -2,6 +2,8 @@
 package io.pawl.secrets.api;
 
 import io.pawl.core.internal.protocol.json.Json;
+import io.pawl.domain.key.KekHistory;
+import io.pawl.domain.key.KekId;
 import io.pawl.domain.key.KeyState;
 import io.pawl.domain.key.Purpose;
 import java.time.Instant;
@@ -12,8 +14,12 @@ import java.util.Optional;
 public final class KeyApi {
   private KeyApi() {}
 
-  /** The data encryption keys of a cluster. */
-  public record KeyList(String cluster, List<Key> keys, Schedule schedule) {
+  /**
+   * The data encryption keys of a cluster.
+   *
+   * @param kek empty until the cluster has recorded its KEK, at cluster version 6
+   */
+  public record KeyList(String cluster, List<Key> keys, Schedule schedule, Optional<Keks> kek) {
 
     /** The number of ciphertexts that are still under old keys. */
     public long leftToReencrypt() {
@@ -53,6 +59,40 @@ public final class KeyApi {
 
     public boolean isActiveFor(Purpose wanted) {
       return purpose.equals(Json.name(wanted)) && state.equals(Json.name(KeyState.ACTIVE));
+    }
+  }
+
+  /**
+   * The IDs of a cluster's KEKs.
+   *
+   * @param current wraps the cluster's keys
+   * @param stillNeeded replaced KEKs that a member's files may need
+   * @param released replaced KEKs that only earlier backups need, newest first
+   */
+  public record Keks(String current, List<String> stillNeeded, List<String> released) {
+    public static Keks of(KekHistory history) {
+      return new Keks(
+          history.current().toString(),
+          history.stillNeeded().stream().map(KekId::toString).toList(),
+          history.released().stream().map(KekId::toString).toList());
+    }
+  }
+
+  /**
+   * What a rekey does next.
+   *
+   * @param since the revision at which it began, which the next request passes back
+   * @param stage {@code rotating}, {@code reencrypting}, {@code retiring}, {@code erasing} or
+   *     {@code done}
+   * @param remaining how many keys or ciphertexts this stage has left
+   */
+  public record RekeyProgress(long since, String stage, long remaining) {
+    public boolean isReencrypting() {
+      return stage.equals("reencrypting");
+    }
+
+    public boolean isDone() {
+      return stage.equals("done");
     }
   }
 

@@ -102,6 +102,11 @@ public final class OperatorAdvice {
               StoreError.ROW_LIMIT_REACHED,
               "Restart that member with a larger heap (-Xmx), delete values with their history, or"
                   + " remove a mount."),
+          remedy(
+              KekError.KEKS_SWAPPED,
+              "Keep both KEKs. To replace a KEK, pass one that the cluster has never used as --kek, and"
+                  + " the one that it needs as --old-kek. Otherwise, pass only the one that it needs."
+                  + " `pawl kek check` shows a KEK's ID."),
           remedy(KekError.KEK_REQUIRED, "Pass the cluster's KEK with --kek."),
           remedy(
               KekError.KEK_MALFORMED,
@@ -131,8 +136,7 @@ public final class OperatorAdvice {
               "Upgrade, start or remove the listed members, then run `pawl upgrade` again."),
           remedy(
               ClusterError.KEY_IN_LOG,
-              "Start or remove any member that `pawl members list` shows as down, run `pawl"
-                  + " compact`, and retry."),
+              "Start or remove any member that `pawl members list` shows as down, and retry."),
           remedy(
               RequestError.TLS_REQUIRED,
               "Use https addresses, and configure TLS on the client and the node. `pawl certs"
@@ -171,6 +175,7 @@ public final class OperatorAdvice {
   private static String wordingOf(Advice advice) {
     return switch (advice) {
       case ROTATE_STORAGE_KEY -> "Run `pawl rotate --purpose storage`.";
+      case FINISH_KEK_REPLACEMENT -> "Run `pawl kek replace` first.";
       case ROTATE_RAFT_KEY -> "Run `pawl rotate --purpose raft`.";
       case RESTORE_WITHOUT_NEW_KEYS ->
           "Run `pawl init` on an empty node, and then `pawl restore --force` with a backup.";

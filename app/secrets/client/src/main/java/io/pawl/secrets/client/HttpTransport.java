@@ -201,6 +201,10 @@ final class HttpTransport implements AutoCloseable {
     return latestRevision.get() + "-" + UUID.randomUUID();
   }
 
+  Duration timeout() {
+    return settings.timeout();
+  }
+
   /** Returns the latest revision of the cluster. */
   long revision() {
     HttpResponse<byte[]> response = sendQuery(Call.get("/v1/revision"));

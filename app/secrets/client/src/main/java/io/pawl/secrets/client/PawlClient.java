@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -286,12 +287,18 @@ public final class PawlClient implements AutoCloseable {
         KeyApi.RotateResponse.class, Call.of("POST", KEYS, new KeyApi.RotateRequest(purpose)));
   }
 
-  /**
-   * Rewraps all keys with the KEK of the member that serves the request. Members need the old KEK
-   * until {@link ClusterAdmin#compact} has succeeded.
-   */
+  /** Rewraps all keys with the members' new KEK. Once this returns, no member needs the old one. */
   public KeyApi.RewrapResponse rewrapKeys() {
-    return transport.read(KeyApi.RewrapResponse.class, Call.of("POST", KEYS + "/rewrap"));
+    return new KeyChanges(transport).rewrap();
+  }
+
+  /**
+   * Replaces every key of the cluster, and erases from the members' files what has been removed.
+   *
+   * @param listener told what happens next
+   */
+  public void rekey(Consumer<KeyApi.RekeyProgress> listener) {
+    new KeyChanges(transport).rekey(listener);
   }
 
   /**
@@ -302,14 +309,13 @@ public final class PawlClient implements AutoCloseable {
   }
 
   /**
-   * Removes a key from the cluster for good. Members' snapshots contain it, wrapped, until {@link
-   * ClusterAdmin#compact} has succeeded.
+   * Removes keys from the cluster for good, and from every member's files.
    *
-   * @throws Fault {@code KEY_ACTIVE}, {@code KEY_IN_USE} or {@code KEY_IN_LOG} if it is still
-   *     needed
+   * @throws Fault {@code KEY_ACTIVE}, {@code KEY_IN_USE} or {@code KEY_IN_LOG} if one is still
+   *     needed. Those before it may then remain in the files
    */
-  public void retireKey(DekId key) {
-    transport.write(Call.of("POST", KEYS + "/retire?key=" + key));
+  public void retireKey(DekId... keys) {
+    new KeyChanges(transport).retire(List.of(keys));
   }
 
   /**

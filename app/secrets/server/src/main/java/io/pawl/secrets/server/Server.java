@@ -115,7 +115,10 @@ public final class Server implements Host, AutoCloseable {
     installCluster(cluster, platform);
 
     installAccess();
-    new KeyRoutes(new KeyService(replica.keyLifecycle(), replica.retirement()), new WriterService())
+    new KeyRoutes(
+            new KeyService(
+                replica.keyLifecycle(), replica.retirement(), replica.erasure(), replica.rekey()),
+            new WriterService())
         .addTo(nativeRoutes);
     installRestores(cluster);
     try {

@@ -105,6 +105,7 @@ public final class InMemoryMember {
                   0,
                   version -> {},
                   () -> member.status(self),
+                  /* eraseStore= */ () -> {},
                   () -> {},
                   failure -> {});
           return Replica.open(settings, store, startLog);
@@ -143,7 +144,9 @@ public final class InMemoryMember {
             new InitService(initializer),
             localNode);
     server = new Server(features, replica, node, platform);
-    keys = new KeyService(replica.keyLifecycle(), replica.retirement());
+    keys =
+        new KeyService(
+            replica.keyLifecycle(), replica.retirement(), replica.erasure(), replica.rekey());
     peers = new PeerService(localNode.with(replica));
     jobs = Stream.concat(replica.jobs().stream(), server.jobs().stream()).toList();
     tokens = server.require(TokenService.class);

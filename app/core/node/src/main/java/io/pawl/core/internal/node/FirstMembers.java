@@ -10,8 +10,10 @@ import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.lifecycle.Platform;
 import io.pawl.core.internal.node.lifecycle.RecoveryMode;
 import io.pawl.core.internal.replica.StoreApplier;
+import io.pawl.core.internal.replica.keys.KekChoice;
 import io.pawl.core.internal.replica.keys.RaftCipher;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
+import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.LogError;
@@ -58,6 +60,7 @@ record FirstMembers(NodeStorage storage) {
 
   /** Creates the first member of a new, empty database. */
   MemberIdentity empty() {
+    KekChoice.requireSingle(storage.kek());
     MemberIdentity first =
         storage.directory().allocateMember(newClusterId(), /* isFirstMember= */ true);
     storage.directory().logOf(first).create();
@@ -149,7 +152,10 @@ record FirstMembers(NodeStorage storage) {
           backup,
           options.keepCredentials(),
           options.amendments(),
-          () -> storage.keyGenerator(keys).bootstrap(state));
+          () ->
+              storage
+                  .keyGenerator(keys)
+                  .bootstrapFromBackup(state, SnapshotFile.claimedCluster(backup)));
 
       keys.load(KeyTable.ring(state).orElseThrow());
       var unused = applier.writeSnapshot(storage.directory().source());

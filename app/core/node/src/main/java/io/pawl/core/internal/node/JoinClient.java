@@ -76,6 +76,7 @@ record JoinClient(NodeResources node) {
           .cluster()
           .requireMinimum(subject, node.catalog().minimumVersion());
       keys.load(ring.get());
+      keys.kekChoice().requireOrder(ring.get());
       return true;
     } catch (CompletionException unreachable) {
       return false;

@@ -8,7 +8,7 @@ import io.pawl.core.internal.replica.keys.KeyGenerator;
 import io.pawl.core.internal.replica.keys.RaftCipher;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
-import io.pawl.core.internal.replica.store.EncryptedStore;
+import io.pawl.core.internal.replica.store.RewritableStore;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.StoreError;
@@ -19,6 +19,7 @@ import io.pawl.domain.seal.Keystore;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -34,9 +35,10 @@ record MemberStore(NodeResources node, MemberIdentity member) {
   /**
    * Opens the store.
    *
+   * @param onLoss told if a failed rewrite has left the store closed
    * @throws Fault {@code STORE_CORRUPTED} if the store must be rebuilt
    */
-  EncryptedStore open() {
+  RewritableStore open(Consumer<Fault> onLoss) {
     MemberFiles files = node.directory().filesOf(member);
     if (files.hasQuarantinedStore()) {
       // Delete the quarantined store before the rebuild, because the disk may not have room for two
@@ -45,7 +47,7 @@ record MemberStore(NodeResources node, MemberIdentity member) {
       files.deleteQuarantinedStore();
     }
     try {
-      return node.storage().openStore(member);
+      return new RewritableStore(node.storage().engineOf(member), files::storeDirectory, onLoss);
     } catch (Fault fault) {
       if (fault.sentinel() == KekError.KEK_MISMATCH && requireKekUnlessEmpty()) {
         // The KEK is correct, so the store's wrapped key is damaged, or is left over from an

@@ -25,9 +25,12 @@ record NodeStorage(
 
   /** Opens a member's store, whose rows are encrypted. */
   EncryptedStore openStore(MemberIdentity member) {
+    return engineOf(member).open(directory.filesOf(member).storeDirectory());
+  }
+
+  EncryptedEngine engineOf(MemberIdentity member) {
     return new EncryptedEngine(
-            new DiagnosingEngine(settings.engine()), catalog, member.clusterId(), kek, entropy)
-        .open(directory.filesOf(member).storeDirectory());
+        new DiagnosingEngine(settings.engine()), catalog, member.clusterId(), kek, entropy);
   }
 
   KeyGenerator keyGenerator(UnwrappedKeys keys) {

@@ -20,10 +20,11 @@ import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.cluster.ClockMonitor;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.core.internal.replica.store.CachedStore;
-import io.pawl.core.internal.replica.store.EncryptedStore;
 import io.pawl.core.internal.replica.store.MonitoredStore;
+import io.pawl.core.internal.replica.store.RewritableStore;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.KeyRing;
@@ -60,7 +61,9 @@ final class RunningMember implements AutoCloseable {
   private final ResourceStack closeables;
   private final Member self;
   private final CompletableFuture<Fault> failure = new CompletableFuture<>();
-  private final EncryptedStore store;
+  private final RewritableStore store;
+  private final StoreErasure erasure;
+  private final KekOrderCheck kekOrder;
   private final MonitoredStore monitored;
   private final CapacityCheck capacity;
   private final Replica replica;
@@ -94,8 +97,11 @@ final class RunningMember implements AutoCloseable {
     this.lifecycle = lifecycle;
     this.closeables = closeables;
     self = node.settings().self(identity.id());
+    store = closeables.add(new MemberStore(node, identity).open(failure::complete));
+    erasure = new StoreErasure(node, identity, store, failure::complete);
+    kekOrder = new KekOrderCheck(node, identity, node.catalog().state(store));
+    kekOrder.beforeStart();
     Replica.Settings settings = replicaSettings(frontend);
-    store = new MemberStore(node, identity).open();
     capacity =
         new CapacityCheck(
             self.node(),
@@ -116,7 +122,8 @@ final class RunningMember implements AutoCloseable {
             startSurveys(),
             address -> node.peers().lastFailure(address).map(PeerFailure::reason));
     frontend.attach(replica, readiness, closeables);
-    repeat(replica::maintainKeys, Replica.KEY_CHECK_INTERVAL);
+    repeat(this::maintainKeys, Replica.KEY_CHECK_INTERVAL);
+    repeat(erasure::tick, StoreErasure.INTERVAL);
     repeat(this::clearKekCache, KEK_CACHE_INTERVAL);
     replica.jobs().forEach(job -> repeat(job.action(), job.interval()));
     node.backups().ifPresent(this::schedule);
@@ -136,6 +143,19 @@ final class RunningMember implements AutoCloseable {
           }
         };
     closeables.add(node.scheduler().repeat(guarded, interval));
+  }
+
+  private void maintainKeys() {
+    try {
+      kekOrder.repeat();
+    } catch (Fault fault) {
+      // The replica reports any other problem with the KEKs or the store.
+      if (fault.sentinel() == KekError.KEKS_SWAPPED) {
+        failure.complete(fault);
+        return;
+      }
+    }
+    replica.maintainKeys();
   }
 
   /** Watches the other members' clocks and disks. */
@@ -185,6 +205,7 @@ final class RunningMember implements AutoCloseable {
         node.settings().diskSpace().floor(),
         node.directory().version()::raiseTo,
         this::status,
+        erasure::erase,
         frontend::onDecryptionFailure,
         /* onJobFailure= */ failure -> {});
   }

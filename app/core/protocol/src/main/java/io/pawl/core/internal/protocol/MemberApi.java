@@ -211,7 +211,7 @@ public final class MemberApi {
   /**
    * The KEKs that a member is configured with.
    *
-   * @param ids their ids, starting with the KEK that wraps new keys
+   * @param ids their ids, starting with the new KEK during a replacement
    */
   public record KekInfo(String kind, List<String> ids) {}
 

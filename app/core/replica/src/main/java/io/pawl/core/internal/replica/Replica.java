@@ -12,10 +12,13 @@ import io.pawl.core.internal.replica.jobs.ResultExpiry;
 import io.pawl.core.internal.replica.jobs.SingleFlight;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.keys.Erasure;
+import io.pawl.core.internal.replica.keys.KekRecording;
 import io.pawl.core.internal.replica.keys.KeyGenerator;
 import io.pawl.core.internal.replica.keys.KeyLifecycle;
 import io.pawl.core.internal.replica.keys.RaftCipher;
 import io.pawl.core.internal.replica.keys.Reencryption;
+import io.pawl.core.internal.replica.keys.Rekey;
 import io.pawl.core.internal.replica.keys.Retirement;
 import io.pawl.core.internal.replica.keys.RingRotation;
 import io.pawl.core.internal.replica.keys.StorageCipher;
@@ -91,6 +94,7 @@ public final class Replica implements AutoCloseable {
   private final WriterSessions sessions;
   private final StorageCipher cipher;
   private final ClusterView cluster;
+  private final Erasure erasure;
   private final SingleFlight<Void> maintenance = new SingleFlight<>();
   private volatile boolean isFailing;
 
@@ -107,6 +111,7 @@ public final class Replica implements AutoCloseable {
    * @param reservedBytes the disk space that snapshots must leave free for the log
    * @param beforeUpgrade receives each higher cluster version before the store does
    * @param status what it reports to the other members
+   * @param eraseStore rewrites the store if its files may hold an earlier key ring. Blocks
    * @param onDamage runs whenever a stored envelope fails authentication
    * @param onJobFailure receives each failure of a job, before the job is retried
    */
@@ -120,6 +125,7 @@ public final class Replica implements AutoCloseable {
       long reservedBytes,
       Consumer<ClusterVersion> beforeUpgrade,
       Supplier<MemberStatus> status,
+      Runnable eraseStore,
       Runnable onDamage,
       Consumer<Throwable> onJobFailure) {}
 
@@ -186,6 +192,7 @@ public final class Replica implements AutoCloseable {
     sessions = new WriterSessions(settings.name(), keys.keystore(), log, state(), ports.entropy());
     cipher = new StorageCipher(state(), keys, sessions, settings.onDamage());
     cluster = new ClusterView(log, log, ports.peers(), settings.status(), applier::digestAt);
+    erasure = new Erasure(cluster, settings.eraseStore(), this::proposeOwn);
   }
 
   private Optional<String> notReadyReason() {
@@ -293,10 +300,11 @@ public final class Replica implements AutoCloseable {
     return new Proposal(ports.entropy().requestId(state().revision()), command);
   }
 
-  /** Creates the jobs that expire results, rotate keys and re-encrypt. Call this once. */
+  /** Creates the jobs that expire results and maintain the keys. Call this once. */
   public List<Task> jobs() {
     return Stream.of(
             new ResultExpiry(ports.scheduler()::nanos),
+            new KekRecording(generator),
             new RingRotation(generator),
             new Reencryption(cipher))
         .map(job -> onLeader(JOB_INTERVAL, job))
@@ -350,6 +358,14 @@ public final class Replica implements AutoCloseable {
 
   public Retirement retirement() {
     return new Retirement(cluster, raftCipher::sealsUnder);
+  }
+
+  public Erasure erasure() {
+    return erasure;
+  }
+
+  public Rekey rekey() {
+    return new Rekey(generator, retirement(), erasure);
   }
 
   public Catalog catalog() {

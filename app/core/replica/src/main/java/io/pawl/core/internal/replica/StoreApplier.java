@@ -9,8 +9,10 @@ import io.pawl.core.internal.replica.store.BatchWriter;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.keyring.KeyTable;
+import io.pawl.domain.keyring.RestoredKeys;
 import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
@@ -263,7 +265,7 @@ public final class StoreApplier implements Applier {
     machine.restore(
         tx -> {
           tx.raiseClusterVersion(catalog.minimumVersion());
-          newKeys.activateInBackup(tx, snapshot.cluster());
+          RestoredKeys.activate(tx, newKeys, snapshot.cluster());
           amendments.apply(tx).forEach(command -> command.decide(tx).toResult().orThrow());
         },
         keepCredentials);
@@ -286,7 +288,11 @@ public final class StoreApplier implements Applier {
     store.scan(
         Bytes.EMPTY,
         (key, row) -> {
-          install.put(key, Optional.empty());
+          // The snapshot overwrites the key ring. A store without one would pass for a new store,
+          // whose files have never held a key.
+          if (!key.equals(KeyRingCodec.KEY)) {
+            install.put(key, Optional.empty());
+          }
           return true;
         });
     install.commit();

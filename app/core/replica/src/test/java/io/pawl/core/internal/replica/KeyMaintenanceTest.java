@@ -74,7 +74,14 @@ final class KeyMaintenanceTest {
   void a_member_that_cannot_unwrap_a_key_is_not_ready_to_lead_but_still_reads() {
     bootstrap();
     member.await(RawLedger.put(member.calls, "key", "value"));
-    Kek foreign = new InMemoryKek(2);
+    // As when one URL leads to different key services.
+    Kek foreign =
+        new InMemoryKek(2) {
+          @Override
+          public String id() {
+            return TestStates.KEK.id();
+          }
+        };
     UnwrappedKeys others = new UnwrappedKeys(foreign, new Keystore(TestStates.CLUSTER));
     member.commit(
         new KeyGenerator(new NodeName("n2"), others, TestStates.ENTROPY, () -> 0)

@@ -149,6 +149,7 @@ final class ReplicaTest {
             0,
             version -> {},
             () -> fail("No status."),
+            /* eraseStore= */ () -> {},
             alerts::incrementAndGet,
             failure -> {});
     return Replica.open(

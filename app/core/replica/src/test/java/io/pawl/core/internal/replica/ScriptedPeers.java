@@ -42,6 +42,7 @@ public final class ScriptedPeers implements Peers {
     public Optional<Instant> time = Optional.empty();
     public Optional<Long> digest = Optional.empty();
     public Predicate<DekId> needsKey = key -> false;
+    public Runnable onErasure = () -> {};
     public Runnable onCompaction = () -> {};
 
     Peer(Member member) {
@@ -84,6 +85,11 @@ public final class ScriptedPeers implements Peers {
   @Override
   public CompletableFuture<?> compact(Member member) {
     return reach(member).thenAccept(peer -> peer.onCompaction.run());
+  }
+
+  @Override
+  public CompletableFuture<?> erase(Member member) {
+    return reach(member).thenAccept(peer -> peer.onErasure.run());
   }
 
   @Override

@@ -86,6 +86,7 @@ public final class ScriptedReplica {
             0,
             version -> {},
             peers.n1::status,
+            /* eraseStore= */ () -> {},
             () -> {},
             failure -> {});
     replica =

@@ -28,15 +28,17 @@ import io.pawl.domain.commit.Read;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.keyring.KekChange;
+import io.pawl.domain.keyring.KekChange.Rewrap;
 import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.keyring.KeyChange.Bootstrap;
-import io.pawl.domain.keyring.KeyChange.Rewrap;
 import io.pawl.domain.keyring.KeyChange.Rotate;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result.Refused;
@@ -184,6 +186,7 @@ class StoredResultTest {
               new Rewrap(TIME, List.of(key(STORAGE), key(RAFT))));
       case "REWRAP_DUPLICATE" ->
           bootstrapped("0030", new Rewrap(TIME, List.of(key(STORAGE), withStorageBytes(RAFT))));
+      case "KEK_CHANGED" -> bootstrapped("0031", new KekChange.Release(new KekId(1)));
       case "KEY_NOT_IN_RING" -> bootstrapped("0082 0000000000000009", new KeyChange.Retire(NEXT));
       case "STORAGE_KEY_ACTIVE" ->
           bootstrapped("0083 0000000000000007", new KeyChange.Retire(STORAGE));

@@ -4,6 +4,7 @@ package io.pawl.core.internal.node.directory;
 import static io.pawl.core.internal.node.directory.MemberFiles.deleteTree;
 
 import com.google.common.collect.Sets;
+import com.google.common.io.MoreFiles;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.domain.fault.Fault;
@@ -288,6 +289,22 @@ public final class DataDirectory implements AutoCloseable {
       throw DiskFaults.unavailable(root, e);
     }
     return disowned;
+  }
+
+  /** Returns the directories that hold the log or the store of any member but this one. */
+  public List<Path> membersOtherThan(MemberIdentity own) {
+    try {
+      List<Path> others = new ArrayList<>();
+      for (Path home : MoreFiles.listFiles(lockedRoot())) {
+        String id = String.valueOf(home.getFileName());
+        if (!id.equals(own.id()) && members.filesOf(id).exist()) {
+          others.add(home);
+        }
+      }
+      return others;
+    } catch (IOException e) {
+      throw DiskFaults.unavailable(root, e);
+    }
   }
 
   public MemberFiles filesOf(MemberIdentity member) {

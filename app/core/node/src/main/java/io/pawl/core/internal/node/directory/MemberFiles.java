@@ -71,6 +71,10 @@ public final class MemberFiles {
         .toList();
   }
 
+  boolean exist() {
+    return ownedPaths().stream().anyMatch(Files::exists);
+  }
+
   void requireNoLinks() throws IOException {
     FileSystemChecks.requireNotLink(home());
     for (Path path : ownedPaths()) {

@@ -126,6 +126,13 @@ public final class PeerClient implements Peers {
   }
 
   @Override
+  public CompletableFuture<?> erase(Member member) {
+    PeerRequest request = PeerRequest.to(PeerRoute.ERASURE).with("member", member.id());
+    return transport.send(
+        member.clientAddress(), request, COMPACTION_TIMEOUT, MemberApi.Compacted.class);
+  }
+
+  @Override
   public CompletableFuture<Boolean> needsKey(Member member, DekId key) {
     PeerRequest request =
         PeerRequest.to(PeerRoute.KEY_NEEDED).with("key", key).with("member", member.id());

@@ -127,6 +127,16 @@ public enum PeerRoute {
     }
   },
 
+  /** Removes every earlier key ring from this member's log, snapshots and store. */
+  ERASURE("POST", "/v1/keys/erasure", Needs.READ_BARRIER) {
+    @Override
+    public PeerCall parse(HttpInput request, LocalNode node) {
+      String recipient = request.parameter("member").orElse("");
+      PeerCall.Work erase = threads -> threads.blocking(() -> erase(node.member(), recipient));
+      return PeerCall.of("key.erase", erase).with(ROUTINE);
+    }
+  },
+
   /** Fences this node's member, for the member that is recovering their cluster. */
   PROMISE("POST", "/v1/cluster/promise", Needs.NOTHING) {
     @Override
@@ -233,5 +243,9 @@ public enum PeerRoute {
 
   private static MemberApi.Compacted compact(Replica member, String recipient) {
     return new MemberApi.Compacted(List.of(member.cluster().compactLocally(recipient)));
+  }
+
+  private static MemberApi.Compacted erase(Replica member, String recipient) {
+    return new MemberApi.Compacted(List.of(member.erasure().eraseLocally(recipient)));
   }
 }

@@ -96,6 +96,12 @@ public record ClusterView(
                     : unreachable);
   }
 
+  /** Fails with {@code MEMBERS_NOT_READY} unless every member responds. */
+  public CompletableFuture<?> requireAllReachable() {
+    return requireOfAll(
+        ClusterError.MEMBERS_NOT_READY, member -> completedFuture(Optional.empty()));
+  }
+
   /** If this member is the leader, transfers leadership to one that is ready. Never fails. */
   public CompletableFuture<?> transferLeadership() {
     if (!membership.leader().map(Member::id).equals(Optional.of(self.get().member().id()))) {
@@ -115,10 +121,7 @@ public record ClusterView(
         .collect(Collectors.toSet());
   }
 
-  /**
-   * Makes every member drop its old log entries and snapshots, so that none of its files depends on
-   * a key or KEK that the current state no longer uses. Returns their names.
-   */
+  /** Makes every member drop its old log entries and snapshots. Returns their names. */
   public CompletableFuture<List<String>> compactAll() {
     return requireOfAll(
         ClusterError.COMPACTION_INCOMPLETE,

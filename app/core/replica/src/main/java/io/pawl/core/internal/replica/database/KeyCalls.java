@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.core.internal.replica.keys.KeyLifecycle;
+import io.pawl.core.internal.replica.keys.Rekey;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.DekId;
@@ -20,11 +21,12 @@ import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.Registration;
 import io.pawl.domain.writer.RegistrationOutcome;
-import io.pawl.ports.kek.Kek;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /** An application's calls that manage the data encryption keys. */
 public record KeyCalls(Calls calls) {
@@ -50,10 +52,7 @@ public record KeyCalls(Calls calls) {
                 .thenApply(Result::orThrow));
   }
 
-  /**
-   * Destroys a key. Waits for re-encryption while that makes progress, and has every member compact
-   * its log.
-   */
+  /** Destroys a key. Waits for re-encryption while that makes progress. */
   public CompletableFuture<Done> retire(DekId key) {
     AtomicLong fewest = new AtomicLong(Long.MAX_VALUE);
     Call.Body<Done> attempt =
@@ -62,38 +61,26 @@ public record KeyCalls(Calls calls) {
           if (left < fewest.getAndAccumulate(left, Math::min)) {
             call.extend();
           }
-          boolean isInLogs =
-              KeyTable.get(call.state(), key)
-                  .filter(it -> it.purpose() == Purpose.RAFT)
-                  .isPresent();
-          CompletableFuture<?> compacted =
-              isInLogs ? member.cluster().compactAll() : completedFuture(key);
-          return call.resume(compacted).thenCompose(done -> member.retirement().retire(key, call));
+          return member.retirement().retire(key, call);
         };
     return Calls.sequence(
-        calls.runLong(Set.of(CoreError.KEY_IN_USE, ClusterError.KEY_IN_LOG), attempt),
-        this::compact);
+        calls.runLong(Set.of(CoreError.KEY_IN_USE, ClusterError.KEY_IN_LOG), attempt), this::erase);
   }
 
-  /** Wraps all keys with the new KEK, and has every member compact its log. */
+  /** Wraps all keys with the new KEK, and releases the old one. */
   public CompletableFuture<KeyLifecycle.Rewrapped> rewrap() {
     Call.Body<KeyLifecycle.Rewrapped> attempt =
-        (member, call) -> {
-          requireTwoKeks(member.ports().kek());
-          return member.keyLifecycle().rewrap(call);
-        };
-    return Calls.sequence(calls.run(attempt), this::compact);
+        (member, call) -> member.keyLifecycle().rewrap(call);
+    return Calls.sequence(calls.run(attempt), this::erase);
   }
 
   /**
-   * Requires both the new and the old KEK. With only the old one, a rewrap would succeed without
-   * changing anything, and the caller might then destroy a KEK that is still needed.
+   * Replaces every key, and erases what was removed.
+   *
+   * @param listener runs on the application's threads, and never concurrently
    */
-  private static void requireTwoKeks(Kek kek) {
-    if (kek.all().stream().map(Kek::id).distinct().count() < 2) {
-      throw ClusterError.MEMBERS_NOT_READY.fault(
-          "This node has only one KEK. It needs both the new one and the one to replace.");
-    }
+  public CompletableFuture<Void> rekey(Consumer<Rekey.Progress> listener) {
+    return new RekeyCall(calls, listener).start();
   }
 
   /** Registers an epoch under the active storage key, for a writer outside the cluster. */
@@ -108,9 +95,10 @@ public record KeyCalls(Calls calls) {
   }
 
   /** Removes the previous key ring from every member's files. */
-  private <T> CompletableFuture<T> compact(T result) {
-    return new ClusterCalls(calls)
-        .compact()
+  private <T> CompletableFuture<T> erase(T result) {
+    Call.Body<List<String>> attempt = (member, call) -> member.erasure().eraseAll(call);
+    return calls
+        .runLong(Set.of(), attempt)
         .thenApply(members -> result)
         .exceptionally(
             failure -> {

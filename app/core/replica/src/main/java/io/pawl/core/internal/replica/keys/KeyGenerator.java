@@ -5,13 +5,15 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.keyring.KekChange;
+import io.pawl.domain.keyring.KekChange.Rewrap;
 import io.pawl.domain.keyring.KeyChange.Bootstrap;
-import io.pawl.domain.keyring.KeyChange.Rewrap;
 import io.pawl.domain.keyring.KeyChange.Rotate;
 import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.log.ClusterVersion;
@@ -32,43 +34,80 @@ import java.util.function.LongSupplier;
 public record KeyGenerator(
     NodeName self, UnwrappedKeys keys, Entropy entropy, LongSupplier unixMillis) {
 
-  /** The first keys of a cluster. The state may already hold others, from a backup. */
+  /** The first keys of an empty cluster. */
   public Bootstrap bootstrap(State state) {
-    return new Bootstrap(
-        now(),
-        generate(Purpose.STORAGE, state),
-        generate(Purpose.RAFT, state),
-        List.of(),
-        ClusterVersion.SUPPORTED);
+    return bootstrap(state, keys.kekChoice().newKek());
   }
 
+  /**
+   * The first keys of a cluster whose state is from a backup.
+   *
+   * @param origin the cluster that took the backup
+   * @throws Fault {@code KEKS_SWAPPED}
+   */
+  public Bootstrap bootstrapFromBackup(State state, ClusterId origin) {
+    KeyRing ring = KeyTable.ring(state).orElseThrow();
+    KekChoice keks = new KekChoice(keys.kek(), origin);
+    keks.requireOrder(ring);
+    return bootstrap(state, keks.wrapping(ring));
+  }
+
+  private Bootstrap bootstrap(State state, Kek kek) {
+    return new Bootstrap(
+        now(),
+        generate(Purpose.STORAGE, state, kek),
+        generate(Purpose.RAFT, state, kek),
+        List.of(),
+        ClusterVersion.SUPPORTED,
+        Optional.of(KekChoice.idOf(kek)));
+  }
+
+  /** Generates a key, and wraps it with the KEK that wraps the other keys. */
   public Rotate rotate(Purpose purpose, State state) {
-    WrappedKey key = generate(purpose, state);
+    Optional<KeyRing> ring = KeyTable.ring(state);
+    WrappedKey key =
+        generate(purpose, state, ring.map(keys.kekChoice()::wrapping).orElse(keys.kek()));
     // This epoch is never used: the member registers the next one when it first encrypts.
     Registration proposer =
         new Registration(key.id(), NodeId.of(self), new LocalEpoch(0), entropy.incarnation());
-    return new Rotate(now(), Rotate.Kind.ROTATE, purpose, key, proposer);
+    return new Rotate(
+        now(), Rotate.Kind.ROTATE, purpose, key, proposer, ring.flatMap(KeyRing::currentKek));
   }
 
-  /** Rewraps every key with this node's current KEK. Empty if no key needs it. */
-  Optional<Rewrap> rewrap(State state) {
-    List<RingKey> ring = KeyTable.ring(state).map(KeyRing::keys).orElse(List.of());
-    Kek current = keys.kek().all().get(0);
-    return ring.stream().allMatch(key -> current.canUnwrap(keys.binding(key), key.wrapped()))
-        ? Optional.empty()
-        : Optional.of(new Rewrap(now(), ring.stream().map(this::rewrap).toList()));
+  /** Wraps every key with this node's new KEK. */
+  KekChange.Replace replaceKek(KeyRing ring) {
+    KekChoice keks = keys.kekChoice();
+    List<WrappedKey> wrapped = ring.keys().stream().map(key -> rewrap(key, keks.newKek())).toList();
+    return new KekChange.Replace(
+        KekChoice.idOf(keks.oldKek()), KekChoice.idOf(keks.newKek()), new Rewrap(now(), wrapped));
   }
 
-  private WrappedKey rewrap(RingKey key) {
+  /**
+   * Records the KEK of a ring that does not name one. Empty if the ring needs two, because an
+   * earlier release has rotated a key during a replacement.
+   */
+  Optional<KekChange.Replace> recordKek(KeyRing ring) {
+    KekChoice keks = keys.kekChoice();
+    Kek kek = keks.wrapping(ring);
+    if (!ring.keys().stream().allMatch(key -> keks.unwraps(kek, key))) {
+      return Optional.empty();
+    }
+    List<WrappedKey> unchanged =
+        ring.keys().stream().map(key -> new WrappedKey(key.id(), key.wrapped())).toList();
+    KekId id = KekChoice.idOf(kek);
+    return Optional.of(new KekChange.Replace(id, id, new Rewrap(now(), unchanged)));
+  }
+
+  private WrappedKey rewrap(RingKey key, Kek kek) {
     try (SecretBytes dek = keys.unwrap(key)) {
-      return new WrappedKey(key.id(), keys.kek().wrapAndVerify(keys.binding(key), dek));
+      return new WrappedKey(key.id(), kek.wrapAndVerify(keys.binding(key), dek));
     }
   }
 
-  private WrappedKey generate(Purpose purpose, State state) {
+  private WrappedKey generate(Purpose purpose, State state, Kek kek) {
     DekId id = unusedId(state, entropy);
     KeyBinding binding = new KeyBinding(keys.keystore().cluster(), id, purpose);
-    return new WrappedKey(id, generate(keys.kek(), binding, entropy));
+    return new WrappedKey(id, generate(kek, binding, entropy));
   }
 
   private static WrappedDek generate(Kek kek, KeyBinding binding, Entropy entropy) {

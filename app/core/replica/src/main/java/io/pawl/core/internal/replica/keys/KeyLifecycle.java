@@ -9,11 +9,12 @@ import io.pawl.core.internal.replica.jobs.Proposer;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.KekHistory;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyState;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
-import io.pawl.domain.keyring.KeyChange;
+import io.pawl.domain.keyring.KekChange;
 import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.State;
@@ -29,8 +30,14 @@ import java.util.concurrent.CompletableFuture;
 /** Lists, rotates and rewraps the cluster's keys. */
 public record KeyLifecycle(KeyGenerator generator, ClusterView cluster) {
 
-  /** The keys of a cluster, and their rotation period, which is zero without a schedule. */
-  public record Listing(ClusterId cluster, List<KeyUsage> keys, Duration rotationPeriod) {}
+  /**
+   * The keys of a cluster.
+   *
+   * @param rotationPeriod zero without a schedule
+   * @param kek empty until the cluster has recorded its KEK
+   */
+  public record Listing(
+      ClusterId cluster, List<KeyUsage> keys, Duration rotationPeriod, Optional<KekHistory> kek) {}
 
   /**
    * A key, and what depends on it.
@@ -45,7 +52,6 @@ public record KeyLifecycle(KeyGenerator generator, ClusterView cluster) {
 
   /** Blocks while it reads the store. */
   public Listing list(State state) {
-
     List<KeyUsage> keys = new ArrayList<>();
     Optional<KeyRing> ring = KeyTable.ring(state);
     for (RingKey key : ring.map(KeyRing::keys).orElse(List.of())) {
@@ -59,7 +65,8 @@ public record KeyLifecycle(KeyGenerator generator, ClusterView cluster) {
     return new Listing(
         generator.keys().keystore().cluster(),
         keys,
-        Duration.ofMillis(KeyTable.rotationPeriod(state)));
+        Duration.ofMillis(KeyTable.rotationPeriod(state)),
+        ring.flatMap(KeyRing::kek));
   }
 
   /** Generates a key and makes it the active one for its purpose. */
@@ -85,12 +92,16 @@ public record KeyLifecycle(KeyGenerator generator, ClusterView cluster) {
                         () -> CoreError.KEY_UNKNOWN.fault("The new key has since been retired.")));
   }
 
-  /** Wraps every key with this member's KEK, provided that all members have that KEK. */
+  /**
+   * Wraps every key with this member's new KEK, provided that all members have that KEK. They need
+   * the old one until an {@link Erasure} has followed.
+   */
   public CompletableFuture<Rewrapped> rewrap(Proposer request) {
+    Erasure.requireSupported(request.state());
     return request
         .resume(cluster.memberStatuses())
-        .thenAccept(members -> members.forEach(this::requireKek))
-        .thenCompose(ready -> request.blocking(() -> generator.rewrap(request.state())))
+        .thenAccept(members -> members.forEach(this::requireNewKek))
+        .thenCompose(ready -> request.blocking(() -> prepareRewrap(request.state())))
         .thenCompose(
             command ->
                 command.isPresent()
@@ -98,20 +109,35 @@ public record KeyLifecycle(KeyGenerator generator, ClusterView cluster) {
                     : completedFuture(new Rewrapped(request.state().revision(), 0)));
   }
 
-  private static CompletableFuture<Rewrapped> rewrap(KeyChange.Rewrap command, Proposer request) {
-    return request
-        .propose(command)
-        .thenApply(result -> new Rewrapped(result.orThrow().revision(), command.keys().size()));
+  /** Returns empty if the new KEK wraps the keys already. */
+  private Optional<KekChange.Replace> prepareRewrap(State state) {
+    KeyRing ring = KeyTable.ring(state).orElseThrow(StorageCipher::noKeys);
+    KekChoice keks = generator.keys().kekChoice();
+    keks.requireOrder(ring);
+    boolean isUnfinished = ring.kek().filter(it -> it.unreleased() > 0).isPresent();
+    // With only the old KEK, a success would invite the caller to destroy the KEK that is in use.
+    if (!KekChoice.isReplacing(keks.configured()) && !isUnfinished) {
+      throw ClusterError.MEMBERS_NOT_READY.fault(
+          "This node has only one KEK, %s. It needs both the new one and the one to replace.",
+          keks.newKek().id());
+    }
+    return keks.awaitsRewrap(ring) ? Optional.of(generator.replaceKek(ring)) : Optional.empty();
   }
 
-  private void requireKek(Report report) {
+  private static CompletableFuture<Rewrapped> rewrap(KekChange.Replace command, Proposer request) {
+    return request
+        .propose(command)
+        .thenApply(
+            result -> new Rewrapped(result.orThrow().revision(), command.rewrap().keys().size()));
+  }
+
+  private void requireNewKek(Report report) {
     String node = report.member().node();
     MemberStatus status =
         report
             .status()
             .orElseThrow(() -> ClusterError.MEMBERS_NOT_READY.fault(node + " is unreachable."));
-    // The new KEK must be the member's current one, because that KEK wraps its store's key.
-    if (status.kekIds().indexOf(generator.keys().kek().all().get(0).id()) != 0) {
+    if (status.kekIds().indexOf(generator.keys().kekChoice().newKek().id()) != 0) {
       throw ClusterError.MEMBERS_NOT_READY.fault(node + " does not have the new KEK.");
     }
   }

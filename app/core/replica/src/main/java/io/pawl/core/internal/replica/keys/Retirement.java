@@ -15,6 +15,7 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.ports.log.Member;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -27,8 +28,12 @@ import java.util.function.Predicate;
  */
 public record Retirement(ClusterView cluster, Predicate<DekId> sealsUnder) {
 
-  /** Must follow a read barrier. */
+  /**
+   * Removes a key from the ring. It stays in the members' files until an {@link Erasure} has
+   * followed. Must follow a read barrier.
+   */
   public CompletableFuture<Done> retire(DekId key, Proposer request) {
+    Erasure.requireSupported(request.state());
     Command command = new KeyChange.Retire(key);
 
     // A dry run, so that the state machine's refusals take precedence over KEY_IN_LOG.
@@ -36,12 +41,23 @@ public record Retirement(ClusterView cluster, Predicate<DekId> sealsUnder) {
     // Ask every member twice. The first round shows that no member will write more entries under
     // the key. It can miss an entry that was still being replicated, which the second round finds.
     return request
-        .resume(requireUnused(key).thenCompose(first -> requireUnused(key)))
+        .resume(
+            cluster
+                .requireAllReachable()
+                .thenCompose(all -> dropFromLogs(key))
+                .thenCompose(first -> requireUnused(key)))
         .thenCompose(second -> request.propose(command))
         .thenApply(Result::orThrow);
   }
 
-  private CompletableFuture<?> requireUnused(DekId key) {
+  /** Compacts the members' logs, unless none of them needs the key. */
+  private CompletableFuture<List<String>> dropFromLogs(DekId key) {
+    return requireUnused(key)
+        .exceptionallyCompose(
+            needed -> cluster.compactAll().thenCompose(all -> requireUnused(key)));
+  }
+
+  private CompletableFuture<List<String>> requireUnused(DekId key) {
     return cluster.requireOfAll(ClusterError.KEY_IN_LOG, member -> objection(member, key));
   }
 

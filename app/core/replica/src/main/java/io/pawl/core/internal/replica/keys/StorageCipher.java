@@ -81,7 +81,7 @@ public record StorageCipher(
     return KeyTable.ring(state).orElseThrow(StorageCipher::noKeys);
   }
 
-  private static Fault noKeys() {
+  static Fault noKeys() {
     return LogError.NO_LEADER.fault("The cluster has no keys yet.");
   }
 }

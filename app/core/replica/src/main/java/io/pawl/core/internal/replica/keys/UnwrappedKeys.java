@@ -64,8 +64,15 @@ public final class UnwrappedKeys implements AutoCloseable {
       unwrapped = ring.keys();
       problem = Optional.empty();
     } catch (Fault fault) {
-      problem = Optional.of(fault);
+      problem = Optional.of(namingKek(fault, ring));
     }
+  }
+
+  private static Fault namingKek(Fault fault, KeyRing ring) {
+    return fault.sentinel() == KekError.KEK_MISMATCH && ring.kek().isPresent()
+        ? KekError.KEK_MISMATCH.fault(
+            "%s It needs KEK %s.", fault.detail(), ring.currentKek().orElseThrow())
+        : fault;
   }
 
   /**
@@ -107,13 +114,17 @@ public final class UnwrappedKeys implements AutoCloseable {
     return kek;
   }
 
+  public KekChoice kekChoice() {
+    return new KekChoice(kek, keystore.cluster());
+  }
+
   SecretBytes unwrap(RingKey key) {
     return kek.unwrap(binding(key), key.wrapped())
         .orElseThrow(() -> KekError.KEK_MISMATCH.fault("Cannot unwrap key %s.", key.id()));
   }
 
   KeyBinding binding(RingKey key) {
-    return new KeyBinding(key.origin().orElse(keystore.cluster()), key.id(), key.purpose());
+    return KeyBinding.of(key, keystore.cluster());
   }
 
   /** Zeroes the keys in memory. */

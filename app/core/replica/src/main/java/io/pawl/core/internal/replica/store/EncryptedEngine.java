@@ -46,9 +46,8 @@ public record EncryptedEngine(
   }
 
   /**
-   * Opens a store and verifies all of its rows. A store that was written with other secret tables,
-   * or whose key an old KEK wrapped, is first rewritten, {@linkplain #directoriesOf next to} its
-   * directory.
+   * Opens a store and verifies all of its rows. A store that was written with other secret tables
+   * is first rewritten, {@linkplain #directoriesOf next to} its directory.
    *
    * @throws Fault {@code STORE_CORRUPTED} if a row is forged, missing or stale, {@code
    *     KEK_MISMATCH} if the store's key cannot be unwrapped, or a failure of the engine
@@ -76,7 +75,7 @@ public record EncryptedEngine(
         return create(raw, files);
       }
       RowCipher cipher = unwrap(key.get());
-      if (!mayRewrite || isCurrent(raw, key.get(), cipher)) {
+      if (!mayRewrite || EncryptedStore.layoutOf(raw).equals(cipher.layout())) {
         return EncryptedStore.open(raw, cipher, files.scratch());
       }
       writeCopy(raw, cipher, files);
@@ -97,11 +96,6 @@ public record EncryptedEngine(
     }
   }
 
-  private boolean isCurrent(WriterRegistryStore raw, WrappedDek key, RowCipher cipher) {
-    return EncryptedStore.layoutOf(raw).equals(cipher.layout())
-        && (kek.all().size() == 1 || kek.all().get(0).canUnwrap(binding(), key));
-  }
-
   /**
    * Copies the rows under a new key. Rewriting them in place would not survive a crash, and would
    * leave the old ones in the engine's files.
@@ -109,7 +103,7 @@ public record EncryptedEngine(
   private void writeCopy(WriterRegistryStore raw, RowCipher cipher, StoreDirectory files)
       throws IOException {
     LOG.info(
-        "Rewriting the store for a new release or KEK. That needs disk space for a copy of {}.",
+        "Rewriting the store for a new release. That needs disk space for a copy of {}.",
         files.path());
     try (WriterRegistryStore copy = engine.open(files.createCopy())) {
       create(copy, files).copyFrom(raw, cipher);
@@ -125,9 +119,12 @@ public record EncryptedEngine(
         (key, row) -> {
           throw StoreError.STORE_CORRUPTED.fault("The store has rows, but no key.");
         });
+    return EncryptedStore.create(raw, newKey(kek), files.scratch());
+  }
+
+  StoreKey newKey(Kek wrapping) {
     try (SecretBytes key = SecretBytes.filledBy(entropy::fill)) {
-      return EncryptedStore.create(
-          raw, new RowCipher(key, catalog), kek.wrapAndVerify(binding(), key), files.scratch());
+      return new StoreKey(new RowCipher(key, catalog), wrapping.wrapAndVerify(binding(), key));
     }
   }
 

@@ -4,8 +4,10 @@ package io.pawl.core.internal.replica.store;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Maps;
+import com.google.common.hash.Hashing;
 import io.pawl.domain.fault.StoreError;
-import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.Bytes;
@@ -19,7 +21,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.IntConsumer;
-import java.util.function.Predicate;
 
 /**
  * Encrypts every row on its way to the engine, and keeps a digest of all of them (ADR 0085).
@@ -29,7 +30,7 @@ import java.util.function.Predicate;
  * scan from the first row to the last checks. Once the store is open, a {@link RowIndex} lets each
  * lookup detect such a row too.
  *
- * <p>Three rows belong to this class, and its scans skip them. Like the rows with {@link
+ * <p>Four rows belong to this class, and its scans skip them. Like the rows with {@link
  * SecretKeys}, they sort before every table. The <em>layout</em> lists the tables with secret keys.
  * The digest authenticates it, because with a forged layout, a lookup would use the wrong stored
  * key and miss an existing row.
@@ -38,17 +39,18 @@ import java.util.function.Predicate;
  * "!!digest"   u64, the sum of the fingerprints of the state's rows; encrypted for "!!digest" | layout
  * "!!key"      the store's key, wrapped by the KEK
  * "!!layout"   version u8 = 2 | the secret tables, each: prefix_len u32 | prefix
+ * "!!ring"     the SHA-256 of the first key ring that the store has held; encrypted for "!!ring"
  * </pre>
  */
 public final class EncryptedStore implements WriterRegistryStore {
   static final Bytes DIGEST = Bytes.utf8("!!digest");
   static final Bytes KEY = Bytes.utf8("!!key");
   static final Bytes LAYOUT = Bytes.utf8("!!layout");
+  static final Bytes FIRST_RING = Bytes.utf8("!!ring");
 
   /** Stands in for the table of a row that the catalog does not claim. */
   private static final TableSpec UNDECLARED = TableSpec.index(Bytes.EMPTY);
 
-  private final WriterRegistryStore store;
   private final RowCipher cipher;
   private final Path scratch;
   private final SecretKeys secretKeys;
@@ -59,6 +61,8 @@ public final class EncryptedStore implements WriterRegistryStore {
 
   /** Held while the engine, the index and the secret keys may disagree. */
   private final ReentrantLock commitLock = new ReentrantLock();
+
+  private volatile WriterRegistryStore store;
 
   /** Whether the engine and the index may disagree, which includes after a failed commit. */
   private volatile boolean isCommitting;
@@ -75,13 +79,13 @@ public final class EncryptedStore implements WriterRegistryStore {
   }
 
   /** Durably sets up an empty store. */
-  static EncryptedStore create(
-      WriterRegistryStore store, RowCipher cipher, WrappedDek key, Path scratch) {
+  static EncryptedStore create(WriterRegistryStore store, StoreKey key, Path scratch) {
+    RowCipher cipher = key.cipher();
     EncryptedStore created = new EncryptedStore(store, cipher, cipher.layout(), scratch);
     store.commit(
         Map.of(
             DIGEST, created.digestRow(0),
-            KEY, Optional.of(key.bytes()),
+            KEY, Optional.of(key.wrapped().bytes()),
             LAYOUT, Optional.of(cipher.layout())));
     store.sync();
     return created;
@@ -139,15 +143,18 @@ public final class EncryptedStore implements WriterRegistryStore {
     requireDigest(expectedSum, digest);
   }
 
-  private static boolean belongsToState(Bytes storedKey) {
-    return !storedKey.equals(DIGEST) && !storedKey.equals(KEY) && !storedKey.equals(LAYOUT);
+  static boolean belongsToState(Bytes storedKey) {
+    return !storedKey.equals(DIGEST)
+        && !storedKey.equals(KEY)
+        && !storedKey.equals(LAYOUT)
+        && !storedKey.equals(FIRST_RING);
   }
 
-  private long readDigest(Bytes storedRow) {
+  long readDigest(Bytes storedRow) {
     return Rows.number(cipher.decryptRow(digestContext, storedRow));
   }
 
-  private static void requireDigest(Optional<Long> stored, long sum) {
+  static void requireDigest(Optional<Long> stored, long sum) {
     if (!stored.equals(Optional.of(sum))) {
       throw StoreError.STORE_CORRUPTED.fault(
           "The store does not match its digest: rows were edited, deleted, or replaced with older ones.");
@@ -220,11 +227,11 @@ public final class EncryptedStore implements WriterRegistryStore {
   @Override
   public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
     if (from.isEmpty()) {
-      // Block commits until the engine returns its first row. See Scan.
+      // Block commits until the engine returns its first row. See MergedScan.
       commitLock.lock();
     }
     try (SecretKeys.Cursor secretRows = secretKeys.openCursor(from)) {
-      new Scan(from, secretRows, visitor).run();
+      new MergedScan(this, cipher, from, secretRows, visitor).run(store);
     } finally {
       resumeCommits();
     }
@@ -244,11 +251,11 @@ public final class EncryptedStore implements WriterRegistryStore {
     }
   }
 
-  private BiPredicate<Bytes, Bytes> decrypting(BiPredicate<Bytes, Bytes> visitor) {
+  BiPredicate<Bytes, Bytes> decrypting(BiPredicate<Bytes, Bytes> visitor) {
     return (key, storedRow) -> visitor.test(key, cipher.decryptRow(key, storedRow));
   }
 
-  private void resumeCommits() {
+  void resumeCommits() {
     if (commitLock.isHeldByCurrentThread()) {
       commitLock.unlock();
     }
@@ -281,6 +288,10 @@ public final class EncryptedStore implements WriterRegistryStore {
       }
     }
     encrypted.put(DIGEST, digestRow(sum));
+    firstRingIn(changes)
+        .ifPresent(
+            ring ->
+                encrypted.put(FIRST_RING, Optional.of(cipher.encryptRow(FIRST_RING, hash(ring)))));
     commitLock.lock();
     try {
       secretKeys.change(
@@ -295,6 +306,40 @@ public final class EncryptedStore implements WriterRegistryStore {
       commitLock.unlock();
     }
     digest = sum;
+  }
+
+  /**
+   * Returns the key ring that these changes add to a store without one. A ring that does not name
+   * its KEK is ignored: its cluster may yet return to Pawl 4.0, which does not know the extra row.
+   */
+  private Optional<KeyRing> firstRingIn(Map<Bytes, Optional<Bytes>> changes) {
+    return changes
+        .getOrDefault(KeyRingCodec.KEY, Optional.empty())
+        .filter(row -> getStored(KeyRingCodec.KEY).isEmpty())
+        .map(row -> KeyRingCodec.decode(row).orElseThrow())
+        .filter(ring -> ring.kek().isPresent());
+  }
+
+  /** Covers only the keys, because releasing a former KEK leaves nothing to erase. */
+  private static Bytes hash(KeyRing ring) {
+    Bytes keys = KeyRingCodec.encode(ring.withKek(Optional.empty()));
+    return Bytes.wrap(Hashing.sha256().hashBytes(keys.toArray()).asBytes());
+  }
+
+  /**
+   * Whether this ring is the only one that the store has held. If not, the engine's files may still
+   * contain an earlier ring, because an engine need not overwrite what it replaces.
+   */
+  boolean hasHeldOnly(KeyRing ring) {
+    return store
+        .get(FIRST_RING)
+        .map(row -> cipher.decryptRow(FIRST_RING, row))
+        .equals(Optional.of(hash(ring)));
+  }
+
+  /** Continues on the same files, after they have been closed, moved and opened again. */
+  void reattach(WriterRegistryStore reopened) {
+    store = reopened;
   }
 
   private long fingerprint(Bytes storedKey, Optional<Bytes> storedRow) {
@@ -333,65 +378,5 @@ public final class EncryptedStore implements WriterRegistryStore {
   @Override
   public void close() {
     store.close();
-  }
-
-  /**
-   * Merges one scan of the engine with the rows whose keys are secret. The engine reads a
-   * consistent snapshot, so the digest in it covers exactly its rows, however many commits follow.
-   *
-   * <p>A complete scan holds commits back until the engine returns the digest, which is its first
-   * row, so that both sources show the same commit. Other scans do not, because an engine may need
-   * long to find their first row among deleted ones. Each table comes from only one source.
-   */
-  private final class Scan implements BiPredicate<Bytes, Bytes> {
-    private final Bytes from;
-    private final SecretKeys.Cursor secretRows;
-    private final BiPredicate<Bytes, Bytes> visitor;
-
-    private Optional<Long> expectedSum = Optional.empty();
-    private long sum;
-    private boolean isStopped;
-
-    Scan(Bytes from, SecretKeys.Cursor secretRows, BiPredicate<Bytes, Bytes> visitor) {
-      this.from = from;
-      this.secretRows = secretRows;
-      this.visitor = visitor;
-    }
-
-    void run() {
-      // A page in the middle of a secret table needs no scan of the engine.
-      cipher.secretTableOf(from).ifPresent(table -> visitSecretRows(key -> key.startsWith(table)));
-      if (!isStopped) {
-        // The start key may be too long for the engine. Truncating it starts the scan early, and
-        // test() skips the extra rows.
-        store.scan(from.prefix(MAX_KEY_BYTES), this);
-      }
-      visitSecretRows(key -> true);
-      if (from.isEmpty() && !isStopped) {
-        requireDigest(expectedSum, sum);
-      }
-    }
-
-    @Override
-    public boolean test(Bytes storedKey, Bytes storedRow) {
-      resumeCommits();
-      if (storedKey.equals(DIGEST)) {
-        expectedSum = Optional.of(readDigest(storedRow));
-      } else if (belongsToState(storedKey) && storedKey.compareTo(from) >= 0) {
-        if (from.isEmpty()) {
-          sum += cipher.fingerprint(storedKey, storedRow);
-        }
-        if (!RowCipher.isEncrypted(storedKey)) {
-          visitSecretRows(key -> key.compareTo(storedKey) < 0);
-          isStopped =
-              isStopped || !visitor.test(storedKey, cipher.decryptRow(storedKey, storedRow));
-        }
-      }
-      return !isStopped;
-    }
-
-    private void visitSecretRows(Predicate<Bytes> isInRange) {
-      isStopped = isStopped || !secretRows.visitWhile(isInRange, decrypting(visitor));
-    }
   }
 }

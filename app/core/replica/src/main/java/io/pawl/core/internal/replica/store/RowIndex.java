@@ -47,9 +47,17 @@ final class RowIndex {
 
   /** Creates an index that takes at most a third of the heap at its limit. */
   RowIndex() {
+    this.limit = rowsFittingIn(Runtime.getRuntime().maxMemory() / 3);
+  }
+
+  private static long rowsFittingIn(long bytes) {
     // A map's capacity is a power of two.
-    long slots = Long.highestOneBit(Runtime.getRuntime().maxMemory() / 3 / SLOT_BYTES);
-    this.limit = (long) (slots * LOAD_AT_LIMIT);
+    return (long) (Long.highestOneBit(bytes / SLOT_BYTES) * LOAD_AT_LIMIT);
+  }
+
+  /** The most data rows with which two indexes take no more than 60% of the heap. */
+  static long limitWhileCopying() {
+    return rowsFittingIn(Runtime.getRuntime().maxMemory() * 3 / 10);
   }
 
   /** Returns the fingerprint, or {@link #ABSENT}. */

@@ -66,9 +66,14 @@ record StoreDirectory(Path path) {
 
   /** Deletes the directories next to the store. The store must be open, and so locked. */
   void deleteLeftovers() throws IOException {
+    deleteCopies();
+    delete(scratch());
+  }
+
+  /** Like {@link #deleteLeftovers}, but keeps the temporary files, which a scan may be using. */
+  void deleteCopies() throws IOException {
     delete(original());
     delete(copy());
-    delete(scratch());
   }
 
   private void move(Path from, Path to) throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.core.internal.replica.LossyKek;
 import io.pawl.core.internal.replica.TestStates;
+import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.kek.Kek;
@@ -27,7 +28,9 @@ final class KeyGeneratorTest {
     KeyGenerator generator =
         new KeyGenerator(new NodeName("n1"), keys, new SystemEntropy(), () -> 0);
 
-    assertThatThrownBy(() -> generator.rewrap(TestStates.CATALOG.state(store)))
+    assertThatThrownBy(
+            () ->
+                generator.replaceKek(KeyTable.ring(TestStates.CATALOG.state(store)).orElseThrow()))
         .hasMessageContaining("just wrapped");
   }
 }

@@ -11,6 +11,7 @@ import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.clock.ClockComparison;
 import io.pawl.core.internal.replica.database.KeyCalls;
 import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
@@ -75,11 +76,11 @@ final class KeyLifecycleTest {
   void after_a_rewrap_the_new_kek_alone_decrypts_the_data() {
     member.await(RawLedger.put(member.calls, "key", "value"));
     installNewKek();
-    AtomicInteger compactions = new AtomicInteger();
-    member.peers.n2.onCompaction = compactions::incrementAndGet;
+    AtomicInteger erasures = new AtomicInteger();
+    member.peers.n2.onErasure = erasures::incrementAndGet;
 
     assertThat(rewrap().keys()).isEqualTo(2);
-    assertThat(compactions).hasValue(1);
+    assertThat(erasures).hasValue(1);
     assertThat(rewrap().keys()).isZero();
 
     assertThatThrownBy(() -> member.restart(OLD)).hasMessageStartingWith("KEK_MISMATCH");
@@ -112,6 +113,71 @@ final class KeyLifecycleTest {
         });
 
     assertThatThrownBy(this::rewrap).hasMessageContaining("KEY_RING_CHANGED");
+  }
+
+  @Test
+  void the_old_kek_is_released_only_once_every_member_has_erased_its_files() {
+    installNewKek();
+    member.peers.n3.onErasure =
+        () -> {
+          throw StoreError.DISK_SPACE_LOW.fault("No room.");
+        };
+
+    assertThatThrownBy(this::rewrap)
+        .hasMessageContainingAll("COMPACTION_INCOMPLETE", "n3", "No room.");
+    assertThat(member.ring().kek().orElseThrow().stillNeeded())
+        .containsExactly(KekChoice.idOf(OLD));
+
+    // The operator may already have removed the old KEK from a member that no longer needs it.
+    member.restart(NEW);
+    member.peers.n3.onErasure = () -> {};
+    assertThat(rewrap().keys()).isZero();
+    assertThat(member.ring().kek().orElseThrow().released()).containsExactly(KekChoice.idOf(OLD));
+  }
+
+  @Test
+  void a_key_that_was_wrapped_just_before_a_rewrap_is_generated_again() {
+    installNewKek();
+    member.log.script.add(
+        proposal -> {
+          member.commit(member.replica.generator().replaceKek(member.ring()));
+          return member.log.commit(proposal);
+        });
+
+    member.await(keys.rotate(Purpose.STORAGE));
+
+    member.log.catchUp();
+    member.restart(NEW);
+    assertThat(member.ring().keys()).hasSize(3);
+  }
+
+  @Test
+  void a_rewrap_with_swapped_keks_is_refused() {
+    member.restart(new KekReplacement(OLD, NEW));
+    member.peers.all.forEach(peer -> peer.keks = List.of(OLD, NEW));
+
+    assertThatThrownBy(this::rewrap).hasMessageContaining("KEKS_SWAPPED");
+  }
+
+  /** As when a key service has moved to another URL. */
+  @Test
+  void a_kek_whose_id_has_changed_still_wraps_keys_and_can_be_replaced() {
+    Kek moved =
+        new InMemoryKek(1) {
+          @Override
+          public String id() {
+            return "0123abcd";
+          }
+        };
+    member.restart(new KekReplacement(NEW, moved));
+    member.peers.all.forEach(peer -> peer.keks = List.of(NEW, moved));
+
+    member.await(keys.rotate(Purpose.RAFT));
+    assertThat(rewrap().keys()).isEqualTo(3);
+
+    assertThat(rewrap().keys()).isZero();
+    assertThat(member.ring().kek().orElseThrow().released())
+        .containsExactly(KekChoice.idOf(moved), KekChoice.idOf(OLD));
   }
 
   private void installNewKek() {

@@ -17,6 +17,7 @@ import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.keyring.KekChange;
 import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
@@ -74,7 +75,7 @@ final class RaftCipherTest {
             List.of(
                 register(storage),
                 rotate(storage, Purpose.STORAGE),
-                new KeyChange.Rewrap(new CreatedAt.Recorded(1), List.of(storage, raft))))
+                new KekChange.Rewrap(new CreatedAt.Recorded(1), List.of(storage, raft))))
         .noneMatch(command -> cipher.isPrerequisite(proposal(command)));
   }
 

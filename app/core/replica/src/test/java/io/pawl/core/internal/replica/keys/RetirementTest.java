@@ -26,10 +26,11 @@ final class RetirementTest {
   private final ScriptedPeers peers = member.peers;
 
   @Test
-  void a_raft_key_is_retired_between_two_compactions_of_every_log() {
+  void a_raft_key_is_retired_between_a_compaction_and_an_erasure() {
     DekId old = member.rotate(Purpose.RAFT);
     List<Boolean> wasRetired = new ArrayList<>();
     peers.n3.onCompaction = () -> wasRetired.add(isRetired(old));
+    peers.n3.onErasure = peers.n3.onCompaction;
     peers.n3.needsKey = key -> wasRetired.isEmpty();
 
     retire(old);
@@ -110,7 +111,7 @@ final class RetirementTest {
   @Test
   void a_retirement_is_not_reported_as_complete_while_a_members_files_may_have_the_key() {
     DekId old = member.rotate(Purpose.STORAGE);
-    peers.n2.onCompaction =
+    peers.n2.onErasure =
         () -> {
           throw StoreError.DISK_SPACE_LOW.fault("No room.");
         };
@@ -119,7 +120,7 @@ final class RetirementTest {
         .hasMessageContainingAll("COMPACTION_INCOMPLETE", "The key ring has changed", "n2");
     assertThat(isRetired(old)).isTrue();
 
-    peers.n2.onCompaction = () -> {};
+    peers.n2.onErasure = () -> {};
     retire(old);
   }
 

@@ -14,6 +14,7 @@ import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.Purpose;
+import io.pawl.domain.keyring.KekChange;
 import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.machine.Command;
@@ -94,7 +95,7 @@ final class SnapshotFileTest {
   void a_snapshot_that_races_with_a_rewrap_needs_only_the_new_kek() {
     Kek next = new InMemoryKek(2);
     Command rewrap =
-        new KeyChange.Rewrap(
+        new KekChange.Rewrap(
             new CreatedAt.Recorded(2),
             List.of(
                 TestStates.newKey(next, 1, Purpose.STORAGE),

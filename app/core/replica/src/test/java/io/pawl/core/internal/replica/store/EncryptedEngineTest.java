@@ -8,7 +8,6 @@ import static io.pawl.core.internal.replica.store.EncryptedStore.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.core.internal.replica.LossyKek;
 import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
@@ -69,26 +68,11 @@ final class EncryptedEngineTest {
   }
 
   @Test
-  void a_new_kek_replaces_the_key_once() {
-    Map<Bytes, Bytes> before = rows(store);
-    Optional<Bytes> oldRow = disk.get(State.APPLIED);
-
-    assertThat(rows(open(disk, BOTH))).isEqualTo(before);
-    Map<Bytes, Bytes> rekeyed = rows(disk);
-
-    assertThat(rows(open(disk, BOTH))).isEqualTo(before);
-    assertThat(rows(open(disk, NEXT))).isEqualTo(before);
-    assertThat(rows(disk)).isEqualTo(rekeyed);
-    disk.commit(Map.of(State.APPLIED, oldRow));
-    assertThatThrownBy(() -> open(disk, NEXT)).hasMessageStartingWith("STORE_CORRUPTED");
-  }
-
-  @Test
-  void a_new_kek_that_cannot_unwrap_what_it_wraps_changes_nothing() {
+  void a_new_kek_changes_nothing_so_that_the_deployment_can_be_rolled_back() {
     Map<Bytes, Bytes> before = rows(disk);
 
-    assertThatThrownBy(() -> open(disk, new KekReplacement(new LossyKek(), KEK)))
-        .hasMessageStartingWith("KEK_MISMATCH");
+    assertThat(rows(open(disk, BOTH))).isEqualTo(rows(store));
+
     assertThat(rows(disk)).isEqualTo(before);
   }
 

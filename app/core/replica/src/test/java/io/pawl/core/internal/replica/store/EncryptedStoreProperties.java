@@ -9,10 +9,7 @@ import io.pawl.core.internal.replica.TestStates;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.kek.Kek;
-import io.pawl.ports.kek.KekReplacement;
 import io.pawl.ports.store.WriterRegistryStore;
-import io.pawl.ports.testkit.InMemoryKek;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,10 +45,9 @@ final class EncryptedStoreProperties {
   }
 
   @Property(tries = 50)
-  void it_behaves_like_the_store_below_it_across_restarts_other_secret_tables_and_a_new_kek(
+  void it_behaves_like_the_store_below_it_across_restarts_and_other_secret_tables(
       @ForAll("catalogs") Catalog earlier,
       @ForAll("catalogs") Catalog catalog,
-      @ForAll boolean replacesKek,
       @ForAll("commits") List<Map<Bytes, Optional<Bytes>>> commits,
       @ForAll("keys") Bytes from,
       @ForAll @IntRange(min = 1, max = 20) int limit) {
@@ -61,12 +57,8 @@ final class EncryptedStoreProperties {
       model.commit(commit);
       TestStates.open(disk, earlier, KEK).commit(commit);
     }
-    Kek kek = replacesKek ? new InMemoryKek(2) : KEK;
-    if (replacesKek) {
-      var unused = TestStates.open(disk, catalog, new KekReplacement(kek, KEK));
-    }
 
-    WriterRegistryStore store = TestStates.open(disk, catalog, kek);
+    WriterRegistryStore store = TestStates.open(disk, catalog, KEK);
 
     assertThat(store.get(from)).isEqualTo(model.get(from));
     rows(model).forEach((key, row) -> assertThat(store.get(key)).contains(row));

@@ -33,8 +33,9 @@ final class SavedRowsTest {
       store =
           EncryptedStore.create(
               new InMemoryStore(),
-              new RowCipher(key, TestStates.catalogHiding(Set.of(TABLE))),
-              TestStates.KEK.wrap(KeyBinding.ofStoreKey(TestStates.CLUSTER), key),
+              new StoreKey(
+                  new RowCipher(key, TestStates.catalogHiding(Set.of(TABLE))),
+                  TestStates.KEK.wrap(KeyBinding.ofStoreKey(TestStates.CLUSTER), key)),
               scratch);
     }
     for (int i = 0; i < ROWS; i++) {

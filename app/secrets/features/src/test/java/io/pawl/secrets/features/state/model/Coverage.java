@@ -4,6 +4,7 @@ package io.pawl.secrets.features.state.model;
 import static io.pawl.secrets.features.TestFeatures.CATALOG;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.domain.keyring.KekChange;
 import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
@@ -155,6 +156,7 @@ final class Coverage {
     required.removeAll(List.of(RestoreRefusal.values()));
     Stream.of(
             KeyChange.class,
+            KekChange.class,
             PolicyChange.class,
             MountChange.class,
             ValueChange.class,

@@ -7,12 +7,14 @@ import static net.jqwik.api.Combinators.combine;
 
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.keyring.KekChange;
+import io.pawl.domain.keyring.KekChange.Rewrap;
 import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.keyring.KeyChange.Bootstrap;
-import io.pawl.domain.keyring.KeyChange.Rewrap;
 import io.pawl.domain.keyring.KeyChange.Rotate;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
@@ -141,7 +143,7 @@ final class KeyCommands {
     Rotate.Kind kind = defect == Defect.NO_BYTES ? unsupported : Rotate.Kind.ROTATE;
     return model -> {
       WrappedKey key = defect.applyTo(newKey(model, 1), existingKey(model, 1));
-      return new Rotate(time, kind, purpose, key, proposer.resolve(model));
+      return new Rotate(time, kind, purpose, key, proposer.resolve(model), model.keys.currentKek());
     };
   }
 
@@ -150,7 +152,8 @@ final class KeyCommands {
     return model -> {
       WrappedKey key = wrap(id.resolve(model), model);
       Registration proposer = registration(key.id(), model).registration();
-      return new Rotate(NOW, Rotate.Kind.ROTATE, Purpose.STORAGE, key, proposer);
+      return new Rotate(
+          NOW, Rotate.Kind.ROTATE, Purpose.STORAGE, key, proposer, model.keys.currentKek());
     };
   }
 
@@ -194,7 +197,13 @@ final class KeyCommands {
     Template<Command> reuse =
         model -> {
           WrappedKey key = wrap(existingKey(model, 0).id(), model);
-          return new Rotate(NOW, Rotate.Kind.ROTATE, Purpose.RAFT, key, firstWriter(key));
+          return new Rotate(
+              NOW,
+              Rotate.Kind.ROTATE,
+              Purpose.RAFT,
+              key,
+              firstWriter(key),
+              model.keys.currentKek());
         };
     return List.of(rotation, retirement, registration, reuse);
   }
@@ -207,6 +216,19 @@ final class KeyCommands {
   static Arbitrary<Template<Command>> rewraps() {
     return combine(defects(), frequency(Tuple.of(5, false), Tuple.of(1, true)))
         .as(KeyCommands::rewrap);
+  }
+
+  /** Uses few KEKs, so that a replacement often names the current one or a former one. */
+  static Arbitrary<Template<Command>> kekChanges() {
+    Arbitrary<KekId> keks = Arbitraries.of(1, 2, 3).map(KekId::new);
+    Arbitrary<Template<Command>> replacements =
+        combine(keks, keks, rewraps())
+            .as(
+                (from, to, rewrap) ->
+                    model -> new KekChange.Replace(from, to, (Rewrap) rewrap.resolve(model)));
+    Arbitrary<Template<Command>> releases =
+        keks.map(kek -> Template.constant(new KekChange.Release(kek)));
+    return frequencyOf(Tuple.of(2, replacements), Tuple.of(1, releases));
   }
 
   private static Template<Command> rewrap(Defect defect, boolean withUnknownKey) {

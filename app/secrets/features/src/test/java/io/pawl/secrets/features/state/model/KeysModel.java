@@ -11,14 +11,17 @@ import com.google.common.collect.Sets;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KekHistory;
+import io.pawl.domain.key.KekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.keyring.KekChange;
+import io.pawl.domain.keyring.KekChange.Rewrap;
 import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.keyring.KeyChange.Bootstrap;
-import io.pawl.domain.keyring.KeyChange.Rewrap;
 import io.pawl.domain.keyring.KeyChange.Rotate;
 import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.machine.State;
@@ -40,6 +43,7 @@ import io.pawl.secrets.features.state.model.Coverage.Scenario;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,6 +72,11 @@ final class KeysModel {
   private final List<WrappedKey> retired = new ArrayList<>();
   private long rotationPeriod;
 
+  /** The recorded KEKs, starting with the current one. Empty until the first is recorded. */
+  private final List<KekId> keks = new ArrayList<>();
+
+  private final Set<KekId> releasedKeks = new HashSet<>();
+
   /** The ids of transit versions, and whether each was inherited from a backup. */
   private final Map<Long, Boolean> transitIds = new HashMap<>();
 
@@ -81,6 +90,10 @@ final class KeysModel {
   /** Every key that has ever been in the ring, starting with the retired ones. */
   List<WrappedKey> history() {
     return Stream.concat(retired.stream(), ring().stream()).toList();
+  }
+
+  Optional<KekId> currentKek() {
+    return keks.stream().findFirst();
   }
 
   Optional<Long> activeKey(Purpose purpose) {
@@ -189,6 +202,7 @@ final class KeysModel {
     requireDistinct(command.raft(), List.of(command.storage()));
     registerAll(command.cohort(), List.of(command.storage().id(), command.raft().id()));
     activateBoth(command, revision);
+    command.kek().ifPresent(keks::add);
   }
 
   void rotate(Rotate command, long revision) throws Rejection {
@@ -201,6 +215,7 @@ final class KeysModel {
         };
     require(subtag == 1, CoreRefusal.ROTATION_UNSUPPORTED, subtag, key.id().value());
     require(!keys.isEmpty(), CoreRefusal.NOT_BOOTSTRAPPED);
+    require(command.kek().equals(currentKek()), CoreRefusal.KEK_CHANGED);
     requireDistinct(key, ring());
     if (isRetired(key.id())) {
       Coverage.record(Scenario.ROTATION_TO_RETIRED_ID);
@@ -239,7 +254,34 @@ final class KeysModel {
     retired.add(new WrappedKey(key, requireNonNull(keys.remove(id)).wrapped()));
   }
 
-  void rewrap(Rewrap command) throws Rejection {
+  void changeKek(KekChange command) throws Rejection {
+    if (command instanceof KekChange.Replace replace) {
+      replaceKek(replace);
+    } else if (command instanceof KekChange.Release release) {
+      require(currentKek().equals(Optional.of(release.current())), CoreRefusal.KEK_CHANGED);
+      releaseFormerKeks();
+    } else {
+      require(keks.isEmpty(), CoreRefusal.KEK_CHANGED);
+      rewrap((Rewrap) command);
+    }
+  }
+
+  private void replaceKek(KekChange.Replace command) throws Rejection {
+    int age = keks.indexOf(command.to());
+    require(age <= 0, CoreRefusal.KEK_CHANGED);
+    rewrap(command.rewrap());
+    if (age < 0) {
+      Stream.of(command.from(), command.to())
+          .filter(id -> !keks.contains(id))
+          .forEach(id -> keks.add(0, id));
+    }
+  }
+
+  private void releaseFormerKeks() {
+    keks.stream().skip(1).forEach(releasedKeks::add);
+  }
+
+  private void rewrap(Rewrap command) throws Rejection {
     List<WrappedKey> rewrapped = command.keys();
     require(!keys.isEmpty(), CoreRefusal.NOT_BOOTSTRAPPED);
     List<Long> ids = rewrapped.stream().map(key -> key.id().value()).toList();
@@ -273,6 +315,7 @@ final class KeysModel {
                 Optional.of(origin)));
     transitIds.replaceAll((id, inherited) -> true);
     activateBoth(newKeys, revision);
+    releaseFormerKeks();
   }
 
   private static void requireNonEmpty(WrappedKey key) throws Rejection {
@@ -331,6 +374,14 @@ final class KeysModel {
     }
     assertThat(storedKeys).as("keys").isEqualTo(keys);
     assertThat(storedActive).as("active keys").isEqualTo(active);
+    Optional<KekHistory> history = ring.flatMap(KeyRing::kek);
+    assertThat(history.map(KekHistory::current)).as("current KEK").isEqualTo(currentKek());
+    assertThat(history.map(KekHistory::former).orElse(List.of()))
+        .as("former KEKs")
+        .isEqualTo(keks.stream().skip(1).toList());
+    assertThat(history.map(KekHistory::released).orElse(List.of()))
+        .as("released KEKs")
+        .containsExactlyInAnyOrderElementsOf(releasedKeks);
     assertThat(KeyTable.rotationPeriod(state)).as("rotation period").isEqualTo(rotationPeriod);
     assertThat(Tables.rows(rows, "!retired|")).as("retired keys").hasSameSizeAs(retired);
     verifyWriters(state);

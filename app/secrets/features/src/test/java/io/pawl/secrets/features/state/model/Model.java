@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Sets;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.keyring.KekChange;
 import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
@@ -105,7 +106,8 @@ final class Model {
     if ((needsVersion2(proposal.command()) && clusterVersion < 2)
         || (tunesTokenMethod(proposal.command()) && clusterVersion < 3)
         || (proposal.command() instanceof PersonChange && clusterVersion < 4)
-        || (proposal.command() instanceof ExpireResults && clusterVersion < 4)) {
+        || (proposal.command() instanceof ExpireResults && clusterVersion < 4)
+        || (namesKek(proposal.command()) && clusterVersion < 6)) {
       Coverage.record(Scenario.COMMAND_NEWER_THAN_CLUSTER);
       return new Refused(CoreError.UPGRADE_REQUIRED, "");
     }
@@ -134,11 +136,16 @@ final class Model {
       return Set.of(
                   CoreRefusal.KEY_REPLACED,
                   CoreRefusal.NO_ACTIVE_KEY,
-                  CoreRefusal.KEY_ALREADY_ROTATED)
+                  CoreRefusal.KEY_ALREADY_ROTATED,
+                  CoreRefusal.KEK_CHANGED)
               .contains(rejection.code())
           ? rejection.toResult()
           : remember(id, rejection.toResult());
     }
+  }
+
+  private static boolean namesKek(Command command) {
+    return command instanceof KekChange.Replace || command instanceof KekChange.Release;
   }
 
   /**
@@ -212,8 +219,8 @@ final class Model {
       clusterVersion = Math.max(clusterVersion, bootstrap.clusterVersion().value());
     } else if (command instanceof KeyChange.Rotate rotate) {
       keys.rotate(rotate, next);
-    } else if (command instanceof KeyChange.Rewrap rewrap) {
-      keys.rewrap(rewrap);
+    } else if (command instanceof KekChange change) {
+      keys.changeKek(change);
     } else if (command instanceof KeyChange.AutoRotate rotate) {
       keys.rotate(rotate, next);
     } else if (command instanceof KeyChange.ScheduleRotation schedule) {

@@ -97,6 +97,7 @@ final class Proposals {
             Tuple.of(4, MountCommands.changes()),
             Tuple.of(3, KeyCommands.rotations()),
             Tuple.of(2, KeyCommands.rewraps()),
+            Tuple.of(2, KeyCommands.kekChanges()),
             Tuple.of(1, KeyCommands.automaticRotations()),
             Tuple.of(1, KeyCommands.schedules()),
             Tuple.of(3, KeyCommands.retirements()),

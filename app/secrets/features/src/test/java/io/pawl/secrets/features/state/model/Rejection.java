@@ -45,7 +45,8 @@ final class Rejection extends Exception {
       case "NO_EARLIER_VERSION" -> KvError.VERSION_UNKNOWN;
       case "STORAGE_KEY_ACTIVE", "RAFT_KEY_ACTIVE" -> CoreError.KEY_ACTIVE;
       case "KEY_HAS_CIPHERTEXTS" -> CoreError.KEY_IN_USE;
-      case "KEY_REPLACED", "NO_ACTIVE_KEY", "KEY_ALREADY_ROTATED" -> CoreError.KEY_REPLACED;
+      case "KEY_REPLACED", "NO_ACTIVE_KEY", "KEY_ALREADY_ROTATED", "KEK_CHANGED" ->
+          CoreError.KEY_REPLACED;
       case "WRITER_KEY_UNKNOWN", "WRITER_KEY_NOT_ADDED", "KEY_NOT_IN_RING" -> CoreError.KEY_UNKNOWN;
       case "SLOT_TAKEN" -> CoreError.SLOT_TAKEN;
       case "EPOCH_ROLLBACK" -> CoreError.EPOCH_ROLLBACK;

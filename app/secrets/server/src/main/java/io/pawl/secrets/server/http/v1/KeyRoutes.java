@@ -6,6 +6,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.collect.Lists;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.keys.KeyLifecycle;
+import io.pawl.core.internal.replica.keys.Rekey;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
@@ -56,7 +57,11 @@ public record KeyRoutes(KeyService keys, WriterService writers) {
             keys.scheduleRotation(
                     Duration.ofSeconds(call.json(KeyApi.Schedule.class).periodSeconds()))
                 .map(Response::done));
-    routes.post("/v1/keys/retire", call -> keys.retire(keyId(call)).map(Response::done));
+    routes.post(
+        "/v1/keys/retire",
+        call -> keys.retire(keyId(call), !call.isTrue("defer_erasure")).map(Response::done));
+    routes.post(
+        "/v1/keys/rekey", call -> keys.rekey(call.number("since")).map(KeyRoutes::progress));
 
     routes.get("/v1/writers", this::listWriters);
     routes.post("/v1/writers/*", this::register);
@@ -110,7 +115,14 @@ public record KeyRoutes(KeyService keys, WriterService writers) {
         new KeyApi.KeyList(
             listing.cluster().toString(),
             Lists.transform(listing.keys(), KeyRoutes::key),
-            new KeyApi.Schedule(listing.rotationPeriod().toSeconds())));
+            new KeyApi.Schedule(listing.rotationPeriod().toSeconds()),
+            listing.kek().map(KeyApi.Keks::of)));
+  }
+
+  private static Response progress(Rekey.Progress progress) {
+    return Response.json(
+        new KeyApi.RekeyProgress(
+            progress.since(), Json.name(progress.stage()), progress.remaining()));
   }
 
   private static KeyApi.Key key(KeyLifecycle.KeyUsage usage) {

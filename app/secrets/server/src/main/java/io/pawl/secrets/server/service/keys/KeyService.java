@@ -2,7 +2,10 @@
 package io.pawl.secrets.server.service.keys;
 
 import com.google.common.base.Ascii;
+import io.pawl.core.internal.replica.jobs.Proposer;
+import io.pawl.core.internal.replica.keys.Erasure;
 import io.pawl.core.internal.replica.keys.KeyLifecycle;
+import io.pawl.core.internal.replica.keys.Rekey;
 import io.pawl.core.internal.replica.keys.Retirement;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
@@ -13,10 +16,12 @@ import io.pawl.domain.machine.Command;
 import io.pawl.secrets.server.pipeline.Operation;
 import io.pawl.secrets.server.state.policy.Permission;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Authorizes and audits the operations on the cluster's keys. */
-public record KeyService(KeyLifecycle keys, Retirement retirement) {
+public record KeyService(KeyLifecycle keys, Retirement retirement, Erasure erasure, Rekey rekey) {
   public Operation<KeyLifecycle.Listing> list() {
     return Operation.read(
         "key.list",
@@ -40,12 +45,36 @@ public record KeyService(KeyLifecycle keys, Retirement retirement) {
   }
 
   public Operation<KeyLifecycle.Rewrapped> rewrap() {
-    return Operation.readThenWrite("key.rewrap", Permission.OPERATOR, keys::rewrap);
+    return Operation.readThenWrite(
+        "key.rewrap", Permission.OPERATOR, context -> thenErase(keys.rewrap(context), context));
   }
 
-  public Operation<Done> retire(DekId key) {
+  /**
+   * Removes a key from the ring.
+   *
+   * @param erases whether to remove it from the members' files too. A later erasure covers all keys
+   *     that were retired before it, so a client that retires several asks for only one
+   */
+  public Operation<Done> retire(DekId key, boolean erases) {
     return Operation.readThenWrite(
-            "key.retire", Permission.OPERATOR, context -> retirement.retire(key, context))
+            "key.retire",
+            Permission.OPERATOR,
+            context -> {
+              CompletableFuture<Done> retired = retirement.retire(key, context);
+              return erases ? thenErase(retired, context) : retired;
+            })
         .withResources(key.toString());
+  }
+
+  private <T> CompletableFuture<T> thenErase(CompletableFuture<T> change, Proposer request) {
+    return change.thenCompose(result -> erasure.eraseAll(request).thenApply(members -> result));
+  }
+
+  /** Begins a rekey, or takes the next step of the one that began at a revision. */
+  public Operation<Rekey.Progress> rekey(Optional<Long> since) {
+    return Operation.readThenWrite(
+        "key.rekey",
+        Permission.OPERATOR,
+        context -> since.isPresent() ? rekey.step(since.get(), context) : rekey.begin(context));
   }
 }

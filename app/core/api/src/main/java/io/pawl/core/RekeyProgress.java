@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+/**
+ * What {@link Keys#rekey(java.util.function.Consumer)} is doing.
+ *
+ * @param remaining how many keys or rows this stage has left. 0 in the last two stages
+ */
+public record RekeyProgress(Stage stage, long remaining) {
+
+  /** The parts of a rekey, in order. A stage with nothing to do is skipped. */
+  public enum Stage {
+    /** New keys become active. */
+    ROTATING,
+    /** The leader encrypts the stored rows under the new storage key. */
+    REENCRYPTING,
+    /** The old keys leave the members' logs, and then the key ring. */
+    RETIRING,
+    /** Every member replaces its log, its snapshot and its store with new files. */
+    ERASING,
+    /** Every member has confirmed. */
+    DONE
+  }
+}

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import static io.pawl.core.DataKey.Purpose.STORAGE;
+import static io.pawl.ports.testkit.Deadline.join;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.core.internal.replica.TestDirectories;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * What a {@link Thief} finds in the members' directories. n0 and n2 use MVStore, and n1 RocksDB.
+ */
+final class ErasureTest {
+  private static final String CARD = "4111111111111111";
+  private static final String OWNER = "Alice Example";
+
+  @TempDir Path home;
+
+  private Path oldKek;
+  private Path newKek;
+
+  @BeforeEach
+  void generateKeks() {
+    oldKek = home.resolve("old-kek");
+    newKek = home.resolve("new-kek");
+    Stream.of(oldKek, newKek).forEach(KekSource::generate);
+  }
+
+  @Test
+  void after_a_leaked_kek_was_replaced_a_rekey_leaves_the_thief_nothing_old_or_new()
+      throws Exception {
+    KekSource both = KekSource.file(newKek).replacing(KekSource.file(oldKek));
+    Path oldDisks = home.resolve("old-disks");
+    List<Long> oldKeys;
+    try (Nodes nodes = new Nodes(home.resolve("cluster"), 3)) {
+      nodes.expect(nodes.builderWithoutId(0).kek(KekSource.file(oldKek)).create());
+      nodes.startAll(node -> nodes.builder(node).kek(KekSource.file(oldKek)));
+      join(nodes.database(0).run(ErasureTest::putOtherRows));
+      join(Ledger.put(nodes.database(0), CARD, OWNER));
+      oldKeys = keyIds(nodes.database(0));
+      // A compaction makes the engines write the row to their files.
+      join(nodes.database(0).compact());
+      join(nodes.database(0).run(tx -> tx.remove(Ledger.ENTRIES, CARD)));
+      nodes.stopAll();
+      TestDirectories.copy(home.resolve("cluster"), oldDisks);
+      for (int node = 0; node < 3; node++) {
+        Thief thief = new Thief(oldKek).steal(nodes.data(node));
+        assertThat(List.of(CARD, OWNER)).as("What n%s has removed", node).allMatch(thief::hasRead);
+        assertThat(thief.dataKeys()).containsAll(oldKeys);
+      }
+
+      nodes.startAll(node -> nodes.builder(node).kek(both));
+      join(nodes.database(1).keys().rewrap());
+      join(nodes.database(1).keys().rekey());
+      join(Ledger.put(nodes.database(2), "later key", "later value"));
+      join(nodes.database(2).compact());
+    }
+
+    for (String node : List.of("n0", "n1", "n2")) {
+      Path disk = home.resolve("cluster").resolve(node);
+      Thief withBothKeks = new Thief(oldKek, newKek).steal(disk);
+      assertThat(List.of("still here", "later key", "later value")).allMatch(withBothKeks::hasRead);
+      assertThat(List.of(CARD, OWNER))
+          .as("What %s has removed", node)
+          .noneMatch(withBothKeks::hasRead);
+      assertThat(withBothKeks.dataKeys()).hasSize(2).doesNotContainAnyElementsOf(oldKeys);
+      assertThat(withBothKeks.storeKeys()).hasSize(1);
+
+      Thief withOldDisks = new Thief(oldKek).steal(oldDisks).steal(disk);
+      assertThat(List.of("later key", "later value")).noneMatch(withOldDisks::hasRead);
+      assertThat(withOldDisks.storeKeys()).doesNotContainAnyElementsOf(withBothKeks.storeKeys());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"mvstore", "rocksdb"})
+  void a_retired_key_is_in_no_file(String engine) throws Exception {
+    Path data = home.resolve("data");
+    NodeBuilder builder = Node.builder().data(data).kek(KekSource.file(oldKek)).store(engine);
+    var unused = builder.create();
+    long retired;
+    try (Node node = builder.start()) {
+      join(node.database().run(ErasureTest::putOtherRows));
+      join(Ledger.put(node.database(), CARD, OWNER));
+      retired = join(node.database().keys().active(STORAGE));
+    }
+    Thief before = new Thief(oldKek).steal(data);
+    assertThat(before.dataKeys()).contains(retired);
+
+    try (Node node = builder.start()) {
+      join(node.database().run(tx -> tx.remove(Ledger.ENTRIES, CARD)));
+      join(node.database().keys().rotate(STORAGE));
+      join(node.database().keys().retire(retired));
+    }
+
+    Thief after = new Thief(oldKek).steal(data);
+    assertThat(after.dataKeys()).hasSize(2).doesNotContain(retired);
+    assertThat(List.of(CARD, OWNER)).noneMatch(after::hasRead);
+    assertThat(after.storeKeys()).hasSize(1).doesNotContainAnyElementsOf(before.storeKeys());
+  }
+
+  @Test
+  void no_erasure_succeeds_while_the_files_of_another_member_are_in_the_directory()
+      throws IOException {
+    Path data = home.resolve("data");
+    NodeBuilder builder = Node.builder().data(data).kek(KekSource.file(oldKek)).store("mvstore");
+    var unused = builder.create();
+    try (Node node = builder.start()) {
+      Keys keys = node.database().keys();
+      long old = join(keys.active(STORAGE));
+      join(keys.rotate(STORAGE));
+      Path disowned = data.resolve("n1-00000000");
+      Files.createDirectories(disowned.resolve("log"));
+
+      assertThatThrownBy(() -> join(keys.retire(old)))
+          .hasMessageContainingAll("COMPACTION_INCOMPLETE", disowned.toString());
+
+      Files.move(disowned, home.resolve("elsewhere"));
+      join(keys.retire(old));
+    }
+  }
+
+  /** Enough rows that MVStore does not reuse all of its file at the next commit. */
+  private static void putOtherRows(Transaction tx) {
+    for (int i = 0; i < 1000; i++) {
+      tx.put(Ledger.ENTRIES, "other-" + i, "still here");
+    }
+  }
+
+  private static List<Long> keyIds(Database database) {
+    return join(database.keys().list()).stream().map(DataKey::id).toList();
+  }
+}

@@ -1,0 +1,256 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.Iterables;
+import com.google.common.primitives.Ints;
+import com.google.crypto.tink.subtle.AesGcmHkdfStreaming;
+import com.google.crypto.tink.subtle.AesSiv;
+import com.google.crypto.tink.subtle.Hkdf;
+import com.google.crypto.tink.subtle.PrfAesCmac;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.core.internal.replica.TestDirectories;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Has stolen KEKs and disks, and decrypts all that they yield. The thief knows the documented
+ * formats, but uses none of Pawl's readers, which would see only the live data.
+ *
+ * <p>Bytes are held as Latin-1 strings, which makes them easy to search.
+ */
+public final class Thief {
+  private static final int WRAPPED_LENGTH = 60;
+
+  /** Every wrapped data key follows its length. */
+  private static final String BEFORE_WRAPPED_KEY = "\0\0\0" + (char) WRAPPED_LENGTH;
+
+  private final List<byte[]> keks = new ArrayList<>();
+
+  private final Map<Integer, byte[]> dataKeys = new HashMap<>();
+  private final Set<String> storeKeys = new HashSet<>();
+
+  /** Every file, and everything that has been decrypted. */
+  private final Set<String> loot = new HashSet<>();
+
+  /** The keys and rows of stores, including dead ones. */
+  private final List<EngineFiles.StoredRow> storedRows = new ArrayList<>();
+
+  private final Set<String> clusters = new HashSet<>();
+
+  public Thief(Path... kekFiles) throws IOException {
+    for (Path file : kekFiles) {
+      keks.add(Files.readAllBytes(file));
+    }
+  }
+
+  /** Reads every byte in a directory, and decrypts until no further key turns up. */
+  @CanIgnoreReturnValue
+  public Thief steal(Path directory) throws IOException, GeneralSecurityException {
+    for (Path path : TestDirectories.listRecursively(directory)) {
+      if (Files.isRegularFile(path)) {
+        loot.add(text(Files.readAllBytes(path)));
+        storedRows.addAll(EngineFiles.rowsIn(path));
+      }
+      // Ratis names a directory after the cluster.
+      for (Path name : path) {
+        if (name.toString().matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
+          clusters.add(text(HexFormat.of().parseHex(name.toString().replace("-", ""))));
+        }
+      }
+    }
+    openStores();
+    openEverythingElse();
+    return this;
+  }
+
+  /** The ids of the data keys that the thief has unwrapped. */
+  public List<Long> dataKeys() {
+    return dataKeys.keySet().stream().map(Integer::toUnsignedLong).toList();
+  }
+
+  public Set<String> storeKeys() {
+    return storeKeys;
+  }
+
+  public boolean hasRead(String plaintext) {
+    return loot.stream().anyMatch(it -> it.contains(plaintext));
+  }
+
+  private void openStores() throws GeneralSecurityException {
+    for (EngineFiles.StoredRow row : storedRows) {
+      if (text(row.key()).equals("!!key")) {
+        unwrap(row.value(), "pawl.row.v1", 1, 1).ifPresent(key -> storeKeys.add(text(key)));
+      }
+    }
+    for (String storeKey : storeKeys) {
+      AesSiv keyCipher = siv(storeKey, "pawl.store.keys.v1");
+      AesSiv rowCipher = siv(storeKey, "pawl.store.rows.v1");
+      storedRows.forEach(row -> openRow(row, keyCipher, rowCipher));
+    }
+  }
+
+  private static AesSiv siv(String storeKey, String label) throws GeneralSecurityException {
+    return new AesSiv(
+        Hkdf.computeHkdf("HmacSha256", bytes(storeKey), new byte[0], bytes(label), 64));
+  }
+
+  private void openRow(EngineFiles.StoredRow row, AesSiv keyCipher, AesSiv rowCipher) {
+    String secret = "!!secret|";
+    try {
+      byte[] key = row.key();
+      if (text(key).startsWith(secret)) {
+        key =
+            keyCipher.decryptDeterministically(
+                bytes(text(key).substring(secret.length())), bytes(secret));
+        loot.add(text(key));
+      }
+      loot.add(text(rowCipher.decryptDeterministically(row.value(), key)));
+    } catch (GeneralSecurityException underAnotherKey) {
+      // Another store key may open it.
+    }
+  }
+
+  /** Each round can uncover a layer: a snapshot, the key ring in it, and then the values. */
+  private void openEverythingElse() throws GeneralSecurityException {
+    Set<String> visited = new HashSet<>();
+    while (!visited.containsAll(loot)) {
+      List<String> fresh = loot.stream().filter(it -> !visited.contains(it)).toList();
+      int keysBefore = dataKeys.size();
+      fresh.forEach(this::unwrapDataKeys);
+      List<String> unopened = dataKeys.size() > keysBefore ? List.copyOf(loot) : fresh;
+      visited.addAll(fresh);
+      for (String bytes : unopened) {
+        openSnapshot(bytes);
+        openEnvelopes(bytes);
+      }
+    }
+  }
+
+  /** Tries everything that looks like a wrapped key, with every id that precedes it closely. */
+  private void unwrapDataKeys(String bytes) {
+    for (int at : occurrences(BEFORE_WRAPPED_KEY, bytes)) {
+      int start = at + BEFORE_WRAPPED_KEY.length();
+      byte[] wrapped = slice(bytes, start, WRAPPED_LENGTH);
+      for (int idAt = Math.max(0, at - 48); idAt + Integer.BYTES <= at; idAt++) {
+        int id = Ints.fromByteArray(slice(bytes, idAt, Integer.BYTES));
+        unwrap(wrapped, "pawl.kek.v1", id, 1)
+            .or(() -> unwrap(wrapped, "pawl.kek.v1", id, 2))
+            .ifPresent(key -> dataKeys.put(id, key));
+      }
+    }
+  }
+
+  private Optional<byte[]> unwrap(byte[] wrapped, String label, int id, int purpose) {
+    for (byte[] kek : keks) {
+      for (String cluster : clusters) {
+        try {
+          Cipher gcm = Cipher.getInstance("AES/GCM/NoPadding");
+          gcm.init(
+              Cipher.DECRYPT_MODE,
+              new SecretKeySpec(kek, "AES"),
+              new GCMParameterSpec(128, Arrays.copyOf(wrapped, 12)));
+          gcm.updateAAD(bytes(label + cluster + text(Ints.toByteArray(id)) + (char) purpose));
+          return Optional.of(
+              gcm.doFinal(
+                  Arrays.copyOfRange(Arrays.copyOf(wrapped, WRAPPED_LENGTH), 12, WRAPPED_LENGTH)));
+        } catch (GeneralSecurityException wrongGuess) {
+          // Try the next one.
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private void openSnapshot(String file) throws GeneralSecurityException {
+    if (!file.startsWith("PAWLSNP1")) {
+      return;
+    }
+    byte[] key = dataKeys.get(Ints.fromByteArray(slice(file, 25, Integer.BYTES)));
+    if (key == null) {
+      return;
+    }
+    int headerLength = 33 + WRAPPED_LENGTH + (file.charAt(8) == 3 ? Integer.BYTES : 0);
+    try (InputStream rows =
+        new AesGcmHkdfStreaming(key, "HmacSha256", 32, 64 << 10, 0)
+            .newDecryptingStream(
+                new ByteArrayInputStream(bytes(file.substring(headerLength))),
+                slice(file, 0, headerLength))) {
+      loot.add(text(rows.readAllBytes()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** An envelope has no length, so each is decrypted up to the next one under the same key. */
+  private void openEnvelopes(String bytes) throws GeneralSecurityException {
+    for (Map.Entry<Integer, byte[]> key : dataKeys.entrySet()) {
+      String header = "\2\0" + text(Ints.toByteArray(key.getKey()));
+      for (String envelope : Iterables.skip(Splitter.on(header).split(bytes), 1)) {
+        loot.add(text(decrypt(key.getValue(), bytes(envelope))));
+      }
+    }
+  }
+
+  /**
+   * Decrypts XAES-256-GCM as a counter mode, which needs neither the tag nor the associated data.
+   */
+  private static byte[] decrypt(byte[] key, byte[] message) throws GeneralSecurityException {
+    if (message.length < 24) {
+      return new byte[0];
+    }
+    ByteBuffer derived = ByteBuffer.allocate(32);
+    for (byte half = 1; half <= 2; half++) {
+      ByteBuffer block =
+          ByteBuffer.allocate(16).put(new byte[] {0, half, 'X', 0}).put(message, 0, 12);
+      derived.put(new PrfAesCmac(key).compute(block.array(), 16));
+    }
+    byte[] counter = ByteBuffer.allocate(16).put(message, 12, 12).putInt(2).array();
+    Cipher ctr = Cipher.getInstance("AES/CTR/NoPadding");
+    ctr.init(
+        Cipher.DECRYPT_MODE,
+        new SecretKeySpec(derived.array(), "AES"),
+        new IvParameterSpec(counter));
+    return ctr.doFinal(message, 24, message.length - 24);
+  }
+
+  private static List<Integer> occurrences(String part, String bytes) {
+    return IntStream.iterate(bytes.indexOf(part), at -> at >= 0, at -> bytes.indexOf(part, at + 1))
+        .boxed()
+        .toList();
+  }
+
+  private static byte[] slice(String bytes, int start, int maxLength) {
+    return bytes(bytes.substring(start, Math.min(bytes.length(), start + maxLength)));
+  }
+
+  private static byte[] bytes(String text) {
+    return text.getBytes(ISO_8859_1);
+  }
+
+  private static String text(byte[] bytes) {
+    return new String(bytes, ISO_8859_1);
+  }
+}

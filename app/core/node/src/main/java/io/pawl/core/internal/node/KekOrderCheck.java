@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node;
+
+import io.pawl.core.internal.node.lifecycle.MemberIdentity;
+import io.pawl.core.internal.replica.keys.KekChoice;
+import io.pawl.core.internal.replica.keys.KeyGenerator;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.keyring.KeyTable;
+import io.pawl.domain.machine.State;
+import java.util.Optional;
+
+/**
+ * Refuses to run a member whose two KEKs are swapped. The check needs the key ring. A store that
+ * was rebuilt, or has lost commits in a crash, has none until the log has been replayed.
+ */
+final class KekOrderCheck {
+  private final NodeResources node;
+  private final MemberIdentity member;
+  private final State stored;
+  private volatile boolean hasPassed;
+
+  KekOrderCheck(NodeResources node, MemberIdentity member, State stored) {
+    this.node = node;
+    this.member = member;
+    this.stored = stored;
+    this.hasPassed = !KekChoice.isReplacing(node.kek());
+  }
+
+  /**
+   * Call this before the member starts, and so before a new database generates its keys. It also
+   * tries the new KEK, which nothing else uses until a rewrap has made the member depend on it.
+   */
+  void beforeStart() {
+    if (hasPassed) {
+      return;
+    }
+    KeyGenerator.check(node.kek(), node.entropy());
+    repeat();
+    if (!hasPassed
+        && member.isFirstMember()
+        && node.directory().logOf(member).summarize().members().isEmpty()) {
+      KekChoice.requireSingle(node.kek());
+    }
+  }
+
+  /**
+   * Checks the KEKs against the first key ring that the store has.
+   *
+   * @throws Fault {@code KEKS_SWAPPED}, or a failure of a KEK
+   */
+  void repeat() {
+    if (!hasPassed) {
+      Optional<KeyRing> ring = KeyTable.ring(stored);
+      ring.ifPresent(new KekChoice(node.kek(), member.clusterId())::requireOrder);
+      hasPassed = ring.isPresent();
+    }
+  }
+}

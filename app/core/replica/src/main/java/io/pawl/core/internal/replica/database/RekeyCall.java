@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.database;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.keys.Rekey;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * Takes the steps of a {@link Rekey} until it is done. Each step is a call of its own, so the rekey
+ * may take any length of time, provided that it makes progress.
+ */
+final class RekeyCall {
+  /** How often to ask how far the leader has come with re-encryption. */
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+  private final Calls calls;
+  private final Consumer<Rekey.Progress> listener;
+  private final CompletableFuture<Void> result = new CompletableFuture<>();
+
+  private volatile CompletableFuture<?> running = completedFuture(this);
+
+  RekeyCall(Calls calls, Consumer<Rekey.Progress> listener) {
+    this.calls = calls;
+    this.listener = listener;
+  }
+
+  /** Canceling the result stops the retries of the current step, and prevents any further one. */
+  CompletableFuture<Void> start() {
+    continueAfter(calls.run((member, call) -> member.rekey().begin(call)));
+    var unused = result.whenComplete((done, failure) -> running.cancel(false));
+    return result;
+  }
+
+  private void continueAfter(CompletableFuture<Rekey.Progress> step) {
+    running = step;
+    var unused =
+        step.thenAccept(this::report)
+            .whenComplete(
+                (reported, failure) -> {
+                  if (failure != null) {
+                    result.completeExceptionally(Threads.causeOf(failure));
+                  }
+                });
+  }
+
+  private void report(Rekey.Progress progress) {
+    if (result.isDone()) {
+      return;
+    }
+    listener.accept(progress);
+    if (progress.stage() == Rekey.Stage.DONE) {
+      result.complete(null);
+    } else if (!result.isDone()) {
+      continueAfter(calls.runLong(Rekey.OBSTACLES, (member, call) -> step(progress, member, call)));
+    }
+  }
+
+  /** Fails with a refusal that is retried, if re-encryption has not advanced. */
+  private static CompletableFuture<Rekey.Progress> step(
+      Rekey.Progress before, Replica member, Call<Rekey.Progress> call) {
+    CompletableFuture<?> pause =
+        before.stage() == Rekey.Stage.REENCRYPTING
+            ? call.resume(member.ports().scheduler().after(POLL_INTERVAL))
+            : completedFuture(before);
+    return pause
+        .thenCompose(elapsed -> member.rekey().step(before.since(), call))
+        .thenApply(after -> after.requireAdvanceOver(before));
+  }
+}

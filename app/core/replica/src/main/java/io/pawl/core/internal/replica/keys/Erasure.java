@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.keys;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.core.internal.replica.cluster.ClusterView;
+import io.pawl.core.internal.replica.jobs.Proposer;
+import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.KekHistory;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.keyring.KekChange;
+import io.pawl.domain.keyring.KeyTable;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.State;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.Peers;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * Removes from every member's files the keys that the key ring no longer holds, and the wrapped
+ * forms that a former KEK can unwrap (ADR 0107).
+ *
+ * @param eraseStore erases this member's files other than its log and its snapshots. Blocks
+ * @param propose appends a command on this member's own behalf
+ */
+public record Erasure(
+    ClusterView cluster,
+    Runnable eraseStore,
+    Function<Command, CompletableFuture<Result>> propose) {
+
+  /**
+   * Refuses a change to the keys while a member may run a release that cannot erase its files.
+   *
+   * @throws Fault {@code UPGRADE_REQUIRED}
+   */
+  static void requireSupported(State state) {
+    if (!state.clusterVersion().isAtLeast(ClusterVersion.V6)) {
+      throw CoreError.UPGRADE_REQUIRED.fault(
+          "Erasing old keys needs cluster version %s, but the cluster is at %s.",
+          ClusterVersion.V6, state.clusterVersion());
+    }
+  }
+
+  /**
+   * Has every member erase its files, and then releases the former KEKs. Idempotent.
+   *
+   * @return the names of the members
+   */
+  public CompletableFuture<List<String>> eraseAll(Proposer request) {
+    return request.barrier().thenCompose(current -> eraseCurrent(request));
+  }
+
+  private CompletableFuture<List<String>> eraseCurrent(Proposer request) {
+    // Read before the erasure, which covers no later rewrap and no later member.
+    Optional<KekHistory> kek = KeyTable.ring(request.state()).flatMap(KeyRing::kek);
+    List<Member> members = cluster.membership().members();
+    return request
+        .resume(cluster.requireOfAll(ClusterError.COMPACTION_INCOMPLETE, this::erase))
+        .thenCompose(
+            names ->
+                request
+                    .barrier()
+                    .thenRun(() -> requireNoNewMember(members))
+                    .thenCompose(confirmed -> request.resume(release(kek)))
+                    .thenApply(released -> names));
+  }
+
+  private CompletableFuture<Optional<String>> erase(Member member) {
+    return cluster.peers().erase(member).thenApply(done -> Optional.empty());
+  }
+
+  private void requireNoNewMember(List<Member> before) {
+    if (!before.containsAll(cluster.membership().members())) {
+      throw ClusterError.COMPACTION_INCOMPLETE.fault(
+          "A member has joined meanwhile, and may have received old keys.");
+    }
+  }
+
+  private CompletableFuture<?> release(Optional<KekHistory> kek) {
+    return kek.filter(history -> history.unreleased() > 0)
+        .map(
+            history ->
+                propose.apply(new KekChange.Release(history.current())).thenAccept(Result::orThrow))
+        .orElseGet(() -> completedFuture(null));
+  }
+
+  /**
+   * Responds to {@link Peers#erase} with this member's name. Blocks, and must follow a read
+   * barrier.
+   *
+   * @param member the ID of the intended recipient
+   */
+  public String eraseLocally(String member) {
+    String name = cluster.compactLocally(member);
+    eraseStore.run();
+    return name;
+  }
+}

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.keys;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.KekError;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.KekHistory;
+import io.pawl.domain.key.KekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.seal.KeyBinding;
+import io.pawl.ports.kek.Kek;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Matches a node's KEKs with a key ring (ADR 0108). During a replacement, a node has a new and an
+ * old KEK, and the ring decides which of them wraps keys. Methods may block on a KEK.
+ *
+ * @param cluster the cluster that the ring belongs to
+ */
+public record KekChoice(Kek configured, ClusterId cluster) {
+
+  /** Whether the node has a new and an old KEK. The same key in two places counts as one. */
+  public static boolean isReplacing(Kek configured) {
+    return configured.all().stream().map(Kek::id).distinct().count() > 1;
+  }
+
+  /**
+   * Refuses to start a new database with two KEKs, because no record could show them to be swapped.
+   *
+   * @throws Fault {@code KEKS_SWAPPED}
+   */
+  public static void requireSingle(Kek configured) {
+    if (isReplacing(configured)) {
+      throw KekError.KEKS_SWAPPED.fault(
+          "A database has no KEK to replace until it has started once with a single KEK.");
+    }
+  }
+
+  static KekId idOf(Kek kek) {
+    return KekId.parse(kek.id());
+  }
+
+  Kek newKek() {
+    return configured.all().get(0);
+  }
+
+  /** The KEK that is being replaced, or the only one. */
+  Kek oldKek() {
+    List<Kek> all = configured.all();
+    return all.get(all.size() - 1);
+  }
+
+  /**
+   * Returns the KEK that wraps the ring, and must therefore wrap every new key.
+   *
+   * @throws Fault {@code KEK_MISMATCH} if this node lacks it
+   */
+  public Kek wrapping(KeyRing ring) {
+    if (ring.kek().isEmpty() && !isReplacing(configured)) {
+      return newKek();
+    }
+    // Without a matching id, try the KEKs. The id of a key service changes with its URL.
+    return configured.all().stream()
+        .filter(kek -> ring.currentKek().equals(Optional.of(idOf(kek))))
+        .findFirst()
+        .or(() -> Stream.of(oldKek(), newKek()).filter(kek -> unwrapsAny(kek, ring)).findFirst())
+        .orElseThrow(() -> KekError.KEK_MISMATCH.fault("No configured KEK wraps the key ring."));
+  }
+
+  public boolean unwrapsAny(Kek kek, KeyRing ring) {
+    return ring.keys().stream().anyMatch(key -> unwraps(kek, key));
+  }
+
+  boolean unwraps(Kek kek, RingKey key) {
+    return kek.canUnwrap(KeyBinding.of(key, cluster), key.wrapped());
+  }
+
+  /** Whether the node has a new KEK that does not wrap the ring yet. */
+  boolean awaitsRewrap(KeyRing ring) {
+    return isReplacing(configured) && !wrapping(ring).id().equals(newKek().id());
+  }
+
+  /**
+   * Checks that two KEKs describe a replacement that is either yet to happen, or has happened.
+   *
+   * @throws Fault {@code KEKS_SWAPPED}
+   */
+  public void requireOrder(KeyRing ring) {
+    if (!isReplacing(configured)) {
+      return;
+    }
+    List<KekId> former = ring.kek().map(KekHistory::former).orElse(List.of());
+    if (former.contains(idOf(newKek()))) {
+      throw KekError.KEKS_SWAPPED.fault(
+          "KEK %s is configured as the new one, but has been replaced already. The cluster needs KEK %s.",
+          newKek().id(), ring.currentKek().orElseThrow());
+    }
+    if (!awaitsRewrap(ring) && !former.contains(idOf(oldKek()))) {
+      throw KekError.KEKS_SWAPPED.fault(
+          "The cluster needs KEK %s, which is configured as the new one. It has no record of KEK %s, which is configured as the old one.",
+          newKek().id(), oldKek().id());
+    }
+  }
+}

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.core.internal.replica.RawLedger;
+import io.pawl.core.internal.replica.ScriptedReplica;
+import io.pawl.core.internal.replica.TestStates;
+import io.pawl.core.internal.replica.keys.Rekey.Stage;
+import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.fault.StoreError;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
+import io.pawl.ports.kek.KekReplacement;
+import io.pawl.ports.testkit.InMemoryKek;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** The steps of a rekey, in virtual time. */
+final class RekeyTest {
+  private final ScriptedReplica member = ScriptedReplica.bootstrapped(CommitSlice.CATALOG);
+  private final List<Rekey.Progress> reports = new ArrayList<>();
+
+  @Test
+  void every_key_is_replaced_before_the_members_erase_their_files() {
+    member.await(RawLedger.put(member.calls, "key", "value"));
+    member.rotate(Purpose.RAFT);
+    List<RingKey> old = member.ring().keys();
+    List<List<RingKey>> erasedWith = new ArrayList<>();
+    member.peers.n3.onErasure = () -> erasedWith.add(member.ring().keys());
+
+    awaitWithJobs(rekey());
+
+    assertThat(member.ring().keys()).hasSize(2).doesNotContainAnyElementsOf(old);
+    assertThat(erasedWith).containsExactly(member.ring().keys());
+    assertThat(reports.stream().map(Rekey.Progress::stage).distinct())
+        .containsExactly(Stage.values());
+    assertThat(member.await(RawLedger.get(member.calls, "key"))).contains("value");
+  }
+
+  @Test
+  void nothing_changes_while_a_member_is_down() {
+    KeyRing before = member.ring();
+    member.peers.n3.isUp = false;
+
+    assertThatThrownBy(() -> member.await(rekey()))
+        .hasMessageContainingAll("MEMBERS_NOT_READY", "n3 is unreachable");
+
+    assertThat(member.ring()).isEqualTo(before);
+  }
+
+  @Test
+  void nothing_changes_while_the_old_kek_would_wrap_the_new_keys() {
+    member.restart(new KekReplacement(new InMemoryKek(2), TestStates.KEK));
+
+    assertThatThrownBy(() -> member.await(rekey())).hasMessageContaining("`Keys.rewrap`");
+
+    assertThat(member.ring().keys()).hasSize(2);
+  }
+
+  @Test
+  void it_continues_after_a_members_restart_and_a_lost_quorum() {
+    CompletableFuture<Void> rekey =
+        member.keys.rekey(
+            progress -> {
+              reports.add(progress);
+              member.peers.n3.isUp = progress.stage() != Stage.RETIRING;
+              member.log.hasQuorum = progress.stage() != Stage.ERASING;
+            });
+
+    for (int outages = 0; !rekey.isDone() && outages < 10; outages++) {
+      member.advance(Duration.ofSeconds(20));
+      member.peers.n3.isUp = true;
+      member.log.hasQuorum = true;
+    }
+
+    member.await(rekey);
+    assertThat(member.ring().keys())
+        .hasSize(2)
+        .allMatch(key -> key.revision() > reports.get(0).since());
+  }
+
+  @Test
+  void a_member_that_cannot_erase_fails_it_and_the_next_call_starts_afresh() {
+    member.peers.n2.onErasure =
+        () -> {
+          throw StoreError.DISK_SPACE_LOW.fault("No room.");
+        };
+    assertThatThrownBy(() -> member.await(rekey()))
+        .hasMessageContainingAll("COMPACTION_INCOMPLETE", "n2 failed with DISK_SPACE_LOW");
+    assertThat(reports).noneMatch(it -> it.stage() == Stage.DONE);
+    List<RingKey> ofFirstCall = member.ring().keys();
+
+    member.peers.n2.onErasure = () -> {};
+    member.await(rekey());
+
+    assertThat(member.ring().keys()).doesNotContainAnyElementsOf(ofFirstCall);
+  }
+
+  @Test
+  void it_fails_if_reencryption_makes_no_progress() {
+    member.await(RawLedger.put(member.calls, "key", "value"));
+
+    assertThatThrownBy(() -> member.await(rekey()))
+        .hasMessageContainingAll("KEY_IN_USE", "1 ciphertexts left");
+  }
+
+  @Test
+  void a_canceled_rekey_takes_no_further_step() {
+    member.await(RawLedger.put(member.calls, "key", "value"));
+    CompletableFuture<Void> rekey = rekey();
+    member.advance(Duration.ofSeconds(1));
+
+    rekey.cancel(false);
+    member.runJobs();
+    member.advance(Duration.ofMinutes(1));
+
+    assertThat(member.ring().keys()).hasSize(4);
+  }
+
+  private CompletableFuture<Void> rekey() {
+    return member.keys.rekey(reports::add);
+  }
+
+  private void awaitWithJobs(CompletableFuture<Void> rekey) {
+    member.advance(Duration.ofSeconds(1));
+    member.runJobs();
+    member.await(rekey);
+  }
+}

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.core.internal.replica.ScriptedReplica;
+import io.pawl.core.internal.replica.TestStates;
+import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KekHistory;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.keyring.KeyChange;
+import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.Upgrade;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.kek.KekReplacement;
+import io.pawl.ports.testkit.InMemoryKek;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The keys of a cluster from Pawl 4.0, whose key ring does not name its KEK. */
+final class UpgradedKeysTest {
+  private static final Kek OLD = TestStates.KEK;
+  private static final Kek NEW = new InMemoryKek(2);
+
+  private final ScriptedReplica member = new ScriptedReplica(CommitSlice.CATALOG);
+
+  @BeforeEach
+  void bootstrapAtVersion5() {
+    member.commit(
+        new KeyChange.Bootstrap(
+            new CreatedAt.Recorded(1),
+            TestStates.newKey(OLD, 1, Purpose.STORAGE),
+            TestStates.newKey(OLD, 2, Purpose.RAFT),
+            List.of(),
+            ClusterVersion.V5));
+    member.restart(new KekReplacement(NEW, OLD));
+    member.peers.all.forEach(peer -> peer.keks = List.of(NEW, OLD));
+  }
+
+  @Test
+  void calls_that_promise_an_erasure_are_refused_until_the_upgrade() {
+    DekId old = member.rotate(Purpose.STORAGE);
+    member.runJobs();
+    KeyRing before = member.ring();
+
+    for (CompletableFuture<?> call :
+        List.of(member.keys.retire(old), member.keys.rewrap(), member.keys.rekey(progress -> {}))) {
+      assertThatThrownBy(() -> member.await(call)).hasMessageContaining("UPGRADE_REQUIRED");
+    }
+    assertThat(member.ring()).isEqualTo(before);
+    assertThat(before.kek()).isEmpty();
+  }
+
+  @Test
+  void a_rotation_uses_the_old_kek_even_before_the_upgrade() {
+    member.await(member.keys.rotate(Purpose.RAFT));
+    member.log.catchUp();
+
+    member.restart(OLD);
+
+    assertThat(member.replica.keys().ringSize()).isEqualTo(3);
+  }
+
+  @Test
+  void after_the_upgrade_the_leader_records_the_kek_and_changes_no_key() {
+    KeyRing before = member.ring();
+
+    upgrade();
+
+    assertThat(member.ring())
+        .isEqualTo(before.withKek(Optional.of(KekHistory.startingWith(KekChoice.idOf(OLD)))));
+  }
+
+  @Test
+  void a_ring_that_needs_both_keks_names_neither_until_it_is_rewrapped() {
+    KeyChange.Rotate model = member.replica.generator().rotate(Purpose.STORAGE, member.state());
+    WrappedKey underNew = TestStates.newKey(NEW, model.key().id().value(), Purpose.STORAGE);
+    member.commit(
+        new KeyChange.Rotate(
+            model.createdAt(), model.kind(), model.purpose(), underNew, model.proposer()));
+
+    upgrade();
+    assertThat(member.ring().kek()).isEmpty();
+
+    assertThat(member.await(member.keys.rewrap()).keys()).isEqualTo(3);
+    assertThat(member.ring().kek())
+        .contains(new KekHistory(KekChoice.idOf(NEW), List.of(KekChoice.idOf(OLD)), 0));
+  }
+
+  private void upgrade() {
+    member.commit(new Upgrade(ClusterVersion.V6, List.of()));
+    member.runJobs();
+  }
+}

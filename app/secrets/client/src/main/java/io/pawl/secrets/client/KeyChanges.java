@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.client;
+
+import com.google.common.base.Stopwatch;
+import com.google.common.collect.Comparators;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.DekId;
+import io.pawl.secrets.api.Api;
+import io.pawl.secrets.api.KeyApi;
+import io.pawl.secrets.api.OperatorAdvice;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The changes to the keys for which every member rewrites its files. Their requests can take
+ * minutes. They are idempotent, so they need no idempotency key, and any member can take a retry.
+ */
+record KeyChanges(HttpTransport transport) {
+  /** How long a rekey is retried at least, which allows for a member's restart. */
+  private static final Duration MIN_REKEY_TIMEOUT = Duration.ofSeconds(30);
+
+  /** Each request is audited, so do not ask more often. */
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  private static final Duration RETRY_DELAY = Duration.ofMillis(500);
+
+  /** The refusals that a restarting member or a paused re-encryption causes. */
+  private static final Set<Sentinel> REKEY_OBSTACLES =
+      Set.of(
+          CoreError.KEY_IN_USE,
+          ClusterError.KEY_IN_LOG,
+          ClusterError.MEMBERS_NOT_READY,
+          ClusterError.COMPACTION_INCOMPLETE);
+
+  KeyApi.RewrapResponse rewrap() {
+    return retry(transport.timeout(), Set.of(), () -> post(KeyApi.RewrapResponse.class, "rewrap"));
+  }
+
+  void retire(List<DekId> keys) {
+    for (int i = 0; i < keys.size(); i++) {
+      String target =
+          "retire?key=" + keys.get(i) + (i < keys.size() - 1 ? "&defer_erasure=true" : "");
+      // Just after a rotation, a member may not have switched to the new raft key yet.
+      var unused =
+          retry(
+              transport.timeout(),
+              Set.of(ClusterError.KEY_IN_LOG),
+              () -> post(Api.WriteResponse.class, target));
+    }
+  }
+
+  void rekey(Consumer<KeyApi.RekeyProgress> listener) {
+    Duration timeout = Comparators.max(transport.timeout(), MIN_REKEY_TIMEOUT);
+    KeyApi.RekeyProgress progress =
+        retry(transport.timeout(), Set.of(), () -> post(KeyApi.RekeyProgress.class, "rekey"));
+    listener.accept(progress);
+    while (!progress.isDone()) {
+      KeyApi.RekeyProgress before = progress;
+      progress = retry(timeout, REKEY_OBSTACLES, () -> stepAfter(before));
+      listener.accept(progress);
+    }
+  }
+
+  private KeyApi.RekeyProgress stepAfter(KeyApi.RekeyProgress before) {
+    if (before.isReencrypting()) {
+      Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
+    }
+    KeyApi.RekeyProgress after = post(KeyApi.RekeyProgress.class, "rekey?since=" + before.since());
+    if (after.isReencrypting() && after.equals(before)) {
+      throw OperatorAdvice.reword(
+          CoreError.KEY_IN_USE.fault(
+              "Re-encryption has stopped with %s ciphertexts left.", after.remaining()));
+    }
+    return after;
+  }
+
+  private <T extends Record> T post(Class<T> type, String target) {
+    // A short request first, which fails over to a member that can serve.
+    var unused = transport.revision();
+
+    return transport.readWithoutFailover(type, Call.of("POST", "/v1/keys/" + target));
+  }
+
+  /** The timeout starts with the first failure, because the first attempt may take much longer. */
+  private <T> T retry(Duration timeout, Set<Sentinel> obstacles, Supplier<T> request) {
+    Stopwatch failing = Stopwatch.createUnstarted();
+    while (true) {
+      try {
+        return request.get();
+      } catch (Fault fault) {
+        if (!isTransient(fault.sentinel(), obstacles)
+            || failing.elapsed().compareTo(timeout) >= 0) {
+          throw fault;
+        }
+      }
+      if (!failing.isRunning()) {
+        failing.start();
+      }
+      Uninterruptibles.sleepUninterruptibly(RETRY_DELAY);
+    }
+  }
+
+  private static boolean isTransient(Sentinel error, Set<Sentinel> obstacles) {
+    return switch (error.kind().retry()) {
+      case IMMEDIATELY, SHORTLY, WITH_BACKOFF, ELSEWHERE -> true;
+      case NEVER, ONCE_RESOLVED -> obstacles.contains(error);
+    };
+  }
+}
