@@ -9,6 +9,7 @@ import io.pawl.app.campaign.check.Transfers;
 import io.pawl.app.campaign.check.UniqueIndex;
 import io.pawl.app.campaign.check.UniqueNonces;
 import io.pawl.app.campaign.check.Workload;
+import io.pawl.app.campaign.cluster.Operator;
 import io.pawl.app.campaign.cluster.Testbed;
 import io.pawl.app.campaign.transition.Backup;
 import io.pawl.app.campaign.transition.BankKeyRetirement;
@@ -16,6 +17,7 @@ import io.pawl.app.campaign.transition.KeyRetirement;
 import io.pawl.app.campaign.transition.Transition;
 import io.pawl.app.harness.GoldenFiles;
 import io.pawl.domain.log.ClusterVersion;
+import io.pawl.secrets.api.KeyApi;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,6 +52,16 @@ enum Application {
     }
 
     @Override
+    void rekey(Operator operator) {
+      KeyApi.RekeyProgress progress =
+          operator.run("POST", "/v1/keys/rekey", "").as(KeyApi.RekeyProgress.class);
+      String step = "/v1/keys/rekey?since=" + progress.since();
+      Operator.retry(
+          () -> "the rekey is done",
+          () -> operator.run("POST", step, "").as(KeyApi.RekeyProgress.class).isDone());
+    }
+
+    @Override
     Path backUp(Testbed cluster) {
       return new Backup(cluster, cluster.leader()).download();
     }
@@ -60,7 +72,7 @@ enum Application {
     @Override
     boolean supports(TransitionKind transition) {
       return switch (transition) {
-        case STEADY_STATE, ELECTION, SNAPSHOT_TRANSFER, RETIREMENT, KEK_REPLACEMENT -> true;
+        case STEADY_STATE, ELECTION, SNAPSHOT_TRANSFER, RETIREMENT, REKEY, KEK_REPLACEMENT -> true;
         case FIRST_JOIN, ROTATION, UPGRADE, BACKUP, RESTORE -> false;
       };
     }
@@ -78,6 +90,11 @@ enum Application {
     }
 
     @Override
+    void rekey(Operator operator) {
+      operator.run("POST", "/keys/rekey", "");
+    }
+
+    @Override
     Path backUp(Testbed cluster) {
       Path file = cluster.newFile();
       cluster.operator().run("POST", "/backup", file.toString());
@@ -91,6 +108,9 @@ enum Application {
   abstract List<Workload> start(Plan plan, Testbed cluster) throws IOException;
 
   abstract Transition retirement(Testbed cluster);
+
+  /** Replaces every key, and returns once a call has reported success. */
+  abstract void rekey(Operator operator);
 
   /** Returns a new backup of a healthy cluster. */
   abstract Path backUp(Testbed cluster);

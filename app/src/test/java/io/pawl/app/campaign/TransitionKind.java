@@ -8,6 +8,7 @@ import io.pawl.app.campaign.transition.Election;
 import io.pawl.app.campaign.transition.FirstJoin;
 import io.pawl.app.campaign.transition.KekReplacement;
 import io.pawl.app.campaign.transition.KeyRotation;
+import io.pawl.app.campaign.transition.Rekey;
 import io.pawl.app.campaign.transition.Restore;
 import io.pawl.app.campaign.transition.SnapshotTransfer;
 import io.pawl.app.campaign.transition.SteadyState;
@@ -23,6 +24,7 @@ enum TransitionKind {
   SNAPSHOT_TRANSFER,
   ROTATION,
   RETIREMENT,
+  REKEY,
   KEK_REPLACEMENT,
   UPGRADE,
   BACKUP,
@@ -50,6 +52,7 @@ enum TransitionKind {
       case SNAPSHOT_TRANSFER -> new SnapshotTransfer(cluster, members.get(1));
       case ROTATION -> new KeyRotation(cluster.operator());
       case RETIREMENT -> application.retirement(cluster);
+      case REKEY -> new Rekey(cluster, application::rekey);
       case KEK_REPLACEMENT -> new KekReplacement(cluster);
       case UPGRADE -> new Upgrade(cluster);
       case BACKUP -> new Backup(cluster, members.get(0));

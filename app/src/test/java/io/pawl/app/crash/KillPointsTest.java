@@ -16,6 +16,7 @@ import io.pawl.core.KekSource;
 import io.pawl.core.Ledger;
 import io.pawl.core.Node;
 import io.pawl.core.NodeBuilder;
+import io.pawl.core.Thief;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.testkit.Deadline;
@@ -44,8 +45,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Kills a process at the {@linkplain KillSwitch kill points} of creating, restoring, recovering and
- * growing a database. After each kill, repeating the step must lead to a working database.
+ * Kills a process at the {@linkplain KillSwitch kill points} of creating, restoring, recovering,
+ * rekeying and growing a database. After each kill, repeating the step must lead to a working
+ * database.
  *
  * <p>By default, a run tries a sample of the points. {@code -Dpawl.kill.stride=1} tries them all.
  */
@@ -132,6 +134,26 @@ final class KillPointsTest {
           }
 
           assertStandaloneWorks(trial.site, id, ROWS);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"mvstore", "rocksdb"})
+  void a_killed_rekey_loses_no_row_and_the_next_one_leaves_no_old_key(String engine)
+      throws IOException {
+    atEachKillPoint(
+        Step.REKEY,
+        engine,
+        trial -> {
+          String id = createWithRows(trial.site);
+          trial.runStep(id);
+
+          assertStandaloneWorks(trial.site, id, ROWS);
+          Step.rekey(trial.site.standalone());
+
+          Thief thief = new Thief(kek).steal(trial.site.data(FIRST));
+          assertThat(thief.dataKeys()).hasSize(2);
+          assertThat(thief.storeKeys()).hasSize(1);
         });
   }
 

@@ -13,6 +13,8 @@ enum Step {
   CREATE(Site.FIRST),
   RESTORE(Site.FIRST),
   RECOVER(Site.FIRST),
+  /** Starts the standalone node, and replaces all of its keys. */
+  REKEY(Site.FIRST),
   /** Starts the standalone node with peers, and runs it until the other node has joined. */
   ADMIT(Site.FIRST),
   /** Starts the empty node, and runs it until it has joined. */
@@ -35,7 +37,14 @@ enum Step {
       case CREATE -> System.out.println(site.standalone().create());
       case RESTORE -> System.out.println(site.standalone().restore(Path.of(input)));
       case RECOVER -> System.out.println(site.standalone().database(input).recover(false));
+      case REKEY -> rekey(site.standalone());
       case ADMIT, JOIN -> grow(site.member(node, input));
+    }
+  }
+
+  static void rekey(NodeBuilder builder) {
+    try (Node node = builder.start()) {
+      Deadline.join(node.database().keys().rekey());
     }
   }
 

@@ -92,6 +92,7 @@ public final class BankRoutes {
       case "GET /customers" -> bank.customers();
       case "GET /keys/old" -> keys.list().thenApply(OldKeys::of);
       case "POST /keys/retire" -> keys.retire(Long.parseLong(body));
+      case "POST /keys/rekey" -> keys.rekey();
       case "POST /backup" -> inThisThread(() -> node.backUp(Path.of(body)));
 
       case "GET /readyz" -> inThisThread(() -> node.awaitReady(Duration.ZERO));
