@@ -55,7 +55,8 @@ record Site(Path home, Path kek, String engine, List<String> addresses) {
     return builder(node)
         .database(database)
         .listen(addresses.get(node), http.get(node))
-        .peers(http.toArray(String[]::new));
+        .peers(http.toArray(String[]::new))
+        .allowAnyLocalUserToReadKeysAndDeleteRows();
   }
 
   private NodeBuilder builder(int node) {

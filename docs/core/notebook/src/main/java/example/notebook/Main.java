@@ -64,7 +64,9 @@ public final class Main {
         .kek(KekSource.file(directory.resolve("kek")))
         .store(engine)
         .listen("127.0.0.1:720" + number, "127.0.0.1:721" + number)
-        .peers("127.0.0.1:7211", "127.0.0.1:7212", "127.0.0.1:7213");
+        .peers("127.0.0.1:7211", "127.0.0.1:7212", "127.0.0.1:7213")
+        // This demonstration stores nothing of value. A real cluster calls tls(...), as Shell does.
+        .allowAnyLocalUserToReadKeysAndDeleteRows();
   }
 
   private static void register(

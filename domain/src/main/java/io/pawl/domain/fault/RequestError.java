@@ -8,8 +8,8 @@ public enum RequestError implements Sentinel {
   TLS_REQUIRED(
       Kind.ENVIRONMENT,
       "Connections over a network require TLS on both sides.",
-      "Give every node a certificate with `NodeBuilder.tls`, or listen only on loopback"
-          + " addresses."),
+      "Give every node a certificate with `NodeBuilder.tls`. For a test on loopback addresses, you"
+          + " can call `NodeBuilder.allowAnyLocalUserToReadKeysAndDeleteRows` instead."),
   CERTIFICATE_UNUSABLE(
       Kind.ENVIRONMENT,
       "A certificate, private key or CA file is unusable.",

@@ -28,8 +28,8 @@ import java.util.function.ToLongFunction;
  * }
  * }</pre>
  *
- * <p>Every cluster grows from that one member. Each of its nodes also needs a name, addresses and
- * the database's ID. The other nodes start with empty directories, and join:
+ * <p>Every cluster grows from that one member. Each of its nodes also needs a name, addresses, a
+ * certificate and the database's ID. The other nodes start with empty directories, and join:
  *
  * <pre>{@code
  * Node node =
@@ -38,8 +38,9 @@ import java.util.function.ToLongFunction;
  *         .kek(KekSource.file(kekFile))
  *         .database(id)
  *         .name("n1")
- *         .listen("127.0.0.1:7001", "127.0.0.1:8001")
- *         .peers("127.0.0.1:8001", "127.0.0.1:8002", "127.0.0.1:8003")
+ *         .listen("10.0.0.1:7001", "10.0.0.1:8001")
+ *         .peers("10.0.0.1:8001", "10.0.0.2:8001", "10.0.0.3:8001")
+ *         .tls(certificateFile, keyFile, membersCaFile)
  *         .start();
  * node.awaitReady(Duration.ofMinutes(1));
  * }</pre>

@@ -7,7 +7,6 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import com.google.common.annotations.VisibleForTesting;
-import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.RatisEngine;
 import io.pawl.core.internal.node.Build;
 import io.pawl.core.internal.node.NewDatabase;
@@ -16,7 +15,6 @@ import io.pawl.core.internal.node.backup.BackupSchedule;
 import io.pawl.core.internal.node.directory.Engines;
 import io.pawl.core.internal.node.directory.StoredIdentity;
 import io.pawl.core.internal.node.peers.PeerFrontend;
-import io.pawl.core.internal.node.settings.Address;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.node.settings.NodeSettings.Limits;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
@@ -33,7 +31,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,27 +44,17 @@ public final class NodeBuilder {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
   private static final NodeName STANDALONE_NAME = new NodeName("n1");
 
+  private final NetworkOptions network = new NetworkOptions();
   private @Nullable NodeName name;
   private @Nullable Path data;
   private Optional<DatabaseId> database = Optional.empty();
   private @Nullable KekSource kek;
-  private @Nullable Addresses bound;
-  private @Nullable Addresses advertised;
-  private @Nullable List<HostAndPort> peers;
-  private @Nullable TlsFiles tls;
   private @Nullable BackupSchedule backups;
   private Supplier<Engine> engine = NodeBuilder::onlyEngine;
   private LogEngine log = new RatisEngine();
   private Limits limits = Limits.DEFAULT;
   private String release = "unversioned";
   private Consumer<Fault> onHalt = reason -> LOG.error("This node cannot continue.", reason);
-
-  private record Addresses(HostAndPort raft, HostAndPort http) {
-    Addresses {
-      checkArgument(
-          !raft.equals(http), "Raft and HTTP cannot share %s. Use two different ports.", raft);
-    }
-  }
 
   NodeBuilder() {}
 
@@ -128,12 +115,12 @@ public final class NodeBuilder {
   }
 
   /**
-   * The addresses for Raft and for other requests between members, as {@code HOST:PORT}. Without
-   * {@link #tls(Path, Path, Path)}, both must be loopback addresses. A node without addresses is
+   * The addresses for Raft and for other requests between members, as {@code HOST:PORT}. They
+   * require {@link #tls}, even if they are loopback addresses. A node without addresses is
    * standalone: it opens no port, and is the only member of its cluster.
    */
   public NodeBuilder listen(String raft, String http) {
-    this.bound = new Addresses(parse(raft), parse(http));
+    network.listen(raft, http);
     return this;
   }
 
@@ -142,7 +129,7 @@ public final class NodeBuilder {
    * they differ from those given to {@link #listen}, such as {@code 0.0.0.0:7001}.
    */
   public NodeBuilder advertise(String raft, String http) {
-    this.advertised = new Addresses(parse(raft), parse(http));
+    network.advertise(raft, http);
     return this;
   }
 
@@ -152,21 +139,33 @@ public final class NodeBuilder {
    * #listen}.
    */
   public NodeBuilder peers(String... addresses) {
-    this.peers = Stream.of(addresses).map(NodeBuilder::parse).toList();
+    network.peers(addresses);
     return this;
   }
 
   /**
-   * Enables mutual TLS, with PEM files that are reloaded when they change. Anyone with a
-   * certificate from this CA can join the cluster. The CA must sign the members' certificates
-   * itself, not through an intermediate CA.
+   * Enables mutual TLS, which a node with peers needs. The PEM files are reloaded when they change.
+   * Anyone with a certificate from this CA can join the cluster. The CA must sign the members'
+   * certificates itself, not through an intermediate CA.
    */
   public NodeBuilder tls(Path certificate, Path key, Path membersCa) {
-    this.tls =
+    network.tls(
         new TlsFiles(
             requireNonNull(certificate, "certificate"),
             requireNonNull(key, "key"),
-            List.of(requireNonNull(membersCa, "membersCa")));
+            List.of(requireNonNull(membersCa, "membersCa"))));
+    return this;
+  }
+
+  /**
+   * Lets a node with peers run without {@link #tls}, for tests and demonstrations. It may then
+   * listen only on loopback addresses.
+   *
+   * <p><b>Any user or process on this machine can then read row keys and delete rows,</b> without
+   * the KEK or access to the data directory, because the node takes every caller for a member.
+   */
+  public NodeBuilder allowAnyLocalUserToReadKeysAndDeleteRows() {
+    network.trustLocalUsers();
     return this;
   }
 
@@ -302,9 +301,10 @@ public final class NodeBuilder {
    * configured ID, it fails until {@link #recover} has been called. A node with peers does not wait
    * for them: see {@link Node#awaitReady}.
    *
-   * @throws Fault {@code NOT_INITIALIZED} if a standalone node's directory holds no database, or
-   *     {@code DATABASE_MISMATCH} if the directory holds another than the configured one. Nothing
-   *     has been written in either case. After any fault, everything that was opened is closed
+   * @throws Fault {@code TLS_REQUIRED} if a node with peers lacks {@link #tls}, {@code
+   *     NOT_INITIALIZED} if a standalone node's directory holds no database, or {@code
+   *     DATABASE_MISMATCH} if the directory holds another than the configured one. Nothing has been
+   *     written in these cases. After any fault, everything that was opened is closed
    * @throws IllegalStateException if a required setting or a storage engine is missing
    * @throws IllegalArgumentException if an address is unusable
    */
@@ -338,44 +338,18 @@ public final class NodeBuilder {
         !Engines.installed().isEmpty(),
         "The class path has no storage engine. Add a dependency on io.pawl:pawl-adapters-rocksdb"
             + " or io.pawl:pawl-adapters-mvstore.");
-    return isStandalone() ? standaloneSettings() : clusterSettings();
-  }
-
-  /**
-   * Whether no cluster setting has been given. An incomplete cluster configuration is therefore an
-   * error, instead of silently starting a standalone node.
-   */
-  private boolean isStandalone() {
-    return bound == null && advertised == null && peers == null && tls == null;
-  }
-
-  private NodeSettings standaloneSettings() {
-    return new NodeSettings(
-        requireNonNullElse(name, STANDALONE_NAME),
-        required(data, "data"),
-        database,
-        engine.get(),
-        Address.NONE,
-        Address.NONE,
-        List.of(Address.NONE.advertised()),
-        /* tls= */ null,
-        limits,
-        backups);
-  }
-
-  private NodeSettings clusterSettings() {
-    NodeName self = required(name, "name");
-    Addresses local = required(bound, "listen");
-    Addresses remote = requireNonNullElse(advertised, local);
+    NodeName self =
+        network.isStandalone() ? requireNonNullElse(name, STANDALONE_NAME) : required(name, "name");
+    NetworkOptions.Network resolved = network.resolve();
     return new NodeSettings(
         self,
         required(data, "data"),
         database,
         engine.get(),
-        new Address(local.raft(), remote.raft()),
-        new Address(local.http(), remote.http()),
-        required(peers, "peers"),
-        tls,
+        resolved.raft(),
+        resolved.http(),
+        resolved.peers(),
+        resolved.tls(),
         limits,
         backups);
   }
@@ -392,11 +366,5 @@ public final class NodeBuilder {
   private static <T> T required(@Nullable T value, String method) {
     checkState(value != null, "Call %s(...) on the builder first.", method);
     return value;
-  }
-
-  private static HostAndPort parse(String text) {
-    HostAndPort address = HostAndPort.fromString(text);
-    checkArgument(address.getPortOrDefault(0) > 0, "Invalid address '%s'. Use HOST:PORT.", text);
-    return address;
   }
 }

@@ -39,7 +39,8 @@ final class ClassPathTest {
               .data(data)
               .kek(KekSource.parse("seeded:1"))
               .listen(args[1], args[2])
-              .peers(args[2]);
+              .peers(args[2])
+              .allowAnyLocalUserToReadKeysAndDeleteRows();
       try (Node node =
           builder.database(Node.databaseIdOf(data).orElseGet(builder::create)).start()) {
         node.awaitReady(Deadline.TIMEOUT);

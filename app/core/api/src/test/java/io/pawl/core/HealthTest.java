@@ -59,7 +59,7 @@ final class HealthTest {
     TestCa ca = new TestCa(home, "members");
     try (Nodes nodes = new Nodes(home, 2)) {
       List<TlsFiles> files = List.of(ca.issueForServer("n0"), ca.issueForServer("n1"));
-      nodes.startAll(node -> withTls(nodes.builder(node), files.get(node), ca));
+      nodes.startAll(node -> nodes.builderWithTls(node, files.get(node), ca));
       Node node = nodes.get(0);
       Deadline.await(() -> node.health().isReady());
       String unreachable = "n1 is unreachable at " + nodes.http(1);
@@ -69,7 +69,7 @@ final class HealthTest {
       assertThat(node.metrics().rows()).hasValue(0);
 
       TestCa other = new TestCa(home, "others");
-      nodes.start(1, withTls(nodes.builder(1), other.issueForServer("n1"), other));
+      nodes.start(1, nodes.builderWithTls(1, other.issueForServer("n1"), other));
       awaitProblem(node, "No leader is known.", unreachable + ": TLS handshake failed.");
     }
   }
@@ -153,10 +153,6 @@ final class HealthTest {
     nodes.startAll(node -> nodes.builder(node).store(engine).scrubInterval(Duration.ofSeconds(1)));
     join(Ledger.put(nodes.database(0), "key", "value"));
     return nodes.get(0);
-  }
-
-  private static NodeBuilder withTls(NodeBuilder builder, TlsFiles files, TestCa ca) {
-    return builder.tls(files.certificate(), files.key(), ca.file());
   }
 
   private static void awaitProblem(Node node, String... parts) {

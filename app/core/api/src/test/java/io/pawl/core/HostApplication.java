@@ -193,8 +193,7 @@ final class HostApplication {
     TestCa ca = new TestCa(home, "members");
     List<TlsFiles> tls = IntStream.range(0, 3).mapToObj(n -> ca.issueForServer("n" + n)).toList();
     try (Nodes nodes = newDatabase(3)) {
-      IntFunction<NodeBuilder> builders =
-          n -> nodes.builder(n).kek(kek).tls(tls.get(n).certificate(), tls.get(n).key(), ca.file());
+      IntFunction<NodeBuilder> builders = n -> nodes.builderWithTls(n, tls.get(n), ca).kek(kek);
       nodes.startAll(builders);
       Database database = nodes.database(0);
       AtomicInteger streams = installPolicy("!java.util.HashMap");

@@ -288,8 +288,6 @@ final class NodeTest {
       assertThatThrownBy(Node.builder()::start).hasMessageContaining("Call data(...)");
       assertThatThrownBy(() -> nodes.builder(0).peers("localhost"))
           .hasMessageContaining("Use HOST:PORT");
-      assertThatThrownBy(nodes.builder(0).listen("192.0.2.1:7001", nodes.http(0))::start)
-          .hasMessageStartingWith("TLS_REQUIRED");
       assertThatThrownBy(() -> nodes.builder(0).listen(nodes.http(0), nodes.http(0)))
           .hasMessageContaining("Use two different ports");
       assertThatThrownBy(nodes.builder(0).store("rockdb")::start)

@@ -3,6 +3,8 @@ package io.pawl.core;
 
 import static java.util.Objects.requireNonNull;
 
+import io.pawl.core.internal.protocol.tls.TestCa;
+import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.core.internal.replica.PortRange;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.ports.testkit.Deadline;
@@ -64,7 +66,16 @@ final class Nodes implements AutoCloseable {
     id = database;
   }
 
+  NodeBuilder builderWithTls(int node, TlsFiles files, TestCa ca) {
+    return unprotected(node).tls(files.certificate(), files.key(), ca.file()).database(id());
+  }
+
   NodeBuilder builderWithoutId(int node) {
+    return unprotected(node).allowAnyLocalUserToReadKeysAndDeleteRows();
+  }
+
+  /** Returns a builder that has no ID, and neither uses TLS nor opts out of it. */
+  NodeBuilder unprotected(int node) {
     return Node.builder()
         .store(node % 2 == 0 ? "mvstore" : "rocksdb")
         .name("n" + node)

@@ -47,7 +47,7 @@ final class PeerAccessTest {
                 Credentials.of(ca.issueForServer("n2")).context(), Problem.NODE_SENTINELS));
     try (Nodes nodes = new Nodes(home, 2)) {
       nodes.expect(TestStates.CLUSTER.database().toString());
-      nodes.start(0, nodes.builder(0).tls(own.certificate(), own.key(), ca.file()));
+      nodes.start(0, nodes.builderWithTls(0, own, ca));
       String address = nodes.http(0);
 
       Deadline.await(() -> member.objectionToNewCluster(address).join().isEmpty());
@@ -90,7 +90,7 @@ final class PeerAccessTest {
                 Credentials.of(ca.issueForServer("n2")).context(), Problem.NODE_SENTINELS));
     try (Nodes nodes = new Nodes(home, 2)) {
       nodes.expect(TestStates.CLUSTER.database().toString());
-      nodes.start(0, nodes.builder(0).tls(own.certificate(), own.key(), ca.file()));
+      nodes.start(0, nodes.builderWithTls(0, own, ca));
       String address = nodes.http(0);
       Deadline.await(() -> member.objectionToNewCluster(address).join().isEmpty());
 

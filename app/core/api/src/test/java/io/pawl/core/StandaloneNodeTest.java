@@ -128,7 +128,8 @@ final class StandaloneNodeTest {
             standalone("data").peers("127.0.0.1:8001"),
             standalone("data").listen("127.0.0.1:7001", "127.0.0.1:8001"),
             standalone("data").advertise("127.0.0.1:7001", "127.0.0.1:8001"),
-            standalone("data").tls(pem, pem, pem));
+            standalone("data").tls(pem, pem, pem),
+            standalone("data").allowAnyLocalUserToReadKeysAndDeleteRows());
 
     for (NodeBuilder builder : incomplete) {
       assertThatThrownBy(builder.name("n1")::start).hasMessageMatching("Call (listen|peers).*");

@@ -146,7 +146,7 @@ public final class BankProcess {
         .tls()
         .map(Tls::files)
         .map(it -> builder.tls(it.certificate(), it.key(), it.authorities().get(0)))
-        .orElse(builder);
+        .orElseGet(builder::allowAnyLocalUserToReadKeysAndDeleteRows);
   }
 
   private static void halt(Fault reason) {

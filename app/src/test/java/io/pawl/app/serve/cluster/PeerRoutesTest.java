@@ -147,7 +147,8 @@ final class PeerRoutesTest {
         .kek(KekSource.file(node.kek))
         .store(node.engine)
         .listen(node.listen.toString(), node.httpAddress().toString())
-        .peers(node.httpAddress().toString());
+        .peers(node.httpAddress().toString())
+        .allowAnyLocalUserToReadKeysAndDeleteRows();
   }
 
   private static String confirmation(MemberApi.Member member, String cluster) {
