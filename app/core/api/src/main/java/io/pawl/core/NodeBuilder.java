@@ -146,7 +146,8 @@ public final class NodeBuilder {
   /**
    * Enables mutual TLS, which a node with peers needs. The PEM files are reloaded when they change.
    * Anyone with a certificate from this CA can join the cluster. The CA must sign the members'
-   * certificates itself, not through an intermediate CA.
+   * certificates itself, not through an intermediate CA. The node does not start if the key file is
+   * world-readable.
    */
   public NodeBuilder tls(Path certificate, Path key, Path membersCa) {
     network.tls(

@@ -38,6 +38,7 @@ public final class MemberCredentials {
   private final List<String> hosts;
   private final Reloader<Content> reloader;
   private final Optional<Reloader<TlsIdentity>> publicCertificate;
+  private final KeyFilePermissions keyPermissions;
 
   /**
    * Every certificate of the public port that was loaded since startup, for {@link
@@ -77,6 +78,9 @@ public final class MemberCredentials {
     this.reloader = new Reloader<>(files.withAuthorities(authorities), this::read);
     this.publicCertificate =
         publicFiles.map(it -> new Reloader<>(it, inUse -> readPublic(it, inUse)));
+    this.keyPermissions =
+        new KeyFilePermissions(
+            Stream.concat(Stream.of(files), publicFiles.stream()).map(TlsFiles::key).toList());
     currentDefects().forEach(defect -> LOG.log(Level.WARNING, defect));
   }
 
@@ -115,13 +119,14 @@ public final class MemberCredentials {
   public void refresh() {
     var unused = reloader.current();
     publicCertificate.ifPresent(Reloader::current);
+    keyPermissions.refresh();
   }
 
   /** Returns what the operator should fix, if anything. It names no file, so anyone may see it. */
   public Optional<String> warning() {
     List<String> defects = currentDefects();
     boolean isStale = reloader.isStale() || publicCertificate.filter(Reloader::isStale).isPresent();
-    return isStale ? Optional.of(STALE) : defects.stream().findFirst();
+    return isStale ? Optional.of(STALE) : defects.stream().findFirst().or(keyPermissions::warning);
   }
 
   private List<String> currentDefects() {

@@ -10,6 +10,7 @@ import io.pawl.domain.writer.NodeName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +69,64 @@ final class MemberCredentialsTest {
     node.make(mistake);
 
     assertThat(node.load().warning().orElseThrow()).contains("127.0.0.1", reason);
+  }
+
+  @Test
+  void a_node_does_not_start_with_a_world_readable_key() throws IOException {
+    Node node = new Node(directory);
+    setMode(node.files.key(), "rw-r--r--");
+
+    assertThatThrownBy(node::load)
+        .hasMessageContainingAll("CERTIFICATE_UNUSABLE", node.files.key().toString(), "0600");
+  }
+
+  @Test
+  void the_key_of_the_public_port_must_not_be_world_readable_either() throws IOException {
+    Node node = new Node(directory);
+    TlsFiles web = new TestCa(directory, "public").issueForServer("web");
+    setMode(web.key(), "rw-r--r--");
+
+    assertThatThrownBy(
+            () ->
+                new MemberCredentials(
+                    node.files,
+                    node.members.file(),
+                    new NodeName("n1"),
+                    List.of(),
+                    Optional.of(web)))
+        .hasMessageContainingAll("CERTIFICATE_UNUSABLE", web.key().toString());
+  }
+
+  /** This is how Kubernetes mounts a Secret. */
+  @Test
+  void a_key_may_be_a_link_to_a_file_that_its_group_can_read() throws IOException {
+    Node node = new Node(directory);
+    Path target = Files.move(node.files.key(), directory.resolve("target"));
+    Files.createSymbolicLink(node.files.key(), target);
+    setMode(target, "r--r-----");
+
+    assertThat(node.load().warning()).isEmpty();
+  }
+
+  @Test
+  void a_running_node_loads_a_world_readable_key_and_warns_until_it_is_fixed() throws IOException {
+    Node node = new Node(directory);
+    MemberCredentials tls = node.load();
+    TlsIdentity before = tls.members().current();
+
+    node.install(node.members.issueForHost("n1"));
+    setMode(node.files.key(), "rw-r--r--");
+    await(() -> !tls.members().current().key().equals(before.key()));
+    tls.refresh();
+    assertThat(tls.warning().orElseThrow()).contains("private key").doesNotContain("tls.key");
+
+    setMode(node.files.key(), "rw-------");
+    tls.refresh();
+    assertThat(tls.warning()).isEmpty();
+  }
+
+  private static void setMode(Path file, String mode) throws IOException {
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
   }
 
   @Test

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
@@ -246,6 +247,9 @@ public final class TestCa {
           next,
           "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n"
               .formatted(label, Base64.getMimeEncoder().encodeToString(der)));
+      if (label.endsWith("PRIVATE KEY")) {
+        Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rw-------"));
+      }
       Files.move(next, file, StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
