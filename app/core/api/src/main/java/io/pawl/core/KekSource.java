@@ -62,8 +62,8 @@ public final class KekSource {
    * add a scheme of its own. With an ARN, a node starts only if the application depends on {@code
    * io.pawl:pawl-kek-aws}.
    *
-   * @throws IllegalArgumentException if a URI is malformed or incomplete, or no provider has its
-   *     scheme
+   * @throws IllegalArgumentException if a URI is malformed or incomplete, if no provider has its
+   *     scheme, or if the locator looks like the key itself in Base64 or hex, and names no file
    */
   public static KekSource parse(String locator) {
     checkArgument(!locator.isEmpty(), "The KEK's locator is empty. Pass a path or a URI.");

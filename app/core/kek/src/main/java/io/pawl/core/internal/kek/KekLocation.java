@@ -25,7 +25,8 @@ public sealed interface KekLocation {
    * Parses the path of a file, a {@code pkcs11:} URI, the URL of a transit key or the ARN of a KMS
    * key, as described in {@code docs/secrets/kek.md}.
    *
-   * @throws IllegalArgumentException if a URI is malformed or incomplete
+   * @throws IllegalArgumentException if a URI is malformed or incomplete, or the locator looks like
+   *     an encoded key and names no file
    */
   static KekLocation parse(String locator) {
     return Locator.parse(locator);

@@ -7,14 +7,23 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.base.Splitter;
 import java.net.URI;
 import java.net.URLDecoder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The attributes of a KEK's URI. Errors do not quote them, in case one is a misplaced secret. */
 record Locator(Map<String, String> attributes) {
+  /**
+   * A 32-byte key in hex or Base64, perhaps with a prefix such as {@code base64:}. Base64 must
+   * contain a capital letter, as it practically always does, because many paths would match
+   * otherwise.
+   */
+  private static final Pattern ENCODED_KEY =
+      Pattern.compile("(\\w+:|0x)?(\\p{XDigit}{64}|(?=.*[A-Z])[\\w+/-]{43,44}=?)");
 
   static KekLocation parse(String locator) {
     if (locator.startsWith("pkcs11:")) {
@@ -35,7 +44,17 @@ record Locator(Map<String, String> attributes) {
     if (locator.startsWith("arn:")) {
       return parseArn(locator);
     }
-    return new KekLocation.InFile(Path.of(locator));
+    return parsePath(locator);
+  }
+
+  /** Refuses a key that was passed in place of a path, because errors and logs quote paths. */
+  private static KekLocation parsePath(String locator) {
+    Path file = Path.of(locator);
+    checkArgument(
+        !ENCODED_KEY.matcher(locator.strip()).matches() || Files.exists(file),
+        "The KEK's location names no existing file, and looks like a key in Base64 or hex. Pass the"
+            + " path of a file that holds the key's 32 raw bytes, and never the key itself.");
+    return new KekLocation.InFile(file);
   }
 
   private static KekLocation parseArn(String locator) {

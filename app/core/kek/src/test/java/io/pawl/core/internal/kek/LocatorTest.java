@@ -4,7 +4,9 @@ package io.pawl.core.internal.kek;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.google.common.base.Throwables;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -18,6 +20,33 @@ final class LocatorTest {
   void anything_but_a_uri_is_a_file() {
     assertThat(KekLocation.parse("etc/a?b=c"))
         .isEqualTo(new KekLocation.InFile(Path.of("etc/a?b=c")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "q83vEjRWeJq83vEjRWeJq83vEjRWeJq83vEjRWeJq80=",
+        "q83vEjRWeJq83vEjRWeJq83vEjRWeJq83vEjRWeJq80=\n",
+        "/83vEjRWeJq83vEj//eJq83vEjRW+Jq83vEjRWeJq80=",
+        "q83vEjRWeJq83vEj_WeJq83vEjRW-Jq83vEjRWeJq80",
+        "base64:q83vEjRWeJq83vEjRWeJq83vEjRWeJq83vEjRWeJq80=",
+        "00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff",
+        "0x00112233445566778899AABBCCDDEEFF00112233445566778899AABBCCDDEEFF",
+      })
+  void a_key_in_place_of_a_path_is_rejected_without_being_quoted(String key) {
+    Throwable thrown = catchThrowable(() -> KekLocation.parse(key).open().close());
+
+    assertThat(Throwables.getStackTraceAsString(thrown)).doesNotContain(key.substring(20, 40));
+    assertThat(thrown)
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("Pass the path");
+  }
+
+  @Test
+  void a_path_of_the_same_length_as_a_key_is_still_a_file() {
+    String path = "/var/lib/application/secrets/production/kek";
+
+    assertThat(KekLocation.parse(path)).isEqualTo(new KekLocation.InFile(Path.of(path)));
   }
 
   @Test
