@@ -4,6 +4,7 @@ package io.pawl.core.internal.node.monitor;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.core.internal.replica.Replica;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.machine.Restorer;
 import io.pawl.domain.machine.State;
@@ -72,8 +73,14 @@ public record Readiness(
   }
 
   private Optional<String> missingKey(State state) {
-    if (KeyTable.activeStorageKey(state).isEmpty()) {
+    Optional<DekId> storageKey = KeyTable.activeStorageKey(state);
+    if (storageKey.isEmpty()) {
       return Optional.of("The cluster has no keys yet.");
+    }
+    // A process that exits soon after it is ready would otherwise never see the key rotated.
+    if (replica.sessions().isExhausted(storageKey.get(), state)) {
+      return Optional.of(
+          "This member has no epoch left under the storage key, and is waiting for the leader to rotate that key.");
     }
     return replica.raftCipher().canSeal()
         ? Optional.empty()

@@ -96,6 +96,20 @@ public final class WriterSessions {
             key, (id, last) -> last == null || last.isCompletedExceptionally() ? open(key) : last);
   }
 
+  /**
+   * Returns whether this process has no session under a key, and no epoch left to open one.
+   *
+   * @param registry the state from which to read this writer's last epoch
+   */
+  public boolean isExhausted(DekId key, State registry) {
+    CompletableFuture<Sealer> session = sealers.get(key);
+    return (session == null || session.isCompletedExceptionally())
+        && findSlot(key, registry)
+            .flatMap(Slot::row)
+            .filter(row -> row.lastEpoch().value() == LocalEpoch.MAX)
+            .isPresent();
+  }
+
   /** Registers an epoch, and exchanges the receipt for its nonces, which works only once. */
   private CompletableFuture<Sealer> open(DekId key) {
     return register(key, revision -> entropy.incarnation(), 0)
@@ -136,20 +150,27 @@ public final class WriterSessions {
             });
   }
 
+  private Slot slotUnder(DekId key) {
+    return findSlot(key, state)
+        .orElseThrow(
+            () ->
+                CoreError.SLOT_TAKEN.fault(
+                    "The slots of %s and all its fallback names are taken.", writer.value()));
+  }
+
   /**
    * Finds this writer's slot. If another writer owns the slot that its name hashes to, it tries a
    * fixed sequence of fallback names.
    */
-  private Slot slotUnder(DekId key) {
+  private Optional<Slot> findSlot(DekId key, State registry) {
     for (int collisions = 0; collisions < NodeName.MAX_NAMES; collisions++) {
       NodeId node = NodeId.of(writer.afterCollisions(collisions));
-      Optional<WriterRow> row = WriterTable.get(state, new WriterKey(key, node.slot()));
+      Optional<WriterRow> row = WriterTable.get(registry, new WriterKey(key, node.slot()));
       if (row.isEmpty() || row.get().owner().equals(node)) {
-        return new Slot(node, row);
+        return Optional.of(new Slot(node, row));
       }
     }
-    throw CoreError.SLOT_TAKEN.fault(
-        "The slots of %s and all its fallback names are taken.", writer.value());
+    return Optional.empty();
   }
 
   private static LocalEpoch nextEpoch(Optional<WriterRow> row) {
