@@ -173,6 +173,19 @@ final class AppRoleApiTest {
     logIn(other).expect(200);
   }
 
+  @ParameterizedTest
+  @CsvSource({"secret-id, secret_id", "secret-id-accessor, secret_id_accessor"})
+  void a_trailing_newline_does_not_keep_a_secret_id_from_being_destroyed(
+      String endpoint, String field) {
+    Reply created = operator.post(SECRET_ID);
+
+    operator
+        .post(WEB + "/" + endpoint + "/destroy", field, created.text("data." + field) + "\n")
+        .expect(204);
+
+    logIn(created.text("data.secret_id")).expect(400, INVALID);
+  }
+
   @Test
   void a_request_that_misses_a_secret_id_says_so() {
     String other = "auth/approle/role/other";

@@ -177,8 +177,8 @@ public record AppRoleRoutes(AppRoleService appRoles) implements RoleRoutes.Forma
         call,
         fields ->
             hasAccessor(call)
-                ? SecretIdRef.byAccessor(fields.required("secret_id_accessor"))
-                : SecretIdRef.bySecret(fields.required("secret_id")));
+                ? SecretIdRef.byAccessor(fields.identifier("secret_id_accessor"))
+                : SecretIdRef.bySecret(fields.identifier("secret_id")));
   }
 
   private static boolean hasAccessor(Call call) {

@@ -130,6 +130,16 @@ public final class Fields {
     return nonEmpty(name).orElseThrow(() -> new IllegalArgumentException("missing " + name + "."));
   }
 
+  /**
+   * A required token, secret ID or accessor, without surrounding whitespace. One that was read from
+   * a file often ends in a newline, and must still match, or its revocation would have no effect.
+   */
+  public String identifier(String name) {
+    String identifier = required(name).strip();
+    checkArgument(!identifier.isEmpty(), "missing %s.", name);
+    return identifier;
+  }
+
   public Optional<Boolean> flag(String name) {
     return string(name).map(text -> parseFlag(name, text));
   }

@@ -161,9 +161,9 @@ public record TokenRoutes(TokenService tokens) {
       return new Subject(new TokenRef.Self(), call.token().orElse(""));
     }
     if (call.path().endsWith("-accessor")) {
-      return new Subject(new TokenRef.ByAccessor(fields.required("accessor")), "");
+      return new Subject(new TokenRef.ByAccessor(fields.identifier("accessor")), "");
     }
-    String secret = fields.required("token");
+    String secret = fields.identifier("token");
     return new Subject(new TokenRef.ByDigest(Token.digestOf(secret)), secret);
   }
 
