@@ -278,6 +278,29 @@ final class RoleApiTest {
   }
 
   @Test
+  void as_in_vault_an_orphan_is_renewed_after_the_role_of_its_creator_is_narrowed() {
+    api.putPolicy("issuer", Rule.of("auth/token/create-orphan", Capability.UPDATE));
+    operator.post(WEB, "token_policies", "a,issuer").expect(204);
+    Client creator = api.withToken(logIn());
+    Client orphan = api.withToken(creator.post("auth/token/create-orphan", "ttl", "1h"));
+
+    operator.post(WEB, "token_policies", "b").expect(204);
+
+    creator.post(RENEW_SELF).expect(400, "Log in again");
+    orphan.post(RENEW_SELF).expect(200, "issuer");
+  }
+
+  @Test
+  void as_in_vault_an_accessor_in_place_of_a_token_revokes_nothing() {
+    operator.post(WEB).expect(204);
+    Reply login = logIn();
+
+    operator.post("auth/token/revoke", "token", login.text("auth.accessor")).expect(204);
+
+    api.withToken(login).get("auth/token/lookup-self").expect(200);
+  }
+
+  @Test
   void a_renewal_is_refused_if_the_role_is_narrowed_by_an_additional_policy() {
     api.putPolicy("wide", Rule.of("sys/*", Capability.READ));
     api.putPolicy("except", Rule.of("sys/mounts", Capability.DENY));
