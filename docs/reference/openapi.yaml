@@ -302,7 +302,7 @@ paths:
     post:
       tags: [keys]
       operationId: rekey
-      summary: Take one step of replacing every key and erasing what was deleted
+      summary: Take one step of replacing every key and erasing purged data
       description: >-
         Start without `since`, which only checks that a rekey can finish. Then repeat the request with the response's
         `since`, on any member, until the stage is `done`. A step can take minutes, and can be repeated.

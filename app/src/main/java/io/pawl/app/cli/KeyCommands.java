@@ -156,18 +156,22 @@ final class KeyCommands {
 
   @Command(
       description = {
-        "Replace every data encryption key, and erase what has been deleted.",
+        "Replace every data encryption key, and erase purged data.",
         "Rotates both keys, waits for re-encryption, retires all old keys, and has every member replace"
             + " its files. The cluster keeps serving. Every member must be running, and needs the disk"
             + " space for a snapshot and a copy of its store. Earlier backups still contain the old keys"
-            + " and data. If the command fails or is interrupted, run it again."
+            + " and data. A value that was deleted without --history is kept."
+            + " If the command fails or is interrupted, run it again."
       },
       footer = "pawl rekey")
   static final class Rekey extends ClusterCommand {
     private record Rekeyed(long revision) {
       @Override
       public String toString() {
-        return "rekeyed: no member's files hold a key that existed at revision %s, or data that was deleted by then"
+        return """
+        rekeyed: no member's files hold a key that existed at revision %s, or data that had been purged by then
+        Values that were deleted without --history are kept, and so are earlier backups.\
+        """
             .formatted(revision);
       }
     }
@@ -199,7 +203,7 @@ final class KeyCommands {
   @Command(
       description = {
         "Replace every member's log entries and snapshots with one new snapshot.",
-        "This frees disk space. To erase what has been deleted, run `pawl rekey` instead."
+        "This frees disk space. To erase purged data, run `pawl rekey` instead."
       },
       footer = "pawl compact")
   static final class Compact extends ClusterCommand {

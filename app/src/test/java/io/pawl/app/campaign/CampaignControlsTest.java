@@ -87,13 +87,12 @@ final class CampaignControlsTest {
         argumentSet(
             "an incomplete backup is published",
             Patch.of("BackupSeries", "in.transferTo(out);", "out.write(in.readNBytes(500));")
-                .and(Patch.of("BackupSeries", "verifier.accept(partial());", ""))
-                .and(Patch.of("BackupSeries", "fingerprint(source)", "fingerprint(partial())")),
+                .and(Patch.of("BackupSeries", "verifier.accept(partial);", "")),
             "1,backup,kill",
             "SNAPSHOT_MALFORMED"),
         argumentSet(
             "the keys stay under the old KEK",
-            Patch.of("KeyGenerator", "current.canUnwrap(keys.binding(key), key.wrapped())", "true"),
+            Patch.of("KeyLifecycle", "keks.awaitsRewrap(ring)", "false"),
             "1,kek-replacement,pause",
             "systemd does not restart it"));
   }

@@ -85,7 +85,7 @@ public enum ClusterError implements Sentinel {
   MEMBERS_NOT_READY(
       Kind.CONFLICT,
       "A change to the keys needs every member, but one is down or lacks the new KEK. The request had no effect.",
-      "Start or remove the members that are down. To replace the KEK, first restart every member with both KEKs."),
+      "Resolve that, and retry. Every member must be running, and must have both KEKs while the KEK is being replaced."),
   COMPACTION_INCOMPLETE(
       Kind.CONFLICT,
       "Some members have not replaced their old files, so they may still hold old keys and removed rows.",

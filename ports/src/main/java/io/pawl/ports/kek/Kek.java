@@ -83,7 +83,7 @@ public interface Kek extends AutoCloseable {
    */
   String id();
 
-  /** Returns the underlying KEKs: this one, or the new and the old one during a KEK rotation. */
+  /** Returns the underlying KEKs: this one, or the new and the old one during a KEK replacement. */
   default List<Kek> all() {
     return List.of(this);
   }

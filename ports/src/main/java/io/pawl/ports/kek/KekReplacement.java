@@ -9,42 +9,42 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The pair of KEKs that a process holds during a KEK rotation. It unwraps with either one, so it
+ * The pair of KEKs that a process holds during a KEK replacement. It unwraps with either one, so it
  * works both before and after the cluster's keys are rewrapped. All other operations use the new
  * KEK. A caller that must wrap with the cluster's KEK picks that from {@link #all}.
  */
 @Internal
-public record KekReplacement(Kek current, Kek previous) implements Kek {
+public record KekReplacement(Kek newKek, Kek oldKek) implements Kek {
 
   @Override
   public String kind() {
-    return current.kind();
+    return newKek.kind();
   }
 
   @Override
   public List<Kek> all() {
-    return List.of(current, previous);
+    return List.of(newKek, oldKek);
   }
 
   @Override
   public WrappedDek wrap(OpaqueBinding binding, SecretBytes dek) {
-    return current.wrap(binding, dek);
+    return newKek.wrap(binding, dek);
   }
 
   @Override
   public Optional<SecretBytes> unwrap(OpaqueBinding binding, WrappedDek wrapped) {
-    return current.unwrap(binding, wrapped).or(() -> previous.unwrap(binding, wrapped));
+    return newKek.unwrap(binding, wrapped).or(() -> oldKek.unwrap(binding, wrapped));
   }
 
   @Override
   public String id() {
-    return current.id();
+    return newKek.id();
   }
 
   @Override
   public void close() {
-    try (previous) {
-      current.close();
+    try (oldKek) {
+      newKek.close();
     }
   }
 }

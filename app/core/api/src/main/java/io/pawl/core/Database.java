@@ -105,7 +105,8 @@ public final class Database {
   /**
    * Has every member write a snapshot and purge its log, which frees the disk space that removed
    * rows still take there. Members also do that by themselves from time to time. Fails with {@code
-   * COMPACTION_INCOMPLETE} unless all members have done it.
+   * COMPACTION_INCOMPLETE} unless all members have done it. This does not erase the removed rows:
+   * see {@link Keys#rekey()}.
    */
   public CompletableFuture<Void> compact() {
     return Results.withoutValue(cluster.compact());

@@ -129,8 +129,8 @@ public final class Keys {
    * restart, and fails if a step makes no progress for 30 seconds. No row is lost if it fails, is
    * canceled, or if this node crashes, but nothing counts as erased until another call succeeds.
    *
-   * @param listener told what happens next, on one thread at a time. An exception from it ends the
-   *     call
+   * @param listener receives the progress before each step, on one thread at a time. An exception
+   *     from it ends the call
    */
   public CompletableFuture<Void> rekey(Consumer<RekeyProgress> listener) {
     requireNonNull(listener);

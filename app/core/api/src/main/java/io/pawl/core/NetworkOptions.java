@@ -75,7 +75,9 @@ final class NetworkOptions {
     if (isStandalone()) {
       return Network.NONE;
     }
-    checkState(bound != null, "Call listen(...) on the builder first.");
+    checkState(
+        bound != null,
+        "Call listen(...) on the builder first, or leave out every network option for a standalone node.");
     checkState(peers != null, "Call peers(...) on the builder first.");
     Addresses remote = requireNonNullElse(advertised, bound);
     Address raft = new Address(bound.raft(), remote.raft());

@@ -14,7 +14,7 @@ public record RekeyProgress(Stage stage, long remaining) {
     ROTATING,
     /** The leader encrypts the stored rows under the new storage key. */
     REENCRYPTING,
-    /** The old keys leave the members' logs, and then the key ring. */
+    /** The logs are compacted, and the old keys are removed from the key ring. */
     RETIRING,
     /** Every member replaces its log, its snapshot and its store with new files. */
     ERASING,

@@ -46,17 +46,13 @@ public enum CliError implements Sentinel {
           + " apart, so they reveal no plaintext.",
       "Find out whether disks were rolled back, which also undoes writes and revocations,"
           + " or a process was cloned with its memory. If neither happened, report a bug."
-          + " Restart every member, run `pawl rotate --purpose storage` and `pawl rotate"
-          + " --purpose raft`, and rotate every transit key. When `pawl keys list` shows nothing"
-          + " left to re-encrypt, run `pawl compact`. Older backups keep the repeated nonces."),
+          + " Restart every member, run `pawl rekey`, and rotate every transit key. Older backups keep the repeated nonces."),
   KEYSTREAM_REPEATED(
       Kind.CORRUPT,
       "Different ciphertexts have the same key, nonce and salt, so each reveals the"
           + " other's plaintext, and they allow forgery.",
       "Report a bug, and treat the secrets under that key as exposed. Restart every"
-          + " member, run `pawl rotate --purpose storage` and `pawl rotate --purpose raft`, and"
-          + " rotate every transit key. When `pawl keys list` shows nothing left to re-encrypt,"
-          + " run `pawl compact`. Then retire the key, and replace those secrets.");
+          + " member, run `pawl rekey`, rotate every transit key, and replace those secrets.");
 
   private final Definition definition;
 

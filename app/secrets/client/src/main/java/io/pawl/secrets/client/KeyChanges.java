@@ -12,6 +12,7 @@ import io.pawl.domain.key.DekId;
 import io.pawl.secrets.api.Api;
 import io.pawl.secrets.api.KeyApi;
 import io.pawl.secrets.api.OperatorAdvice;
+import io.pawl.secrets.api.error.AdminError;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -59,7 +60,10 @@ record KeyChanges(HttpTransport transport) {
   void rekey(Consumer<KeyApi.RekeyProgress> listener) {
     Duration timeout = Comparators.max(transport.timeout(), MIN_REKEY_TIMEOUT);
     KeyApi.RekeyProgress progress =
-        retry(transport.timeout(), Set.of(), () -> post(KeyApi.RekeyProgress.class, "rekey"));
+        retry(
+            timeout,
+            Set.of(AdminError.REMOVAL_IN_PROGRESS),
+            () -> post(KeyApi.RekeyProgress.class, "rekey"));
     listener.accept(progress);
     while (!progress.isDone()) {
       KeyApi.RekeyProgress before = progress;

@@ -295,7 +295,7 @@ public final class PawlClient implements AutoCloseable {
   /**
    * Replaces every key of the cluster, and erases from the members' files what has been removed.
    *
-   * @param listener told what happens next
+   * @param listener receives the progress before each step
    */
   public void rekey(Consumer<KeyApi.RekeyProgress> listener) {
     new KeyChanges(transport).rekey(listener);

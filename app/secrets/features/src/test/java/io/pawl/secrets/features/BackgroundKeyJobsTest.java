@@ -95,6 +95,18 @@ final class BackgroundKeyJobsTest {
     operator.post("keys/retire?key=" + old).expect(409, "KEY_IN_USE", "`pawl keys list`");
   }
 
+  @Test
+  void a_rekey_does_not_begin_until_the_data_of_a_removed_mount_is_gone() {
+    operator.post("sys/mounts/team", "type", "kv").expect(204);
+    operator.send("PUT", "values/alice?mount=team", "personal").expect(204);
+    operator.send("DELETE", "sys/mounts/team", "").expect(204);
+
+    operator.post("keys/rekey").expect(409, "REMOVAL_IN_PROGRESS");
+
+    api.runJobs();
+    operator.post("keys/rekey").expect(200, "rotating");
+  }
+
   private void register(DekId key, int epoch) {
     api.commit(
         List.of(

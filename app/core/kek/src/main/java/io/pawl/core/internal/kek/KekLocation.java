@@ -183,7 +183,7 @@ public sealed interface KekLocation {
     }
   }
 
-  /** The new and the old KEK during a KEK rotation. They need not be of the same kind. */
+  /** The new and the old KEK during a KEK replacement. They need not be of the same kind. */
   record Replacing(KekLocation current, KekLocation old) implements KekLocation {
     @Override
     public Kek open() {

@@ -52,7 +52,7 @@ record Locator(Map<String, String> attributes) {
     Path file = Path.of(locator);
     checkArgument(
         !ENCODED_KEY.matcher(locator.strip()).matches() || Files.exists(file),
-        "The KEK's location names no existing file, and looks like a key in Base64 or hex. Pass the"
+        "The KEK's location names no existing file. It is not shown, because it could be a key in Base64 or hex. Pass the"
             + " path of a file that holds the key's 32 raw bytes, and never the key itself.");
     return new KekLocation.InFile(file);
   }

@@ -29,14 +29,14 @@ final class KekOrderCheck {
 
   /**
    * Call this before the member starts, and so before a new database generates its keys. It also
-   * tries the new KEK, which nothing else uses until a rewrap has made the member depend on it.
+   * tests the new KEK, so that a broken one is found before a rewrap.
    */
   void beforeStart() {
     if (hasPassed) {
       return;
     }
     KeyGenerator.check(node.kek(), node.entropy());
-    repeat();
+    onceRingExists();
     if (!hasPassed
         && member.isFirstMember()
         && node.directory().logOf(member).summarize().members().isEmpty()) {
@@ -49,7 +49,7 @@ final class KekOrderCheck {
    *
    * @throws Fault {@code KEKS_SWAPPED}, or a failure of a KEK
    */
-  void repeat() {
+  void onceRingExists() {
     if (!hasPassed) {
       Optional<KeyRing> ring = KeyTable.ring(stored);
       ring.ifPresent(new KekChoice(node.kek(), member.clusterId())::requireOrder);

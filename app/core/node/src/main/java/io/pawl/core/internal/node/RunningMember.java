@@ -147,7 +147,7 @@ final class RunningMember implements AutoCloseable {
 
   private void maintainKeys() {
     try {
-      kekOrder.repeat();
+      kekOrder.onceRingExists();
     } catch (Fault fault) {
       // The replica reports any other problem with the KEKs or the store.
       if (fault.sentinel() == KekError.KEKS_SWAPPED) {

@@ -42,10 +42,10 @@ final class StoreErasure {
   private final Consumer<Fault> onCorruption;
   private final SingleFlight<Void> background = new SingleFlight<>();
 
-  private volatile Optional<Keys> previous = Optional.empty();
+  private volatile Optional<KeyProgress> previous = Optional.empty();
 
   /** The keys, and how far re-encryption has come. */
-  private record Keys(KeyRing ring, long leftToReencrypt) {}
+  private record KeyProgress(KeyRing ring, long leftToReencrypt) {}
 
   StoreErasure(
       NodeResources node,
@@ -59,7 +59,8 @@ final class StoreErasure {
   }
 
   /**
-   * Blocks until no earlier key ring is left in the data directory, apart from the member's log.
+   * Blocks until no earlier key ring is left in the data directory, apart from the log and the
+   * snapshots.
    *
    * @throws Fault if that is impossible
    */
@@ -68,7 +69,7 @@ final class StoreErasure {
     List<Path> others = node.directory().membersOtherThan(member);
     if (!others.isEmpty()) {
       throw ClusterError.COMPACTION_INCOMPLETE.fault(
-          "The files of other members may hold old keys, and Pawl cannot show that it may delete them. Delete them, or move them away: %s.",
+          "This data directory contains another member's files, which may hold old keys. Delete or move them: %s.",
           others);
     }
   }
@@ -109,10 +110,10 @@ final class StoreErasure {
    */
   private boolean rewriteOnceSettled() {
     State state = node.catalog().state(store);
-    Optional<Keys> current =
+    Optional<KeyProgress> current =
         KeyTable.ring(state)
             .filter(ring -> ring.kek().isPresent() && store.isOutdated())
-            .map(ring -> new Keys(ring, KeyTable.ciphertextsUnderOldKeys(state)));
+            .map(ring -> new KeyProgress(ring, KeyTable.ciphertextsUnderOldKeys(state)));
     boolean isDue = current.isPresent() && current.equals(previous);
     previous = current;
     if (isDue) {
@@ -127,7 +128,7 @@ final class StoreErasure {
       return completedFuture(null);
     }
     LOG.warn(
-        "Cannot replace the store's key. The node will retry in {} minutes.",
+        "Cannot replace the store key. The node will retry in {} minutes.",
         RETRY_DELAY.toMinutes(),
         cause);
     return node.scheduler().after(RETRY_DELAY);

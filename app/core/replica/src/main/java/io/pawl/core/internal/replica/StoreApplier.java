@@ -288,8 +288,8 @@ public final class StoreApplier implements Applier {
     store.scan(
         Bytes.EMPTY,
         (key, row) -> {
-          // The snapshot overwrites the key ring. A store without one would pass for a new store,
-          // whose files have never held a key.
+          // Keep the key ring until the snapshot overwrites it. Otherwise, the snapshot's ring
+          // could be recorded as the store's first, and the old files would never be rewritten.
           if (!key.equals(KeyRingCodec.KEY)) {
             install.put(key, Optional.empty());
           }

@@ -12,6 +12,10 @@ public enum AdminError implements Sentinel {
       Kind.NOT_FOUND,
       "This member holds no such backup.",
       "Take a new backup, and only one at a time on each member."),
+  REMOVAL_IN_PROGRESS(
+      Kind.CONFLICT,
+      "The leader is still deleting the data of a removed mount, which a rekey would therefore not erase.",
+      "Retry in a few minutes. The deletion ends by itself, as long as the cluster has a leader."),
   RESTORE_IN_PROGRESS(
       Kind.NOT_SERVING,
       "A restore is replacing the cluster's state.",

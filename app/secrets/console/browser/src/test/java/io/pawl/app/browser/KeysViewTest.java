@@ -26,7 +26,7 @@ final class KeysViewTest extends ConsoleTest {
 
     browser.awaitText(
         old + " raft old",
-        "pawl compact, then pawl keys retire " + old,
+        "pawl keys retire " + old,
         "n1 " + member.slot(),
         "%s %s".formatted(other, other.slot()),
         "65,494");

@@ -95,14 +95,14 @@ function reencryption(ring) {
   );
 }
 
-function nextStep({ id, purpose, state, ciphertexts: count }) {
+function nextStep({ id, state, ciphertexts: count }) {
   if (state === "active") {
     return null;
   }
   if (count > 0) {
     return "Wait for re-encryption";
   }
-  return prose(`${purpose === "raft" ? "`pawl compact`, then " : ""}\`pawl keys retire ${id}\``);
+  return prose(`\`pawl keys retire ${id}\``);
 }
 
 function keyTable({ keys }, chosen) {

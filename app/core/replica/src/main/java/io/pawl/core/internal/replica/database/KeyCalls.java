@@ -103,7 +103,8 @@ public record KeyCalls(Calls calls) {
         .exceptionally(
             failure -> {
               throw ClusterError.COMPACTION_INCOMPLETE.fault(
-                  "The key ring has changed. %s", Failures.faultOf(failure).detail());
+                  "The key ring has been updated, but the old keys are not erased yet. %s",
+                  Failures.faultOf(failure).detail());
             });
   }
 }

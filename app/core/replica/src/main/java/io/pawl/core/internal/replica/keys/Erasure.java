@@ -58,7 +58,8 @@ public record Erasure(
   }
 
   private CompletableFuture<List<String>> eraseCurrent(Proposer request) {
-    // Read before the erasure, which covers no later rewrap and no later member.
+    // Read these first, because the erasure does not cover a rewrap or a join that happens while it
+    // runs.
     Optional<KekHistory> kek = KeyTable.ring(request.state()).flatMap(KeyRing::kek);
     List<Member> members = cluster.membership().members();
     return request

@@ -35,7 +35,7 @@ public record KekChoice(Kek configured, ClusterId cluster) {
   public static void requireSingle(Kek configured) {
     if (isReplacing(configured)) {
       throw KekError.KEKS_SWAPPED.fault(
-          "A database has no KEK to replace until it has started once with a single KEK.");
+          "A new database has no KEK to replace. Create it with one KEK, and start it once before you replace that KEK.");
     }
   }
 
@@ -100,7 +100,8 @@ public record KekChoice(Kek configured, ClusterId cluster) {
     }
     if (!awaitsRewrap(ring) && !former.contains(idOf(oldKek()))) {
       throw KekError.KEKS_SWAPPED.fault(
-          "The cluster needs KEK %s, which is configured as the new one. It has no record of KEK %s, which is configured as the old one.",
+          "The cluster needs KEK %s, which is configured as the new one. It has no record of KEK %s, which is configured as the old one."
+              + " If a release before 5.0 has already replaced that KEK, remove it from the configuration, and do not swap the two.",
           newKek().id(), oldKek().id());
     }
   }

@@ -118,7 +118,7 @@ public record KeyLifecycle(KeyGenerator generator, ClusterView cluster) {
     // With only the old KEK, a success would invite the caller to destroy the KEK that is in use.
     if (!KekChoice.isReplacing(keks.configured()) && !isUnfinished) {
       throw ClusterError.MEMBERS_NOT_READY.fault(
-          "This node has only one KEK, %s. It needs both the new one and the one to replace.",
+          "This node has only one KEK, %s, which already wraps the keys. A replacement needs a different KEK too.",
           keks.newKek().id());
     }
     return keks.awaitsRewrap(ring) ? Optional.of(generator.replaceKek(ring)) : Optional.empty();

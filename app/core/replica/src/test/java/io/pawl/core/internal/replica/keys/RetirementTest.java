@@ -117,7 +117,7 @@ final class RetirementTest {
         };
 
     assertThatThrownBy(() -> retire(old))
-        .hasMessageContainingAll("COMPACTION_INCOMPLETE", "The key ring has changed", "n2");
+        .hasMessageContainingAll("COMPACTION_INCOMPLETE", "not erased yet", "n2");
     assertThat(isRetired(old)).isTrue();
 
     peers.n2.onErasure = () -> {};

@@ -13,7 +13,11 @@ import io.pawl.domain.key.RingKey;
 import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Restorer;
+import io.pawl.domain.machine.State;
+import io.pawl.secrets.api.error.AdminError;
 import io.pawl.secrets.server.pipeline.Operation;
+import io.pawl.secrets.server.state.mount.MountTable;
 import io.pawl.secrets.server.state.policy.Permission;
 import java.time.Duration;
 import java.util.Optional;
@@ -75,6 +79,26 @@ public record KeyService(KeyLifecycle keys, Retirement retirement, Erasure erasu
     return Operation.readThenWrite(
         "key.rekey",
         Permission.OPERATOR,
-        context -> since.isPresent() ? rekey.step(since.get(), context) : rekey.begin(context));
+        context -> since.isPresent() ? rekey.step(since.get(), context) : beginRekey(context));
+  }
+
+  /**
+   * A rekey erases only the rows that are gone when it begins. It must therefore wait for the
+   * removals that clients have been told of, but that the leader carries out in the background.
+   */
+  private CompletableFuture<Rekey.Progress> beginRekey(Proposer request) {
+    State state = request.state();
+    return request
+        .blocking(() -> MountTable.hasRemovedData(state))
+        .thenCompose(
+            isRemoving -> {
+              if (isRemoving) {
+                throw AdminError.REMOVAL_IN_PROGRESS.fault("");
+              }
+              if (Restorer.of(state).isUnderWay(state)) {
+                throw AdminError.RESTORE_IN_PROGRESS.fault("");
+              }
+              return rekey.begin(request);
+            });
   }
 }

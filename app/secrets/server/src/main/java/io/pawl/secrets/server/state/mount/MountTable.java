@@ -94,6 +94,11 @@ public final class MountTable {
     return List.copyOf(all.values());
   }
 
+  /** Whether the data of a removed mount has yet to be swept. Scans the store. */
+  public static boolean hasRemovedData(State state) {
+    return firstRemoved(state).isPresent();
+  }
+
   /** The id of a removed mount whose data has yet to be swept. Scans the store. */
   static Optional<Long> firstRemoved(State state) {
     return state.page(REMOVED, REMOVED, 1, (id, row) -> Rows.number(id)).items().stream()
