@@ -959,9 +959,13 @@ paths:
           required: true
           description: The ID of the serving member.
           schema: {type: string}
+        - name: check
+          in: query
+          description: Only check that the member has the disk space and the heap for that.
+          schema: {type: boolean}
       responses:
         '200':
-          description: The member's files hold only the current keys.
+          description: The member's files hold only the current keys, or the check has passed.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Compacted'}

@@ -170,7 +170,7 @@ final class KeyCommands {
       public String toString() {
         return """
         rekeyed: no member's files hold a key that existed at revision %s, or data that had been purged by then
-        Values that were deleted without --history are kept, and so are earlier backups.\
+        Earlier backups, the names of purged values, and values that were deleted without --history remain.\
         """
             .formatted(revision);
       }

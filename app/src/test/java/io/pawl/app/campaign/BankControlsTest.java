@@ -83,7 +83,7 @@ final class BankControlsTest {
             "Retired keys in the snapshot"),
         argumentSet(
             "a rekey leaves the stores as they are",
-            Patch.of("Erasure", "eraseStore.run();", ""),
+            Patch.of("Erasure", "store.erase();", ""),
             "bank,1,rekey,pause",
             "The data keys in the files"),
         argumentSet(

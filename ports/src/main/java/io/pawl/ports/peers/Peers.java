@@ -26,6 +26,9 @@ public interface Peers {
    */
   CompletableFuture<?> erase(Member member);
 
+  /** Fails unless a member has what {@link #erase} needs, such as disk space. Changes nothing. */
+  CompletableFuture<?> checkErasure(Member member);
+
   /** Asks whether a member's log needs a key, or may come to need it. This can take a minute. */
   CompletableFuture<Boolean> needsKey(Member member, DekId key);
 

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.core.internal.replica.TestDirectories;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -111,23 +110,51 @@ final class ErasureTest {
   }
 
   @Test
-  void no_erasure_succeeds_while_the_files_of_another_member_are_in_the_directory()
-      throws IOException {
+  void an_erasure_deletes_staged_backups_and_fails_while_other_data_is_in_the_directory()
+      throws Exception {
     Path data = home.resolve("data");
     NodeBuilder builder = Node.builder().data(data).kek(KekSource.file(oldKek)).store("mvstore");
     var unused = builder.create();
+    long old;
     try (Node node = builder.start()) {
       Keys keys = node.database().keys();
-      long old = join(keys.active(STORAGE));
+      old = join(keys.active(STORAGE));
+      // As an abandoned download and a stalled scheduled backup leave them.
+      node.backUp(home.resolve("backup"));
+      Files.copy(home.resolve("backup"), data.resolve("pawl.internal/backup"));
+      Files.copy(home.resolve("backup"), data.resolve("pawl.internal/scheduled"));
       join(keys.rotate(STORAGE));
-      Path disowned = data.resolve("n1-00000000");
-      Files.createDirectories(disowned.resolve("log"));
+      Files.createDirectories(data.resolve("nginx/log"));
+      String member = join(node.database().members()).get(0).id();
+      List<Path> others =
+          List.of(data.resolve("n1-00000000/log"), data.resolve(member + "/store-uninstalled"));
 
-      assertThatThrownBy(() -> join(keys.retire(old)))
-          .hasMessageContainingAll("COMPACTION_INCOMPLETE", disowned.toString());
-
-      Files.move(disowned, home.resolve("elsewhere"));
+      for (Path other : others) {
+        Files.createDirectories(other);
+        assertThatThrownBy(() -> join(keys.retire(old)))
+            .hasMessageContaining("Delete or move them");
+        Files.delete(other);
+      }
       join(keys.retire(old));
+    }
+
+    assertThat(new Thief(oldKek).steal(data).dataKeys()).hasSize(2).doesNotContain(old);
+  }
+
+  @Test
+  void a_rekey_without_the_disk_space_changes_no_key() {
+    NodeBuilder builder =
+        Node.builder().data(home.resolve("data")).kek(KekSource.file(oldKek)).store("mvstore");
+    var unused = builder.create();
+    // Writes need only the reserve, whereas a copy must leave half as much again.
+    try (Node node = builder.diskReserve(home.toFile().getUsableSpace() * 4 / 5).start()) {
+      List<Long> before = keyIds(node.database());
+
+      assertThatThrownBy(() -> join(node.database().keys().rekey()))
+          .hasMessageContaining("n1 failed with DISK_SPACE_LOW");
+
+      assertThat(keyIds(node.database())).isEqualTo(before);
+      join(Ledger.put(node.database(), "key", "value"));
     }
   }
 

@@ -8,6 +8,7 @@ import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.cluster.ClockMonitor;
 import io.pawl.core.internal.replica.database.Calls;
 import io.pawl.core.internal.replica.jobs.Task;
+import io.pawl.core.internal.replica.keys.StoreEraser;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
@@ -86,7 +87,7 @@ final class SimulatedNode {
                 0,
                 version -> {},
                 this::status,
-                /* eraseStore= */ () -> {},
+                StoreEraser.NONE,
                 () -> {},
                 this::checkJobFailure),
             store,

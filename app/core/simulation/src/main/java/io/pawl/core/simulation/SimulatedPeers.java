@@ -48,6 +48,11 @@ record SimulatedPeers(
   }
 
   @Override
+  public CompletableFuture<?> checkErasure(Member member) {
+    return callOnceCurrent(member, replica -> replica.erasure().checkLocally(member.id()));
+  }
+
+  @Override
   public CompletableFuture<Boolean> needsKey(Member member, DekId key) {
     return callOnceCurrent(
         member, replica -> replica.retirement().isNeededBy(member.id(), key, replica.state()));

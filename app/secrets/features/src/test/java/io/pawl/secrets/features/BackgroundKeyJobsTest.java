@@ -105,6 +105,7 @@ final class BackgroundKeyJobsTest {
 
     api.runJobs();
     operator.post("keys/rekey").expect(200, "rotating");
+    operator.post("keys/rekey?since=0").expect(400, "No rekey has begun");
   }
 
   private void register(DekId key, int epoch) {

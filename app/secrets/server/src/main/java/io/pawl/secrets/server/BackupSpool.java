@@ -16,6 +16,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
@@ -117,6 +118,10 @@ public final class BackupSpool implements BackupService.Spool {
         current = Optional.empty();
       }
       return Bytes.wrap(part);
+    } catch (NoSuchFileException e) {
+      current = Optional.empty();
+      throw AdminError.BACKUP_UNKNOWN.fault(
+          e, "This backup was deleted, because it may have held old keys.");
     } catch (IOException e) {
       throw DiskFaults.unavailable(file, e);
     }

@@ -12,6 +12,7 @@ import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.clock.ClockComparison;
 import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.jobs.Task;
+import io.pawl.core.internal.replica.keys.StoreEraser;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.ClusterId;
@@ -105,7 +106,7 @@ public final class InMemoryMember {
                   0,
                   version -> {},
                   () -> member.status(self),
-                  /* eraseStore= */ () -> {},
+                  StoreEraser.NONE,
                   () -> {},
                   failure -> {});
           return Replica.open(settings, store, startLog);

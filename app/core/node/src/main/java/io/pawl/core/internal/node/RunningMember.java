@@ -205,7 +205,7 @@ final class RunningMember implements AutoCloseable {
         node.settings().diskSpace().floor(),
         node.directory().version()::raiseTo,
         this::status,
-        erasure::erase,
+        erasure,
         frontend::onDecryptionFailure,
         /* onJobFailure= */ failure -> {});
   }

@@ -3,9 +3,11 @@ package io.pawl.core.internal.node;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import com.google.common.math.LongMath;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.replica.jobs.SingleFlight;
 import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.keys.StoreEraser;
 import io.pawl.core.internal.replica.store.RewritableStore;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
@@ -27,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * Rewrites a member's store after the key ring has changed, either on request or in the background
  * (ADR 0107).
  */
-final class StoreErasure {
+final class StoreErasure implements StoreEraser {
   /** How often to call {@link #tick}. */
   static final Duration INTERVAL = Duration.ofSeconds(30);
 
@@ -59,24 +61,41 @@ final class StoreErasure {
   }
 
   /**
-   * Blocks until no earlier key ring is left in the data directory, apart from the log and the
-   * snapshots.
-   *
-   * @throws Fault if that is impossible
+   * Asks for twice the size of the store. Re-encryption writes every row to the log and to the
+   * store again, and the erasure then needs a snapshot and a copy.
    */
-  void erase() {
-    rewrite();
-    List<Path> others = node.directory().membersOtherThan(member);
+  @Override
+  public void check() {
+    requireSpace(2 * node.directory().filesOf(member).storeBytes());
+    store.requireHeapForCopy();
+    requireNoOtherData();
+  }
+
+  @Override
+  public void erase() {
+    try {
+      rewrite();
+      node.directory().deleteStagedBackups();
+      requireNoOtherData();
+    } catch (RuntimeException e) {
+      // The caller may be another member, which receives only a summary.
+      LOG.warn("Cannot erase the old keys from this member's files.", e);
+      throw e;
+    }
+  }
+
+  private void requireNoOtherData() {
+    List<Path> others = node.directory().dataNotUsedBy(member);
     if (!others.isEmpty()) {
       throw ClusterError.COMPACTION_INCOMPLETE.fault(
-          "This data directory contains another member's files, which may hold old keys. Delete or move them: %s.",
+          "This data directory contains the files of another member or storage engine, which may hold old keys. Delete or move them: %s.",
           others);
     }
   }
 
   private void rewrite() {
     try {
-      store.rewriteIfOutdated(this::requireSpace);
+      store.rewriteIfOutdated(() -> requireSpace(0));
     } catch (Fault fault) {
       if (fault.sentinel() == StoreError.STORE_CORRUPTED) {
         onCorruption.accept(fault);
@@ -85,11 +104,13 @@ final class StoreErasure {
     }
   }
 
-  private void requireSpace() {
+  /** Leaves a margin above the reserve, so that the cluster keeps accepting writes. */
+  private void requireSpace(long bytes) {
     DiskSpace space = node.settings().diskSpace();
-    if (space.free() < space.margin()) {
+    if (space.free() - bytes < space.margin()) {
       throw StoreError.DISK_SPACE_LOW.fault(
-          "A copy of the store does not fit, because %s bytes must stay free.", space.margin());
+          "A copy of the store does not fit. The disk has %s bytes free, but needs at least %s.",
+          space.free(), LongMath.saturatedAdd(bytes, space.margin()));
     }
   }
 

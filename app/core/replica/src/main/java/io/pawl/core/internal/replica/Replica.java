@@ -22,6 +22,7 @@ import io.pawl.core.internal.replica.keys.Rekey;
 import io.pawl.core.internal.replica.keys.Retirement;
 import io.pawl.core.internal.replica.keys.RingRotation;
 import io.pawl.core.internal.replica.keys.StorageCipher;
+import io.pawl.core.internal.replica.keys.StoreEraser;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.keys.WriterSessions;
 import io.pawl.domain.fault.Fault;
@@ -111,7 +112,6 @@ public final class Replica implements AutoCloseable {
    * @param reservedBytes the disk space that snapshots must leave free for the log
    * @param beforeUpgrade receives each higher cluster version before the store does
    * @param status what it reports to the other members
-   * @param eraseStore rewrites the store if its files may hold an earlier key ring. Blocks
    * @param onDamage runs whenever a stored envelope fails authentication
    * @param onJobFailure receives each failure of a job, before the job is retried
    */
@@ -125,7 +125,7 @@ public final class Replica implements AutoCloseable {
       long reservedBytes,
       Consumer<ClusterVersion> beforeUpgrade,
       Supplier<MemberStatus> status,
-      Runnable eraseStore,
+      StoreEraser storeEraser,
       Runnable onDamage,
       Consumer<Throwable> onJobFailure) {}
 
@@ -192,7 +192,7 @@ public final class Replica implements AutoCloseable {
     sessions = new WriterSessions(settings.name(), keys.keystore(), log, state(), ports.entropy());
     cipher = new StorageCipher(state(), keys, sessions, settings.onDamage());
     cluster = new ClusterView(log, log, ports.peers(), settings.status(), applier::digestAt);
-    erasure = new Erasure(cluster, settings.eraseStore(), this::proposeOwn);
+    erasure = new Erasure(cluster, settings.storeEraser(), this::proposeOwn);
   }
 
   private Optional<String> notReadyReason() {
@@ -365,7 +365,7 @@ public final class Replica implements AutoCloseable {
   }
 
   public Rekey rekey() {
-    return new Rekey(generator, retirement(), erasure);
+    return new Rekey(generator, retirement(), erasure, ports.clock());
   }
 
   public Catalog catalog() {

@@ -10,6 +10,7 @@ import com.google.common.base.Throwables;
 import com.google.common.reflect.Reflection;
 import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.keys.StoreEraser;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
@@ -149,7 +150,7 @@ final class ReplicaTest {
             0,
             version -> {},
             () -> fail("No status."),
-            /* eraseStore= */ () -> {},
+            StoreEraser.NONE,
             alerts::incrementAndGet,
             failure -> {});
     return Replica.open(

@@ -42,6 +42,7 @@ public final class ScriptedPeers implements Peers {
     public Optional<Instant> time = Optional.empty();
     public Optional<Long> digest = Optional.empty();
     public Predicate<DekId> needsKey = key -> false;
+    public Runnable onErasureCheck = () -> {};
     public Runnable onErasure = () -> {};
     public Runnable onCompaction = () -> {};
 
@@ -90,6 +91,11 @@ public final class ScriptedPeers implements Peers {
   @Override
   public CompletableFuture<?> erase(Member member) {
     return reach(member).thenAccept(peer -> peer.onErasure.run());
+  }
+
+  @Override
+  public CompletableFuture<?> checkErasure(Member member) {
+    return reach(member).thenAccept(peer -> peer.onErasureCheck.run());
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.database.Calls;
 import io.pawl.core.internal.replica.database.KeyCalls;
 import io.pawl.core.internal.replica.jobs.Task;
+import io.pawl.core.internal.replica.keys.StoreEraser;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
@@ -86,7 +87,7 @@ public final class ScriptedReplica {
             0,
             version -> {},
             peers.n1::status,
-            /* eraseStore= */ () -> {},
+            StoreEraser.NONE,
             () -> {},
             failure -> {});
     replica =

@@ -291,13 +291,13 @@ public final class DataDirectory implements AutoCloseable {
     return disowned;
   }
 
-  /** Returns the directories that hold the log or the store of any member but this one. */
-  public List<Path> membersOtherThan(MemberIdentity own) {
+  /** Returns the directories of other members, and this member's stores of other engines. */
+  public List<Path> dataNotUsedBy(MemberIdentity own) {
     try {
-      List<Path> others = new ArrayList<>();
+      List<Path> others = new ArrayList<>(filesOf(own).unusedStores());
       for (Path home : MoreFiles.listFiles(lockedRoot())) {
         String id = String.valueOf(home.getFileName());
-        if (!id.equals(own.id()) && members.filesOf(id).exist()) {
+        if (MemberIdentity.isValidId(id) && !id.equals(own.id()) && members.filesOf(id).exist()) {
           others.add(home);
         }
       }
@@ -305,6 +305,14 @@ public final class DataDirectory implements AutoCloseable {
     } catch (IOException e) {
       throw DiskFaults.unavailable(root, e);
     }
+  }
+
+  /** Deletes the backups that have yet to leave this directory. A transfer of one then fails. */
+  public void deleteStagedBackups() {
+    for (Path file : List.of(backup(), scheduledBackup())) {
+      DiskFaults.run(file, () -> Files.deleteIfExists(file));
+    }
+    DiskFaults.run(root, () -> DurableFile.sync(layout.internal()));
   }
 
   public MemberFiles filesOf(MemberIdentity member) {

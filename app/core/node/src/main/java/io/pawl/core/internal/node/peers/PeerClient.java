@@ -133,6 +133,14 @@ public final class PeerClient implements Peers {
   }
 
   @Override
+  public CompletableFuture<?> checkErasure(Member member) {
+    PeerRequest request =
+        PeerRequest.to(PeerRoute.ERASURE).with("member", member.id()).with("check", true);
+    return transport.send(
+        member.clientAddress(), request, LOG_SCAN_TIMEOUT, MemberApi.Compacted.class);
+  }
+
+  @Override
   public CompletableFuture<Boolean> needsKey(Member member, DekId key) {
     PeerRequest request =
         PeerRequest.to(PeerRoute.KEY_NEEDED).with("key", key).with("member", member.id());

@@ -10,6 +10,7 @@ import io.pawl.core.internal.protocol.HttpInput;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.cluster.ClusterView;
+import io.pawl.core.internal.replica.keys.Erasure;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
@@ -127,12 +128,17 @@ public enum PeerRoute {
     }
   },
 
-  /** Removes every earlier key ring from this member's log, snapshots and store. */
+  /**
+   * Removes every earlier key ring from this member's log, snapshots and store. With {@code
+   * check=true}, only checks that this is possible.
+   */
   ERASURE("POST", "/v1/keys/erasure", Needs.READ_BARRIER) {
     @Override
     public PeerCall parse(HttpInput request, LocalNode node) {
       String recipient = request.parameter("member").orElse("");
-      PeerCall.Work erase = threads -> threads.blocking(() -> erase(node.member(), recipient));
+      boolean isCheck = request.isTrue("check");
+      PeerCall.Work erase =
+          threads -> threads.blocking(() -> erase(node.member().erasure(), recipient, isCheck));
       return PeerCall.of("key.erase", erase).with(ROUTINE);
     }
   },
@@ -245,7 +251,8 @@ public enum PeerRoute {
     return new MemberApi.Compacted(List.of(member.cluster().compactLocally(recipient)));
   }
 
-  private static MemberApi.Compacted erase(Replica member, String recipient) {
-    return new MemberApi.Compacted(List.of(member.erasure().eraseLocally(recipient)));
+  private static MemberApi.Compacted erase(Erasure erasure, String recipient, boolean isCheck) {
+    String name = isCheck ? erasure.checkLocally(recipient) : erasure.eraseLocally(recipient);
+    return new MemberApi.Compacted(List.of(name));
   }
 }

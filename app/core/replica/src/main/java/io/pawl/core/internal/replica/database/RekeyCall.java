@@ -8,6 +8,7 @@ import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.keys.Rekey;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
@@ -56,12 +57,27 @@ final class RekeyCall {
     if (progress.stage() == Rekey.Stage.DONE) {
       result.complete(null);
     } else if (!result.isDone()) {
-      continueAfter(calls.runLong(Rekey.OBSTACLES, (member, call) -> step(progress, member, call)));
+      continueAfter(stepAfter(progress));
     }
   }
 
+  /** The timeout starts with the first failure, because the first attempt may take much longer. */
+  private CompletableFuture<Rekey.Progress> stepAfter(Rekey.Progress before) {
+    AtomicBoolean hasFailed = new AtomicBoolean();
+    return calls.runLong(
+        Rekey.OBSTACLES,
+        (member, call) ->
+            attempt(before, member, call)
+                .whenComplete(
+                    (after, failure) -> {
+                      if (failure != null && !hasFailed.getAndSet(true)) {
+                        call.extend();
+                      }
+                    }));
+  }
+
   /** Fails with a refusal that is retried, if re-encryption has not advanced. */
-  private static CompletableFuture<Rekey.Progress> step(
+  private static CompletableFuture<Rekey.Progress> attempt(
       Rekey.Progress before, Replica member, Call<Rekey.Progress> call) {
     CompletableFuture<?> pause =
         before.stage() == Rekey.Stage.REENCRYPTING

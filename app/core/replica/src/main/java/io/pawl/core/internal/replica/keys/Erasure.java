@@ -27,13 +27,10 @@ import java.util.function.Function;
  * Removes from every member's files the keys that the key ring no longer holds, and the wrapped
  * forms that a former KEK can unwrap (ADR 0107).
  *
- * @param eraseStore erases this member's files other than its log and its snapshots. Blocks
  * @param propose appends a command on this member's own behalf
  */
 public record Erasure(
-    ClusterView cluster,
-    Runnable eraseStore,
-    Function<Command, CompletableFuture<Result>> propose) {
+    ClusterView cluster, StoreEraser store, Function<Command, CompletableFuture<Result>> propose) {
 
   /**
    * Refuses a change to the keys while a member may run a release that cannot erase its files.
@@ -46,6 +43,15 @@ public record Erasure(
           "Erasing old keys needs cluster version %s, but the cluster is at %s.",
           ClusterVersion.V6, state.clusterVersion());
     }
+  }
+
+  /**
+   * Fails with {@code MEMBERS_NOT_READY} unless every member expects to be able to erase its files.
+   */
+  CompletableFuture<?> checkAll() {
+    return cluster.requireOfAll(
+        ClusterError.MEMBERS_NOT_READY,
+        member -> cluster.peers().checkErasure(member).thenApply(done -> Optional.empty()));
   }
 
   /**
@@ -100,7 +106,14 @@ public record Erasure(
    */
   public String eraseLocally(String member) {
     String name = cluster.compactLocally(member);
-    eraseStore.run();
+    store.erase();
+    return name;
+  }
+
+  /** Responds to {@link Peers#checkErasure} with this member's name. Blocks. */
+  public String checkLocally(String member) {
+    String name = cluster.requireSelf(member).node();
+    store.check();
     return name;
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.keys;
 
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.key.ClusterId;
@@ -8,6 +9,7 @@ import io.pawl.domain.key.KekHistory;
 import io.pawl.domain.key.KekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.RingKey;
+import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.ports.kek.Kek;
 import java.util.List;
@@ -76,6 +78,27 @@ public record KekChoice(Kek configured, ClusterId cluster) {
 
   boolean unwraps(Kek kek, RingKey key) {
     return kek.canUnwrap(KeyBinding.of(key, cluster), key.wrapped());
+  }
+
+  /**
+   * Refuses two KEKs that have different ids but are the same key, as when two URLs lead to one key
+   * service. Releasing the old one would invite its deletion.
+   *
+   * @param wrapped by the new KEK
+   */
+  void requireDistinct(KeyBinding binding, WrappedDek wrapped) {
+    boolean isSame;
+    try {
+      isSame = oldKek().canUnwrap(binding, wrapped);
+    } catch (Fault unknown) {
+      // A key service can report another key's ciphertext as an outage, because of its version.
+      isSame = false;
+    }
+    if (isSame) {
+      throw ClusterError.MEMBERS_NOT_READY.fault(
+          "KEKs %s and %s are the same key. To reach a key at a new address, configure only that address.",
+          newKek().id(), oldKek().id());
+    }
   }
 
   /** Whether the node has a new KEK that does not wrap the ring yet. */

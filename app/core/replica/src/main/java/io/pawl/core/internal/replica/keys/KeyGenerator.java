@@ -78,6 +78,7 @@ public record KeyGenerator(
   KekChange.Replace replaceKek(KeyRing ring) {
     KekChoice keks = keys.kekChoice();
     List<WrappedKey> wrapped = ring.keys().stream().map(key -> rewrap(key, keks.newKek())).toList();
+    keks.requireDistinct(keys.binding(ring.keys().get(0)), wrapped.get(0).wrapped());
     return new KekChange.Replace(
         KekChoice.idOf(keks.oldKek()), KekChoice.idOf(keks.newKek()), new Rewrap(now(), wrapped));
   }

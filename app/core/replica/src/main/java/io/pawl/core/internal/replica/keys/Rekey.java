@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.collect.ImmutableSet;
+import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.jobs.Proposer;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
@@ -27,7 +28,8 @@ import java.util.stream.Stream;
  * existed then may remain. The key ring shows what is left to do, so any member can take the next
  * step, and repeating a step is harmless.
  */
-public record Rekey(KeyGenerator generator, Retirement retirement, Erasure erasure) {
+public record Rekey(
+    KeyGenerator generator, Retirement retirement, Erasure erasure, TrustedClock clock) {
 
   /** The refusals that a restarting member or a paused re-encryption causes, and that may pass. */
   public static final ImmutableSet<Sentinel> OBSTACLES =
@@ -68,7 +70,7 @@ public record Rekey(KeyGenerator generator, Retirement retirement, Erasure erasu
     State state = request.state();
     Erasure.requireSupported(state);
     return request
-        .resume(retirement.cluster().requireAllReachable())
+        .resume(erasure.checkAll())
         .thenCompose(
             all -> request.blocking(() -> generator.keys().kekChoice().awaitsRewrap(ring(state))))
         .thenApply(
@@ -89,7 +91,8 @@ public record Rekey(KeyGenerator generator, Retirement retirement, Erasure erasu
   public CompletableFuture<Progress> step(long since, Proposer request) {
     State state = request.state();
     Erasure.requireSupported(state);
-    checkArgument(since <= state.revision(), "No rekey has begun at revision %s.", since);
+    checkArgument(
+        since > 0 && since <= state.revision(), "No rekey has begun at revision %s.", since);
     Progress progress = progress(since, state);
     return switch (progress.stage()) {
       case ROTATING -> after(rotate(since, request), since, request);
@@ -130,6 +133,8 @@ public record Rekey(KeyGenerator generator, Retirement retirement, Erasure erasu
   }
 
   private CompletableFuture<?> rotate(RingKey key, Proposer request) {
+    // The clock must be right, because the key's creation time determines the next rotation.
+    clock.read().requireTrusted();
     return request
         .blocking(() -> generator.rotate(key.purpose(), request.state()))
         .thenCompose(rotation -> request.propose(new KeyChange.AutoRotate(key.id(), rotation)))

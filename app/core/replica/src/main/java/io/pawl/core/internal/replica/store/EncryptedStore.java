@@ -8,6 +8,7 @@ import com.google.common.hash.Hashing;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
+import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.Bytes;
@@ -335,6 +336,10 @@ public final class EncryptedStore implements WriterRegistryStore {
         .get(FIRST_RING)
         .map(row -> cipher.decryptRow(FIRST_RING, row))
         .equals(Optional.of(hash(ring)));
+  }
+
+  WrappedDek wrappedKey() {
+    return new WrappedDek(store.get(KEY).orElse(Bytes.EMPTY).prefix(WrappedDek.MAX_LENGTH));
   }
 
   /** Continues on the same files, after they have been closed, moved and opened again. */

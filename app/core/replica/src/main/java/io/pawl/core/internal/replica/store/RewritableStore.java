@@ -9,7 +9,9 @@ import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.keyring.KeyTable;
+import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.kek.Kek;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
@@ -78,9 +80,28 @@ public final class RewritableStore implements WriterRegistryStore {
     this.current = engine.open(directory.get());
   }
 
-  /** Whether the store's files may hold an earlier key ring than the current one. */
+  /**
+   * Whether the store's files may hold an earlier key ring than the current one, or the store key
+   * is wrapped with another KEK than that ring. May block on the KEK.
+   */
   public boolean isOutdated() {
-    return shared(store -> ring(store).filter(ring -> !store.hasHeldOnly(ring)).isPresent());
+    return shared(this::ring)
+        .filter(ring -> !shared(store -> store.hasHeldOnly(ring)) || !isUnderKekOf(ring))
+        .isPresent();
+  }
+
+  /**
+   * With two KEKs, a store can have the wrong one. It may have been created before it knew the
+   * ring, or a rewrap may have overtaken its rewrite.
+   */
+  private boolean isUnderKekOf(KeyRing ring) {
+    return !KekChoice.isReplacing(engine.kek())
+        || kekOf(ring)
+            .canUnwrap(KeyBinding.ofStoreKey(engine.cluster()), shared(EncryptedStore::wrappedKey));
+  }
+
+  private Kek kekOf(KeyRing ring) {
+    return new KekChoice(engine.kek(), engine.cluster()).wrapping(ring);
   }
 
   private Optional<KeyRing> ring(EncryptedStore store) {
@@ -95,14 +116,12 @@ public final class RewritableStore implements WriterRegistryStore {
    * @throws Fault if the rewrite fails. No row is lost
    */
   public void rewriteIfOutdated(Runnable requireSpace) {
-    // Wrap the key first, so that close() never waits for a key service.
-    Optional<StoreKey> key = isOutdated() ? Optional.of(newKey()) : Optional.empty();
     synchronized (rewriting) {
       try {
         requireOpen();
         files().deleteCopies();
-        if (key.isPresent() && isOutdated()) {
-          rewrite(key.get(), requireSpace);
+        if (isOutdated()) {
+          rewrite(requireSpace);
         }
       } catch (IOException e) {
         throw unavailable(e);
@@ -110,14 +129,10 @@ public final class RewritableStore implements WriterRegistryStore {
     }
   }
 
-  private StoreKey newKey() {
-    KeyRing ring = shared(this::ring).orElseThrow();
-    return engine.newKey(new KekChoice(engine.kek(), engine.cluster()).wrapping(ring));
-  }
-
-  private void rewrite(StoreKey key, Runnable requireSpace) throws IOException {
-    requireHeap();
+  private void rewrite(Runnable requireSpace) throws IOException {
+    requireHeapForCopy();
     requireSpace.run();
+    StoreKey key = engine.newKey(kekOf(shared(this::ring).orElseThrow()));
     LOG.info("Rewriting the store under a new key, because the key ring has changed.");
     Stopwatch elapsed = Stopwatch.createStarted();
     try (WriterRegistryStore raw = engine.engine().open(files().createCopy())) {
@@ -141,7 +156,8 @@ public final class RewritableStore implements WriterRegistryStore {
     LOG.info("Rewrote the store in {}.", elapsed);
   }
 
-  private void requireHeap() {
+  /** Throws {@code ROW_LIMIT_REACHED} unless the heap has room for the index of a copy. */
+  public void requireHeapForCopy() {
     if (dataRows() > RowIndex.limitWhileCopying()) {
       throw StoreError.ROW_LIMIT_REACHED.fault(
           "Rewriting the store needs a second index, so it works with at most %s rows, not %s. Restart this member with a larger heap.",
@@ -166,7 +182,7 @@ public final class RewritableStore implements WriterRegistryStore {
   }
 
   private void switchTo(EncryptedStore target, StoreCopy complete, WriterRegistryStore raw) {
-    // Write out the engines' buffers now, so that closing them pauses the member only briefly.
+    // Write out the engines' buffers now, to shorten the pause for closing them.
     raw.sync();
     sync();
     awaitExclusiveAccess();
@@ -195,7 +211,7 @@ public final class RewritableStore implements WriterRegistryStore {
 
   private void replaceFiles(StoreDirectory files, EncryptedStore target) {
     try {
-      current.close();
+      closeOriginal();
       files.replace();
       target.reattach(engine.engine().open(files.path()));
       current = target;
@@ -204,6 +220,15 @@ public final class RewritableStore implements WriterRegistryStore {
       isClosed = true;
       onLoss.accept(fault);
       throw fault;
+    }
+  }
+
+  private void closeOriginal() {
+    try {
+      current.close();
+    } catch (Fault fault) {
+      LOG.warn(
+          "The old store did not close cleanly. Its copy is complete, and replaces it.", fault);
     }
   }
 

@@ -159,16 +159,9 @@ final class KeyLifecycleTest {
     assertThatThrownBy(this::rewrap).hasMessageContaining("KEKS_SWAPPED");
   }
 
-  /** As when a key service has moved to another URL. */
   @Test
   void a_kek_whose_id_has_changed_still_wraps_keys_and_can_be_replaced() {
-    Kek moved =
-        new InMemoryKek(1) {
-          @Override
-          public String id() {
-            return "0123abcd";
-          }
-        };
+    Kek moved = movedKek();
     member.restart(new KekReplacement(NEW, moved));
     member.peers.all.forEach(peer -> peer.keks = List.of(NEW, moved));
 
@@ -178,6 +171,24 @@ final class KeyLifecycleTest {
     assertThat(rewrap().keys()).isZero();
     assertThat(member.ring().kek().orElseThrow().released())
         .containsExactly(KekChoice.idOf(moved), KekChoice.idOf(OLD));
+  }
+
+  @Test
+  void one_key_under_two_ids_is_not_replaced_with_itself() {
+    member.restart(new KekReplacement(movedKek(), OLD));
+    member.peers.all.forEach(peer -> peer.keks = List.of(movedKek(), OLD));
+
+    assertThatThrownBy(this::rewrap).hasMessageContaining("are the same key");
+  }
+
+  /** The old KEK, as when its key service has moved to another URL. */
+  private static Kek movedKek() {
+    return new InMemoryKek(1) {
+      @Override
+      public String id() {
+        return "0123abcd";
+      }
+    };
   }
 
   private void installNewKek() {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pawl.core.internal.replica.RawLedger;
 import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.TestStates;
+import io.pawl.core.internal.replica.clock.ClockComparison;
 import io.pawl.core.internal.replica.keys.Rekey.Stage;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.StoreError;
@@ -52,6 +53,44 @@ final class RekeyTest {
         .hasMessageContainingAll("MEMBERS_NOT_READY", "n3 is unreachable");
 
     assertThat(member.ring()).isEqualTo(before);
+  }
+
+  @Test
+  void nothing_changes_while_a_member_lacks_the_disk_space() {
+    member.peers.n2.onErasureCheck =
+        () -> {
+          throw StoreError.DISK_SPACE_LOW.fault("No room.");
+        };
+
+    assertThatThrownBy(() -> member.await(rekey()))
+        .hasMessageContaining("n2 failed with DISK_SPACE_LOW");
+
+    assertThat(member.ring().keys()).hasSize(2);
+  }
+
+  @Test
+  void an_erasure_that_fails_after_a_long_time_is_still_retried() {
+    member.peers.n2.onErasure =
+        () -> {
+          member.peers.n2.onErasure = () -> {};
+          member.advance(Duration.ofMinutes(5));
+          throw StoreError.STORE_CLOSED.fault("The node is stopping.");
+        };
+
+    member.await(rekey());
+
+    assertThat(reports.get(reports.size() - 1).stage()).isEqualTo(Stage.DONE);
+  }
+
+  @Test
+  void a_member_with_an_untrusted_clock_dates_no_key() {
+    member.clock.observe(
+        new ClockComparison(List.of(Duration.ofDays(1), Duration.ofDays(1)), 0),
+        member.time.millis());
+
+    assertThatThrownBy(() -> member.await(rekey())).hasMessageContaining("CLOCK_UNTRUSTED");
+
+    assertThat(member.ring().keys()).hasSize(2);
   }
 
   @Test

@@ -136,6 +136,23 @@ final class RewritableStoreTest {
   }
 
   @Test
+  void a_rewrap_that_overtakes_a_rewrite_needs_another() {
+    store = open(new KekReplacement(NEXT, TestStates.KEK));
+    putRing(3, TestStates.KEK);
+    // The key of the copy has been wrapped by now, and the copy has no ring yet.
+    engine.beforeOpen =
+        path -> {
+          engine.beforeOpen = later -> {};
+          putRing(3, NEXT);
+        };
+    store.rewriteIfOutdated(() -> {});
+
+    store.rewriteIfOutdated(() -> {});
+
+    assertThat(TestStates.rows(open(NEXT))).isEqualTo(rows);
+  }
+
+  @Test
   void a_rewrite_that_runs_out_of_space_leaves_the_store_as_it_was() throws IOException {
     putRing(3, TestStates.KEK);
     AtomicInteger batches = new AtomicInteger();

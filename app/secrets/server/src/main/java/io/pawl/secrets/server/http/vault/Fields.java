@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * implement, because it may be a restriction that the caller relies on.
  */
 public final class Fields {
+  private static final CharMatcher PADDING =
+      CharMatcher.whitespace().or(CharMatcher.javaIsoControl()).or(CharMatcher.is('\uFEFF'));
+
   private static final Splitter COMMAS = Splitter.on(',').trimResults().omitEmptyStrings();
   private static final Pattern DURATION_PART =
       Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?)(ns|us|µs|ms|s|m|h|d)");
@@ -131,11 +134,12 @@ public final class Fields {
   }
 
   /**
-   * A required token, secret ID or accessor, without surrounding whitespace. One that was read from
-   * a file often ends in a newline, and must still match, or its revocation would have no effect.
+   * A required token, secret ID or accessor, without invisible characters around it. One that was
+   * read from a file often has a newline or a byte order mark, and must still match, or its
+   * revocation would have no effect.
    */
   public String identifier(String name) {
-    String identifier = required(name).strip();
+    String identifier = PADDING.trimFrom(required(name));
     checkArgument(!identifier.isEmpty(), "missing %s.", name);
     return identifier;
   }

@@ -17,7 +17,7 @@ final class TokenWhitespaceTest {
   @ParameterizedTest
   @CsvSource({"'', token, client_token", "-accessor, accessor, accessor"})
   void surrounding_whitespace_is_ignored(String suffix, String field, String source) {
-    for (String padding : List.of("\n", "\r\n", " ")) {
+    for (String padding : List.of("\n", "\r\n", " ", "\uFEFF", "\u00A0", "\0")) {
       Reply issued = operator.post("auth/token/create", "ttl", "1h");
       String padded = padding + issued.text("auth." + source) + padding;
 
