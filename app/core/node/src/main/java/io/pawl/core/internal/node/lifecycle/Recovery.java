@@ -312,14 +312,19 @@ final class Recovery {
   }
 
   /**
-   * Whether a node has made a promise. One from a member that the node has since replaced does not
-   * count: that member runs on another disk, and knows nothing of its successor's recovery.
+   * Whether the member that started a node's recovery has made a promise. An earlier member of that
+   * node runs on another disk, and knows nothing of the recovery. It does not list its own node as
+   * a recoverer, unless it has made an attempt too, so the configuration must not name a successor
+   * either.
    */
   private static boolean hasPromised(String node, List<Member> members, List<Promise> promises) {
-    Optional<String> current =
-        members.stream().filter(it -> it.node().equals(node)).map(Member::id).findFirst();
+    Predicate<Promise> isSucceeded =
+        promise ->
+            members.stream()
+                .anyMatch(it -> it.node().equals(node) && !it.id().equals(promise.id()));
     return promises.stream()
-        .anyMatch(it -> current.map(it.id()::equals).orElse(it.node().equals(node)));
+        .filter(it -> it.node().equals(node) && it.recoverers().contains(node))
+        .anyMatch(isSucceeded.negate());
   }
 
   /** Returns the names of the members that have made no promise that meets a condition. */

@@ -8,6 +8,7 @@ import io.pawl.core.internal.node.lifecycle.Simulation.Action;
 import io.pawl.core.internal.node.lifecycle.Simulation.Kind;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -100,11 +101,39 @@ final class LifecycleProperties {
     simulation.perform(new Action(Kind.POLL, 0));
     simulation.perform(new Action(Kind.POLL, 1));
     simulation.perform(new Action(Kind.WRONG_PATH, 1));
-    simulation.perform(new Action(Kind.RECOVER, 0));
-    simulation.perform(new Action(Kind.ELECT, 0));
-    simulation.perform(new Action(Kind.WRITE, 0));
+    recoverAndWrite(simulation, 0);
 
     simulation.settle();
+  }
+
+  /** As above, but the second recoverer's log lacks both of n0's members. */
+  @Example
+  void a_removed_member_cannot_vouch_for_its_successors_recovery() {
+    Simulation simulation = Simulation.withDatabaseId(5);
+
+    simulation.perform(new Action(Kind.ELECT, 1));
+    simulation.perform(new Action(Kind.WRONG_PATH, 0));
+    simulation.perform(new Action(Kind.REMOVE, 0));
+    simulation.perform(new Action(Kind.WRITE, 1));
+    simulation.perform(new Action(Kind.WRITE, 1));
+    simulation.perform(new Action(Kind.POLL, 0));
+    simulation.perform(new Action(Kind.POLL, 0));
+    simulation.perform(new Action(Kind.WRITE, 1, 0b00011, Simulation.TO_COMPLETION));
+    simulation.perform(new Action(Kind.CRASH, 1));
+    simulation.perform(new Action(Kind.CRASH, 4));
+    recoverAndWrite(simulation, 0);
+    simulation.perform(new Action(Kind.LATE_MOUNT, 0));
+    simulation.perform(new Action(Kind.CRASH, 0));
+    simulation.perform(new Action(Kind.RESUME, 0));
+    simulation.perform(new Action(Kind.RESUME, 4));
+    recoverAndWrite(simulation, 4);
+
+    simulation.settle();
+  }
+
+  private static void recoverAndWrite(Simulation simulation, int node) {
+    Stream.of(Kind.RECOVER, Kind.ELECT, Kind.WRITE)
+        .forEach(kind -> simulation.perform(new Action(kind, node)));
   }
 
   private static boolean deletes(List<Action> schedule) {
