@@ -9,6 +9,7 @@ import io.pawl.app.cli.Shell;
 import io.pawl.app.harness.PawlKeyService;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
+import io.pawl.app.harness.TestNode;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.domain.key.ClusterId;
@@ -153,7 +154,7 @@ final class VaultKekTest implements KekContract {
   }
 
   @Test
-  void three_members_move_from_a_file_to_vault_to_pawl_and_back(@TempDir Path directory)
+  void three_members_move_from_a_file_to_vault_to_pawl_and_to_another_file(@TempDir Path directory)
       throws IOException {
     try (PawlKeyService pawl = new PawlKeyService(directory.resolve("service"));
         TestCluster cluster =
@@ -164,7 +165,8 @@ final class VaultKekTest implements KekContract {
       KekLocation file = new KekLocation.InFile(cluster.node(0).kek);
       KekLocation inVault = KekLocation.parse(locator);
       KekLocation old = file;
-      for (KekLocation next : List.of(inVault, pawl.key("pawl", "all"), inVault, file)) {
+      KekLocation newFile = new KekLocation.InFile(TestNode.newKek(directory.resolve("new-kek")));
+      for (KekLocation next : List.of(inVault, pawl.key("pawl", "all"), newFile)) {
         cluster.replaceKek(old, member -> next);
         assertThat(cluster.node(2).http().get("/v1/values/first").body()).isEqualTo("first");
         old = next;

@@ -43,7 +43,7 @@ public final class KeyRings {
         }
       }
       keys.sort(Comparator.comparing(RingKey::id));
-      KeyRing grown = new KeyRing(ring.activeStorage(), ring.activeRaft(), keys);
+      KeyRing grown = new KeyRing(ring.activeStorage(), ring.activeRaft(), keys, ring.kek());
       store.commit(Map.of(KeyRingCodec.KEY, Optional.of(KeyRingCodec.encode(grown))));
     }
     node.start();

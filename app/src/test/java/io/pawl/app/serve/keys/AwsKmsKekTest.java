@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.Shell;
 import io.pawl.app.harness.TestCluster;
+import io.pawl.app.harness.TestNode;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.testkit.Deadline;
@@ -37,13 +38,14 @@ final class AwsKmsKekTest extends KekOutageScenarios<MotoKeyService> implements 
   }
 
   @Test
-  void a_node_moves_from_a_file_to_kms_to_another_key_and_back(@TempDir Path directory)
+  void a_node_moves_from_a_file_to_kms_to_another_key_and_to_another_file(@TempDir Path directory)
       throws IOException {
     try (TestCluster single = new TestCluster(directory, TestCluster.Kind.IN_PROCESS, "mvstore")) {
       assertThat(single.member(0).put("a", "content").statusCode()).isEqualTo(204);
       KekLocation file = new KekLocation.InFile(single.node(0).kek);
       KekLocation old = file;
-      for (KekLocation next : List.of(source("pawl"), source("another"), file)) {
+      KekLocation newFile = new KekLocation.InFile(TestNode.newKek(directory.resolve("new-kek")));
+      for (KekLocation next : List.of(source("pawl"), source("another"), newFile)) {
         single.replaceKek(old, member -> next);
         assertThat(single.member(0).get("/v1/values/a").body()).isEqualTo("content");
         old = next;

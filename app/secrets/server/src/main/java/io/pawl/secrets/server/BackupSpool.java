@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.core.internal.node.directory.DiskFaults;
 import io.pawl.core.internal.replica.StoreApplier;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.peers.DiskSpace;
@@ -78,6 +79,8 @@ public final class BackupSpool implements BackupService.Spool {
       current = Optional.of(backup.id());
       lastUsedNanos = System.nanoTime();
       return backup;
+    } catch (NoSuchFileException e) {
+      throw erased(e);
     } catch (IOException e) {
       throw DiskFaults.unavailable(file, e);
     } finally {
@@ -120,11 +123,15 @@ public final class BackupSpool implements BackupService.Spool {
       return Bytes.wrap(part);
     } catch (NoSuchFileException e) {
       current = Optional.empty();
-      throw AdminError.BACKUP_UNKNOWN.fault(
-          e, "This backup was deleted, because it may have held old keys.");
+      throw erased(e);
     } catch (IOException e) {
       throw DiskFaults.unavailable(file, e);
     }
+  }
+
+  private static Fault erased(NoSuchFileException cause) {
+    return AdminError.BACKUP_UNKNOWN.fault(
+        cause, "An erasure has discarded this backup, because it may hold old keys.");
   }
 
   /**

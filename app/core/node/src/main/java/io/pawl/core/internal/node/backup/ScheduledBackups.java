@@ -7,6 +7,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.refusal.Advice;
 import io.pawl.domain.writer.NodeName;
@@ -218,6 +219,10 @@ public final class ScheduledBackups implements AutoCloseable {
   private void approve(Path copy, Source source) {
     source.verify(copy);
     requireNotAbandoned();
+    if (Files.notExists(staging.get())) {
+      throw StoreError.STORE_UNAVAILABLE.fault(
+          "An erasure has discarded this backup, because it may hold old keys.");
+    }
   }
 
   private void requireNotAbandoned() {

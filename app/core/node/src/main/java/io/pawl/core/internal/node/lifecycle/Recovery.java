@@ -313,9 +313,11 @@ final class Recovery {
 
   /**
    * Whether the member that started a node's recovery has made a promise. An earlier member of that
-   * node runs on another disk, and knows nothing of the recovery. It does not list its own node as
-   * a recoverer, unless it has made an attempt too, so the configuration must not name a successor
-   * either.
+   * node runs on another disk, and may know nothing of the recovery, so its promise must not count.
+   *
+   * <p>Promises name a recoverer only by its node. An earlier member therefore still passes for it
+   * if the configuration names neither of the two, and the earlier one was fenced under that name
+   * too.
    */
   private static boolean hasPromised(String node, List<Member> members, List<Promise> promises) {
     Predicate<Promise> isSucceeded =

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -109,10 +110,23 @@ public final class Calls {
         new Call.Policy(Set.of(), TIMEOUT, Duration.ofMinutes(1), LogError.OVERLOADED), body);
   }
 
-  /** Runs a call whose attempts may take long, and also retries after these refusals. */
+  /**
+   * Runs a call whose attempts may take long, and also retries after these refusals. The timeout
+   * starts anew when the first attempt fails, because that attempt may have used it up.
+   */
   <T> CompletableFuture<T> runLong(Set<Sentinel> transients, Call.Body<T> body) {
+    AtomicBoolean hasFailed = new AtomicBoolean();
+    Call.Body<T> attempt =
+        (member, call) ->
+            body.run(member, call)
+                .whenComplete(
+                    (value, failure) -> {
+                      if (failure != null && !hasFailed.getAndSet(true)) {
+                        call.extend();
+                      }
+                    });
     return start(
-        new Call.Policy(transients, TIMEOUT, Duration.ofHours(1), LogError.OVERLOADED), body);
+        new Call.Policy(transients, TIMEOUT, Duration.ofHours(1), LogError.OVERLOADED), attempt);
   }
 
   private <T> CompletableFuture<T> start(Call.Policy policy, Call.Body<T> body) {

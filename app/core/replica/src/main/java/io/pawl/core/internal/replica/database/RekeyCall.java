@@ -8,7 +8,6 @@ import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.keys.Rekey;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
@@ -57,23 +56,9 @@ final class RekeyCall {
     if (progress.stage() == Rekey.Stage.DONE) {
       result.complete(null);
     } else if (!result.isDone()) {
-      continueAfter(stepAfter(progress));
+      continueAfter(
+          calls.runLong(Rekey.OBSTACLES, (member, call) -> attempt(progress, member, call)));
     }
-  }
-
-  /** The timeout starts with the first failure, because the first attempt may take much longer. */
-  private CompletableFuture<Rekey.Progress> stepAfter(Rekey.Progress before) {
-    AtomicBoolean hasFailed = new AtomicBoolean();
-    return calls.runLong(
-        Rekey.OBSTACLES,
-        (member, call) ->
-            attempt(before, member, call)
-                .whenComplete(
-                    (after, failure) -> {
-                      if (failure != null && !hasFailed.getAndSet(true)) {
-                        call.extend();
-                      }
-                    }));
   }
 
   /** Fails with a refusal that is retried, if re-encryption has not advanced. */

@@ -9,7 +9,6 @@ import io.pawl.domain.key.KekHistory;
 import io.pawl.domain.key.KekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.RingKey;
-import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.ports.kek.Kek;
 import java.util.List;
@@ -76,25 +75,20 @@ public record KekChoice(Kek configured, ClusterId cluster) {
     return ring.keys().stream().anyMatch(key -> unwraps(kek, key));
   }
 
-  boolean unwraps(Kek kek, RingKey key) {
+  boolean unwrapsAll(Kek kek, KeyRing ring) {
+    return ring.keys().stream().allMatch(key -> unwraps(kek, key));
+  }
+
+  private boolean unwraps(Kek kek, RingKey key) {
     return kek.canUnwrap(KeyBinding.of(key, cluster), key.wrapped());
   }
 
   /**
-   * Refuses two KEKs that have different ids but are the same key, as when two URLs lead to one key
-   * service. Releasing the old one would invite its deletion.
-   *
-   * @param wrapped by the new KEK
+   * Refuses a new KEK that is the old key under another id, as when two URLs lead to one key
+   * service. Releasing the old KEK would invite its deletion.
    */
-  void requireDistinct(KeyBinding binding, WrappedDek wrapped) {
-    boolean isSame;
-    try {
-      isSame = oldKek().canUnwrap(binding, wrapped);
-    } catch (Fault unknown) {
-      // A key service can report another key's ciphertext as an outage, because of its version.
-      isSame = false;
-    }
-    if (isSame) {
+  void requireDistinct(KeyRing ring) {
+    if (unwrapsAll(newKek(), ring)) {
       throw ClusterError.MEMBERS_NOT_READY.fault(
           "KEKs %s and %s are the same key. To reach a key at a new address, configure only that address.",
           newKek().id(), oldKek().id());

@@ -77,8 +77,9 @@ public record KeyGenerator(
   /** Wraps every key with this node's new KEK. */
   KekChange.Replace replaceKek(KeyRing ring) {
     KekChoice keks = keys.kekChoice();
+    keks.requireDistinct(ring);
     List<WrappedKey> wrapped = ring.keys().stream().map(key -> rewrap(key, keks.newKek())).toList();
-    keks.requireDistinct(keys.binding(ring.keys().get(0)), wrapped.get(0).wrapped());
+
     return new KekChange.Replace(
         KekChoice.idOf(keks.oldKek()), KekChoice.idOf(keks.newKek()), new Rewrap(now(), wrapped));
   }
@@ -90,7 +91,7 @@ public record KeyGenerator(
   Optional<KekChange.Replace> recordKek(KeyRing ring) {
     KekChoice keks = keys.kekChoice();
     Kek kek = keks.wrapping(ring);
-    if (!ring.keys().stream().allMatch(key -> keks.unwraps(kek, key))) {
+    if (!keks.unwrapsAll(kek, ring)) {
       return Optional.empty();
     }
     List<WrappedKey> unchanged =

@@ -69,6 +69,7 @@ public record Rekey(
   public CompletableFuture<Progress> begin(Proposer request) {
     State state = request.state();
     Erasure.requireSupported(state);
+    long since = state.revision();
     return request
         .resume(erasure.checkAll())
         .thenCompose(
@@ -80,7 +81,7 @@ public record Rekey(
                     "The old KEK would wrap the new keys. %s",
                     Advice.FINISH_KEK_REPLACEMENT.text());
               }
-              return progress(state.revision(), state);
+              return progress(since, state);
             });
   }
 

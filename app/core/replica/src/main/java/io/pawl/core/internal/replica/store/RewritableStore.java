@@ -56,6 +56,12 @@ public final class RewritableStore implements WriterRegistryStore {
   /** Held for a whole rewrite. */
   private final Object rewriting = new Object();
 
+  /**
+   * Held while a rewrite changes files, but not while it waits for the KEK, so that {@link #close}
+   * need not.
+   */
+  private final Object changingFiles = new Object();
+
   /** Every operation shares this lock, and the switch to the copy excludes them. */
   private final ReadWriteLock access = new ReentrantReadWriteLock();
 
@@ -117,22 +123,26 @@ public final class RewritableStore implements WriterRegistryStore {
    */
   public void rewriteIfOutdated(Runnable requireSpace) {
     synchronized (rewriting) {
-      try {
-        requireOpen();
-        files().deleteCopies();
-        if (isOutdated()) {
-          rewrite(requireSpace);
+      Optional<StoreKey> key =
+          isOutdated() ? shared(this::ring).map(this::kekOf).map(engine::newKey) : Optional.empty();
+      synchronized (changingFiles) {
+        try {
+          requireOpen();
+          files().deleteCopies();
+          if (key.isPresent()) {
+            rewrite(key.get(), requireSpace);
+          }
+        } catch (IOException e) {
+          throw unavailable(e);
         }
-      } catch (IOException e) {
-        throw unavailable(e);
       }
     }
   }
 
-  private void rewrite(Runnable requireSpace) throws IOException {
+  private void rewrite(StoreKey key, Runnable requireSpace) throws IOException {
     requireHeapForCopy();
     requireSpace.run();
-    StoreKey key = engine.newKey(kekOf(shared(this::ring).orElseThrow()));
+
     LOG.info("Rewriting the store under a new key, because the key ring has changed.");
     Stopwatch elapsed = Stopwatch.createStarted();
     try (WriterRegistryStore raw = engine.engine().open(files().createCopy())) {
@@ -322,7 +332,7 @@ public final class RewritableStore implements WriterRegistryStore {
   @Override
   public void close() {
     isClosed = true;
-    synchronized (rewriting) {
+    synchronized (changingFiles) {
       current.close();
     }
   }
