@@ -7,11 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.core.internal.replica.TestDirectories;
+import io.pawl.ports.testkit.Deadline;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,6 +142,36 @@ final class ErasureTest {
     }
 
     assertThat(new Thief(oldKek).steal(data).dataKeys()).hasSize(2).doesNotContain(old);
+  }
+
+  /** Slow, because a member waits until the keys have been unchanged for 30 seconds. */
+  @Tag("faults")
+  @Test
+  void a_rotation_alone_replaces_the_store_key_in_the_background() throws Exception {
+    Path data = home.resolve("data");
+    NodeBuilder builder = Node.builder().data(data).kek(KekSource.file(oldKek)).store("mvstore");
+    var unused = builder.create();
+    builder.start().close();
+    Thief before = new Thief(oldKek).steal(data);
+
+    try (Node node = builder.start()) {
+      Path store = data.resolve(join(node.database().members()).get(0).id() + "/store-mvstore");
+      Object original = Files.getAttribute(store, "fileKey");
+      join(node.database().keys().rotate(STORAGE));
+      Deadline.await(() -> hasBeenReplaced(store, original));
+    }
+
+    assertThat(new Thief(oldKek).steal(data).storeKeys())
+        .hasSize(1)
+        .doesNotContainAnyElementsOf(before.storeKeys());
+  }
+
+  private static boolean hasBeenReplaced(Path directory, Object fileKey) {
+    try {
+      return !Files.getAttribute(directory, "fileKey").equals(fileKey);
+    } catch (IOException betweenRenames) {
+      return false;
+    }
   }
 
   @Test

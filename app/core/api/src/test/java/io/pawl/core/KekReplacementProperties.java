@@ -4,7 +4,9 @@ package io.pawl.core;
 import static io.pawl.ports.testkit.Deadline.join;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import io.pawl.core.internal.replica.Patch;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.testkit.Deadline;
@@ -14,10 +16,12 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -68,6 +72,31 @@ final class KekReplacementProperties {
   void once_pawl_releases_a_kek_every_member_and_every_later_backup_opens_without_it(
       @ForAll("sizes") int size, @ForAll("schedules") List<Action> schedule) throws Exception {
     run(size, schedule);
+  }
+
+  @Tag("faults")
+  @Example
+  void the_schedules_catch_a_kek_that_is_released_before_the_stores_are_rewritten()
+      throws Exception {
+    Path directory = Files.createTempDirectory("pawl-patch");
+    try {
+      Patch.of("keys/Erasure", "store.erase();", "")
+          .assertCaught(Schedules.class, "that the released KEK unwraps", directory);
+    } finally {
+      TestDirectories.delete(directory);
+    }
+  }
+
+  private static final class Schedules implements Supplier<Stream<Runnable>> {
+    @Override
+    public Stream<Runnable> get() {
+      return new KekReplacementProperties()
+          .schedules().generator(/* genSize= */ 1000).stream(new Random(1))
+              .limit(10)
+              .map(
+                  schedule ->
+                      () -> assertThatNoException().isThrownBy(() -> run(1, schedule.value())));
+    }
   }
 
   @Example

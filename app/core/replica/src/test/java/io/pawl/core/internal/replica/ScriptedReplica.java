@@ -147,7 +147,8 @@ public final class ScriptedReplica {
   /** Takes the members and their roles from the {@link #peers}, and records what it is asked. */
   public final class Log extends ScriptedLog {
     public final List<String> requests = new ArrayList<>();
-    private final List<Member> members = peers.all.stream().map(peer -> peer.member).toList();
+    public final List<Member> members =
+        new ArrayList<>(peers.all.stream().map(peer -> peer.member).toList());
 
     private Log(Catalog catalog) {
       super(catalog);
@@ -177,7 +178,7 @@ public final class ScriptedReplica {
 
     @Override
     public List<Member> members() {
-      return members;
+      return List.copyOf(members);
     }
 
     @Override

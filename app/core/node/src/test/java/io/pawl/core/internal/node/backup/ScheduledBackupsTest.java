@@ -100,6 +100,21 @@ final class ScheduledBackupsTest {
   }
 
   @Test
+  void a_backup_that_an_erasure_discards_is_not_published_but_taken_again() throws IOException {
+    source.verification = new CompletableFuture<>();
+    backups.tick(source);
+    Deadline.await(() -> requireNonNull(directory.toFile().list()).length > 0);
+
+    Files.delete(data.resolve("staging"));
+    source.verification.complete(true);
+    awaitAttempt();
+    assertThat(contents()).isEmpty();
+
+    attemptAfter(INTERVAL);
+    assertThat(contents()).containsExactly("backup 2");
+  }
+
+  @Test
   void restarts_neither_multiply_nor_postpone_backups() throws IOException {
     for (int i = 0; i < 5; i++) {
       restart();

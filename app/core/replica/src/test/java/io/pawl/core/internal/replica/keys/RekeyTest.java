@@ -83,6 +83,22 @@ final class RekeyTest {
   }
 
   @Test
+  void a_member_that_joins_during_the_erasure_erases_its_files_too() {
+    List<String> erased = new ArrayList<>();
+    member.log.members.remove(member.peers.n3.member);
+    member.peers.n3.onErasure = () -> erased.add("n3");
+    member.peers.n2.onErasure =
+        () -> {
+          member.peers.n2.onErasure = () -> {};
+          member.log.members.add(member.peers.n3.member);
+        };
+
+    member.await(rekey());
+
+    assertThat(erased).containsExactly("n3");
+  }
+
+  @Test
   void a_member_with_an_untrusted_clock_dates_no_key() {
     member.clock.observe(
         new ClockComparison(List.of(Duration.ofDays(1), Duration.ofDays(1)), 0),
