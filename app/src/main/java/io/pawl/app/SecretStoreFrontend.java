@@ -11,8 +11,6 @@ import io.pawl.core.internal.node.routes.LocalNode;
 import io.pawl.core.internal.node.settings.Address;
 import io.pawl.core.internal.protocol.tls.MemberCredentials;
 import io.pawl.core.internal.replica.Replica;
-import io.pawl.domain.fault.Fault;
-import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.secrets.console.ConsoleFiles;
@@ -36,7 +34,6 @@ import io.pawl.secrets.server.pipeline.Pipeline;
 import io.pawl.secrets.server.service.cluster.InitService;
 import io.pawl.secrets.server.service.cluster.PeerService;
 import io.pawl.secrets.server.service.cluster.StandbyService;
-import io.pawl.secrets.server.state.succession.SuccessionSlice;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -206,33 +203,21 @@ final class SecretStoreFrontend implements Frontend {
     private final Supplier<String> cluster =
         Suppliers.memoizeWithExpiration(this::describeCluster, Duration.ofSeconds(1));
 
-    /**
-     * The id from before any restore by Pawl 1.1. Clients reject responses from another cluster, so
-     * the id that they see must never change.
-     */
-    private volatile ClusterId originalId;
-
     ClusterHeaders(Replica member) {
       this.member = member;
-      this.originalId = member.keys().keystore().cluster();
     }
 
     void addTo(Response response) {
       long revision = member.applier().revision();
       response.with("Pawl-Revision", revision);
-      // Omit the header while the state is empty, because the original cluster id is unknown.
+      // Omit the header while the state is empty, because this member may yet join another cluster.
       if (revision > 0) {
         response.with(Router.CLUSTER_HEADER, cluster.get());
       }
     }
 
     private String describeCluster() {
-      try {
-        SuccessionSlice.originalCluster(member.state()).ifPresent(id -> originalId = id);
-      } catch (Fault unreadable) {
-        // Use the last known id while a snapshot is being installed, or after the store has closed.
-      }
-      return originalId
+      return member.keys().keystore().cluster()
           + member.log().members().stream()
               .map(member.ports().peers()::url)
               .collect(joining(",", " ", ""));

@@ -10,6 +10,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.AppliedEntry;
+import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.LogCipher;
 import io.pawl.ports.log.LogFiles;
@@ -113,8 +114,9 @@ public record OfflineLog(Path directory, ClusterId cluster) implements LogFiles 
   }
 
   @Override
-  public void verifyRebuild(Function<Path, AppliedEntry> verifySnapshot, LogCipher cipher) {
-    files().verifyRebuild(verifySnapshot, cipher);
+  public void verifyRebuild(
+      Function<Path, AppliedEntry> verifySnapshot, LogCipher cipher, Consumer<Bytes> onEntry) {
+    files().verifyRebuild(verifySnapshot, cipher, onEntry);
   }
 
   @Override

@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
@@ -81,7 +82,8 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
   }
 
   /** Implements {@link LogFiles#verifyRebuild}. */
-  void verifyRebuild(Function<Path, AppliedEntry> verifySnapshot, LogCipher cipher) {
+  void verifyRebuild(
+      Function<Path, AppliedEntry> verifySnapshot, LogCipher cipher, Consumer<Bytes> onEntry) {
     try {
       AtomicReference<AppliedEntry> start = new AtomicReference<>(AppliedEntry.NONE);
       Optional<Path> snapshot = new SnapshotDirectory(directory).newest();
@@ -89,7 +91,8 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
         SnapshotDirectory.read(snapshot.get(), file -> start.set(verify(file, verifySnapshot)));
       }
       LogAuthenticator authenticator = new LogAuthenticator(log(), cipher);
-      LogInspection.of(log(), snapshotIndex, authenticator::open).requireComplete(snapshotIndex);
+      LogInspection.of(log(), snapshotIndex, entry -> authenticator.open(entry).ifPresent(onEntry))
+          .requireComplete(snapshotIndex);
       authenticator.requireSameHistory(requireNonNull(start.get()));
     } catch (IOException e) {
       throw LogError.LOG_FAILED.fault(e, "Cannot read %s.", directory);

@@ -76,11 +76,12 @@ final class LogChainTest {
   }
 
   @Test
-  void a_leader_links_entries_only_after_the_upgrade_and_changes_lineage_when_it_is_alone()
-      throws IOException {
+  void
+      a_leader_links_entries_only_once_the_cluster_has_a_version_and_changes_lineage_when_it_is_alone()
+          throws IOException {
     cluster.start("n1");
     cluster.append(1);
-    Command upgrade = new Upgrade(ClusterVersion.V3, List.of(cluster.member("n1").id()));
+    Command upgrade = new Upgrade(ClusterVersion.MINIMUM, List.of(cluster.member("n1").id()));
     var unused = cluster.log("n1").propose(new Proposal(new RequestId(0, 0, 2), upgrade)).join();
     assertThat(lastLink("n1")).isEqualTo(Link.NONE);
 

@@ -30,7 +30,7 @@ final class KubernetesUpgradeTest {
       assertThatMembersSupport(release, ClusterVersion.SUPPORTED);
 
       writes.assertUndisturbedBy("Rollback", rollback);
-      assertThatMembersSupport(release, ClusterVersion.V4);
+      assertThatMembersSupport(release, ClusterVersion.V5);
 
       writes.assertUndisturbedBy(
           "Upgrade with a new cluster version",

@@ -93,7 +93,6 @@ public final class Samples {
     List<Command> commands = new ArrayList<>(commands());
     MountSamples.addTo(commands);
     TransitSamples.addTo(commands);
-    commands.add(SignOnFixtures.UPGRADE);
     commands.addAll(SignOnFixtures.commands(commands.size() + 1L, envelope(ROTATED)));
     return IntStream.range(0, commands.size())
         .mapToObj(index -> new Proposal(new RequestId(0, 0, index), commands.get(index)))

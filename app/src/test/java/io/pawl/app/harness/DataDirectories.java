@@ -7,7 +7,6 @@ import io.pawl.core.internal.node.directory.DataDirectory;
 import io.pawl.core.internal.node.directory.Engines;
 import io.pawl.core.internal.node.settings.Address;
 import io.pawl.core.internal.node.settings.NodeSettings;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.writer.NodeName;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,6 +29,6 @@ public final class DataDirectories {
             /* tls= */ null,
             NodeSettings.Limits.DEFAULT,
             /* backups= */ null);
-    return DataDirectory.open(settings, new RatisEngine(), ClusterVersion.MINIMUM, stored -> {});
+    return DataDirectory.open(settings, new RatisEngine(), stored -> {});
   }
 }

@@ -9,7 +9,8 @@ import java.util.Optional;
 
 /**
  * The files that a real node wrote at one cluster version. Its data directory, snapshot and backup
- * hold the same state, except for the tables that a backup omits.
+ * hold the same state, except for the tables that a backup omits. For a version below the minimum,
+ * only the backup remains.
  *
  * @param root the directory that contains them
  */

@@ -23,17 +23,8 @@ public record Release(Path home) {
 
   /** Returns the release that the system property {@code pawl.previous} points to. */
   public static Release previous() {
-    return at("pawl.previous");
-  }
-
-  /** Returns the release before the previous one, which {@code pawl.oldest} points to. */
-  public static Release oldest() {
-    return at("pawl.oldest");
-  }
-
-  private static Release at(String property) {
-    String home = System.getProperty(property, "");
-    assertThat(home).as("Set -D%s to the directory of that release", property).isNotEmpty();
+    String home = System.getProperty("pawl.previous", "");
+    assertThat(home).as("Set -Dpawl.previous to the directory of that release").isNotEmpty();
     return new Release(Path.of(home));
   }
 

@@ -60,10 +60,6 @@ final class CoreScript extends Script {
 
   private void exceedLimits() {
     Command longKey = new Fill(1, MAX_KEY_BYTES + 1, 0);
-    accept(new Upgrade(ClusterVersion.V3, List.of()));
-    accept(longKey);
-    accept(new Upgrade(ClusterVersion.V4, List.of()));
-    refuse(CoreError.UPGRADE_REQUIRED, proposal(put("early")));
     accept(new Upgrade(ClusterVersion.SUPPORTED, List.of()));
     refuse(WRITE_LIMIT_EXCEEDED, proposal(longKey));
     refuse(WRITE_LIMIT_EXCEEDED, proposal(new Fill(1, 20, MAX_ROW_BYTES + 1)));

@@ -75,7 +75,7 @@ final class FeatureScript extends Script {
               APPROLE,
               JWT,
               KUBERNETES),
-          ClusterVersion.V3);
+          ClusterVersion.MINIMUM);
   private final Client operator = api.operator;
 
   FeatureScript(SystemUnderTest system) {
@@ -126,7 +126,6 @@ final class FeatureScript extends Script {
         "https://a/" + "long".repeat(20));
   }
 
-  /** The leader adopts the person who has signed in before. */
   private void upgrade() {
     var unused = signIn("early", "guests");
     api.commit(List.of(new Upgrade(ClusterVersion.SUPPORTED, List.of("n1-1", "n2-1", "n3-1"))));

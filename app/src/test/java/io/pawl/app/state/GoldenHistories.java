@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
  *
  * <pre>
  * start                      an empty state
+ * version NUMBER             sets the cluster version, without a log entry
  * entry HEX                  a log entry
  * restore KEEP_TOKENS HEX    a restore, and its bootstrap command
  * end FINGERPRINT            the expected state
@@ -28,8 +29,13 @@ public final class GoldenHistories {
 
   private GoldenHistories() {}
 
-  /** The cluster versions that must have golden files. */
+  /** The released cluster versions that this release can run, which must have golden files. */
   public static IntStream frozenVersions() {
+    return IntStream.rangeClosed(ClusterVersion.MINIMUM.value(), FROZEN.value());
+  }
+
+  /** The released cluster versions, each of which must have a golden backup. */
+  public static IntStream releasedVersions() {
     return IntStream.rangeClosed(1, FROZEN.value());
   }
 

@@ -41,13 +41,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * cluster version.
  */
 class GoldenHistoriesTest {
-  /**
-   * Only earlier releases write these. {@code SuccessionTest} and {@code EarlierReleaseTest} pin
-   * their bytes.
-   */
-  private static final ImmutableSet<String> PINNED_ELSEWHERE =
-      ImmutableSet.of(
-          "opcode 1a", "!predecessors", "!restore-fence", "!successor", "!sealed-count:");
+  /** Only the backups of earlier releases have these. */
+  private static final ImmutableSet<String> OBSOLETE_TABLES =
+      ImmutableSet.of("!predecessors", "!restore-fence", "!successor");
 
   static IntStream clusterVersions() {
     return GoldenHistories.frozenVersions();
@@ -71,7 +67,7 @@ class GoldenHistoriesTest {
 
     // While a new version is in development, the catalog is ahead of the histories.
     if (version == ClusterVersion.SUPPORTED.value()) {
-      assertThat(unreached).containsExactlyInAnyOrderElementsOf(PINNED_ELSEWHERE);
+      assertThat(unreached).containsExactlyInAnyOrderElementsOf(OBSOLETE_TABLES);
     }
   }
 
@@ -84,10 +80,7 @@ class GoldenHistoriesTest {
     }
     assertThat(lines).last().asString().startsWith("end ");
 
-    Catalog catalog =
-        version == ClusterVersion.V4.value()
-            ? GoldenApplication.CATALOG.with(new Version4Notes())
-            : GoldenApplication.CATALOG;
+    Catalog catalog = GoldenApplication.CATALOG;
     Set<Integer> opcodes = new HashSet<>();
     for (Slice slice : catalog.slices().implementing(Slice.class)) {
       opcodes.addAll(RecordedSchema.of(slice, catalog.slices()).opcodes());
@@ -98,6 +91,7 @@ class GoldenHistoriesTest {
       List<String> words = Splitter.on(' ').splitToList(lines.get(i));
       switch (words.get(0)) {
         case "start" -> system = new InMemorySystem(catalog);
+        case "version" -> system.setVersion(new ClusterVersion(Integer.parseInt(words.get(1))));
         case "entry" -> {
           List<Proposal> entry = decode(Bytes.ofHex(words.get(1)), catalog);
           opcodes.removeAll(acceptedOpcodes(entry, system.apply(entry)));

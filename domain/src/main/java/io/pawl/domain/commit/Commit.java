@@ -3,7 +3,6 @@ package io.pawl.domain.commit;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
@@ -73,11 +72,6 @@ public record Commit(List<Read> reads, List<Write> writes, int applyWeight)
   @Override
   public Priority priority() {
     return writes.stream().allMatch(Write::isRemoval) ? Priority.SWEEP : Priority.ROUTINE;
-  }
-
-  @Override
-  public ClusterVersion since() {
-    return ClusterVersion.V5;
   }
 
   /** Lets the offline checks find the nonces that this command contains. */

@@ -3,7 +3,6 @@ package io.pawl.domain.commit;
 
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.keyring.KeyRingSlice;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Schema;
@@ -27,15 +26,15 @@ import java.util.stream.Stream;
  * key, and re-encrypts them after a rotation.
  */
 public final class CommitSlice implements Slice, EnvelopeOwner {
-  /**
-   * The prefix of the envelope counts in a backup from Pawl 3.0, which kept one count per table and
-   * storage key. The key of each such row ends with the id of the storage key.
-   */
-  private static final Bytes COUNTS_BY_TABLE = Bytes.utf8("!sealed-count:");
 
   /** The state machine of every application on the core. */
   public static final Catalog CATALOG =
-      new Catalog(List.of(new RegistrySlice(), new KeyRingSlice(), new CommitSlice()));
+      new Catalog(
+          List.of(
+              new RegistrySlice(),
+              new KeyRingSlice(),
+              new CommitSlice(),
+              new ApplicationBackups()));
 
   @Override
   public void declare(Schema schema) {
@@ -44,32 +43,7 @@ public final class CommitSlice implements Slice, EnvelopeOwner {
     schema.tables(
         List.of(
             new TableSpec(SealedRows.PREFIX, CommitSlice::decodeRow).withSecretKeys(),
-            SealedRows.COUNTS.table(),
-            TableSpec.ofNumbers(COUNTS_BY_TABLE).holding(TableSpec.Content.DERIVED)));
-  }
-
-  /**
-   * Requires the cluster version that introduced transactions. The log of an older cluster contains
-   * commands that the application defined, and this state machine cannot apply them.
-   */
-  @Override
-  public ClusterVersion minimumVersion() {
-    return ClusterVersion.V5;
-  }
-
-  /**
-   * Merges the per-table counts in a backup from Pawl 3.0 into one count per storage key. The
-   * application's rows need no conversion.
-   */
-  @Override
-  public void convertBackup(CommandTransaction tx) {
-    for (Bytes key :
-        tx.all(COUNTS_BY_TABLE, (rest, row) -> COUNTS_BY_TABLE.concat(rest)).toList()) {
-      DekId storageKey =
-          Rows.parse(key.suffix(key.length() - Integer.BYTES), in -> new DekId(in.u32("dek_id")));
-      SealedRows.COUNTS.add(tx, storageKey, tx.counter(key));
-      tx.remove(key);
-    }
+            SealedRows.COUNTS.table()));
   }
 
   @Override

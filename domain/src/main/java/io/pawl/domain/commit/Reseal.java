@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.commit;
 
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
@@ -58,11 +57,6 @@ record Reseal(List<Change> changes) implements Command, EnvelopeCarrier {
       }
     }
     return tx.done();
-  }
-
-  @Override
-  public ClusterVersion since() {
-    return ClusterVersion.V5;
   }
 
   @Override

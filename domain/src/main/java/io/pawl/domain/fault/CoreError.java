@@ -73,16 +73,10 @@ public enum CoreError implements Sentinel {
       "Install a release that supports that cluster version. A cluster version cannot be lowered."),
   CLUSTER_TOO_OLD(
       Kind.CONFLICT,
-      "The cluster version is too old for this release of Pawl.",
-      "Run Pawl 3.0 on this node until its cluster version is 4, which may take a call of"
-          + " `Database.upgrade` with every member on 3.0. If the other members are already above"
-          + " version 4, start this node with an empty data directory instead."),
-  RESTORE_REQUIRED(
-      Kind.CONFLICT,
-      "The data is from an application with its own commands, which this release cannot"
-          + " apply.",
-      "Start the application on Pawl 3.0, and call `Node.backUp`. Then call"
-          + " `NodeBuilder.restore` on this release, with empty data directories."),
+      "The data is too old for this release of Pawl.",
+      "Run Pawl 4.0 on every node. Call `Database.upgrade`, and then `Database.compact`, before"
+          + " you install this release again. If the other members already run this release,"
+          + " start this node with an empty data directory instead."),
   TABLE_UNKNOWN(
       Kind.CONFLICT,
       "The data contains a table that this node does not support.",

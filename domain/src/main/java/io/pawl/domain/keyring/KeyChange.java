@@ -183,7 +183,7 @@ public sealed interface KeyChange extends Command, RestoreSurvivor {
 
     @Override
     public ClusterVersion since() {
-      return kek.isPresent() ? ClusterVersion.V6 : ClusterVersion.INITIAL;
+      return kek.isPresent() ? ClusterVersion.V6 : ClusterVersion.MINIMUM;
     }
 
     @Override

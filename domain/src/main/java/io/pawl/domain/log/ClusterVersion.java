@@ -11,30 +11,21 @@ import io.pawl.domain.wire.ByteWriter;
 /**
  * The generation of commands, rows and rules that a cluster uses (ADR 0065). It is part of the
  * replicated state, and only increases. A release runs at the versions from {@link #MINIMUM} to
- * {@link #SUPPORTED}, and behaves like an older release until the cluster version has been raised.
- * It still applies the entries of earlier versions, which an upgraded cluster's log may start with.
+ * {@link #SUPPORTED}, and behaves like the previous release until the cluster version has been
+ * raised. It cannot apply the log entries of an earlier version (ADR 0109).
  */
 public record ClusterVersion(int value) {
-  /** The version of Pawl 1.0, and of an empty state. */
+  /** The version of an empty state, and of a backup from Pawl 1.0. */
   public static final ClusterVersion INITIAL = new ClusterVersion(1);
 
-  /** The version of Pawl 1.1. */
-  public static final ClusterVersion V2 = new ClusterVersion(2);
-
-  /** The version of Pawl 2.0. */
-  public static final ClusterVersion V3 = new ClusterVersion(3);
-
-  /** The version of Pawl 3.0. */
-  public static final ClusterVersion V4 = new ClusterVersion(4);
-
-  /** The version of Pawl 4.0, which adds transactions. */
+  /** The version of Pawl 4.0. */
   public static final ClusterVersion V5 = new ClusterVersion(5);
 
   /** The version of Pawl 5.0, which records the KEK and erases retired keys. */
   public static final ClusterVersion V6 = new ClusterVersion(6);
 
   /** The lowest version at which this release runs a cluster. */
-  public static final ClusterVersion MINIMUM = V4;
+  public static final ClusterVersion MINIMUM = V5;
 
   /** The highest version of this release, at which a new cluster starts. */
   public static final ClusterVersion SUPPORTED = V6;
@@ -44,11 +35,11 @@ public record ClusterVersion(int value) {
   }
 
   /**
-   * Decodes a stored cluster version. Pawl 3.0 kept the application's own version in the high byte,
-   * so that byte is ignored if the low byte is 4.
+   * Decodes a stored cluster version. Files from Pawl 3.0, which had version 4, keep the
+   * application's own version in the high byte.
    */
   public static ClusterVersion ofStored(int number) {
-    return (number & 0xff) == V4.value ? V4 : new ClusterVersion(number);
+    return new ClusterVersion((number & 0xff) == 4 ? 4 : number);
   }
 
   public static ClusterVersion read(ByteReader in) {
@@ -60,17 +51,15 @@ public record ClusterVersion(int value) {
   }
 
   /**
-   * Checks that this version is at least a catalog's minimum.
+   * Checks that this release can run a cluster of this version.
    *
    * @param subject what has this version, as the start of a sentence
-   * @throws Fault {@code CLUSTER_TOO_OLD}, or {@code RESTORE_REQUIRED} if no earlier release can
-   *     upgrade a cluster that far
+   * @throws Fault {@code CLUSTER_TOO_OLD}
    */
-  public void requireMinimum(String subject, ClusterVersion minimum) {
-    if (minimum.isAfter(this)) {
-      CoreError error =
-          minimum.isAfter(MINIMUM) ? CoreError.RESTORE_REQUIRED : CoreError.CLUSTER_TOO_OLD;
-      throw error.fault("%s has not reached cluster version %s.", subject, minimum);
+  public void requireMinimum(String subject) {
+    if (MINIMUM.isAfter(this)) {
+      throw CoreError.CLUSTER_TOO_OLD.fault(
+          "%s has not reached cluster version %s.", subject, MINIMUM);
     }
   }
 

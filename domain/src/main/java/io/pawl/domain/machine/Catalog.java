@@ -5,7 +5,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.refusal.RefusalCode;
 import io.pawl.domain.row.OrderedBytes;
@@ -14,7 +13,6 @@ import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.domain.wire.Sentinels;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,14 +54,6 @@ public final class Catalog {
     return new Catalog(
         Stream.concat(slices.implementing(Slice.class).stream().skip(1), Stream.of(another))
             .toList());
-  }
-
-  /** The lowest version of a cluster that can run all of these slices. */
-  public ClusterVersion minimumVersion() {
-    return slices.implementing(Slice.class).stream()
-        .map(Slice::minimumVersion)
-        .max(Comparator.comparing(ClusterVersion::value))
-        .orElseThrow();
   }
 
   private final class Claims implements Schema {

@@ -42,10 +42,10 @@ public interface Command {
   /**
    * The cluster version that introduced this command, or the newest field that it uses. Members are
    * upgraded one at a time, and an older release cannot decode a newer command, so the command is
-   * refused until the whole cluster has reached this version. A field can be ignored here once
-   * every supported cluster version includes it.
+   * refused until the whole cluster has reached this version. Delete an override once its version
+   * has become the minimum.
    */
   default ClusterVersion since() {
-    return ClusterVersion.INITIAL;
+    return ClusterVersion.MINIMUM;
   }
 }

@@ -21,8 +21,8 @@ import java.util.function.Function;
  * current log entry. A decision must not depend on such a scan, because its outcome would then
  * depend on which proposals share an entry.
  *
- * <p>From cluster version 4, a write beyond the {@link WriteLimits} refuses the command. The write
- * also throws, so that the command ends before it can exhaust the heap.
+ * <p>A write beyond the {@link WriteLimits} refuses the command. The write also throws, so that the
+ * command ends before it can exhaust the heap.
  */
 public final class CommandTransaction extends State {
   /**
@@ -91,7 +91,7 @@ public final class CommandTransaction extends State {
   private void write(Bytes key, Optional<Bytes> row) {
     buffer.put(key, row);
     Optional<Refusal> excess = WriteLimits.check(key, row).or(() -> checkTotal.apply(buffer));
-    if (excess.isPresent() && WriteLimits.areEnforcedIn(this)) {
+    if (excess.isPresent()) {
       refuse(excess.get());
       var unused = excess.get().toResult().orThrow();
     }

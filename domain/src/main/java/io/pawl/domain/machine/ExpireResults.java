@@ -3,7 +3,6 @@ package io.pawl.domain.machine;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
@@ -61,11 +60,6 @@ public record ExpireResults(long refuseBefore, long removeBefore)
     ResultTable.refuseBefore(tx, Math.min(refuseBefore, tx.revision()));
     ResultTable.removeBefore(tx, Math.min(removeBefore, tx.revision()), BATCH_SIZE);
     return tx.done();
-  }
-
-  @Override
-  public ClusterVersion since() {
-    return ClusterVersion.V4;
   }
 
   @Override

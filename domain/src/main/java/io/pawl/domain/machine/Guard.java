@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.ByteWriter;
 
 /**
@@ -17,9 +16,6 @@ public interface Guard {
   /** Writes the byte that selects its {@linkplain Schema#guard decoder}, and the fields. */
   ByteWriter writeTo(ByteWriter out);
 
-  /** The cluster version that introduced this guard. */
-  ClusterVersion since();
-
   /** The guard that always holds, for a member's own proposals. It is encoded as one zero byte. */
   record None() implements Guard {
     static final int KIND = 0;
@@ -32,11 +28,6 @@ public interface Guard {
     @Override
     public ByteWriter writeTo(ByteWriter out) {
       return out.u8(KIND);
-    }
-
-    @Override
-    public ClusterVersion since() {
-      return ClusterVersion.INITIAL;
     }
   }
 }

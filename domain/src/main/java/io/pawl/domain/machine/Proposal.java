@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -17,11 +16,6 @@ public record Proposal(RequestId id, Command command, Guard guard) {
   /** A proposal that a member makes on its own behalf. */
   public Proposal(RequestId id, Command command) {
     this(id, command, Guard.NONE);
-  }
-
-  /** The lowest cluster version at which every member can decode both the command and the guard. */
-  public ClusterVersion since() {
-    return command.since().max(guard.since());
   }
 
   /**

@@ -2,7 +2,6 @@
 package io.pawl.domain.machine;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 
@@ -41,10 +40,5 @@ public interface Restorer {
    */
   default boolean belongsInBackup(Bytes key, Bytes row) {
     return true;
-  }
-
-  /** The id by which the cluster was first known, if a restore has changed it. */
-  default Optional<ClusterId> originalCluster(State state) {
-    return Optional.empty();
   }
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
-import io.pawl.domain.log.ClusterVersion;
-
 /**
  * A self-contained part of the state machine: some commands, the tables that they change, and the
  * reasons for which they are refused. Like its commands, a slice must be deterministic.
@@ -29,12 +27,4 @@ public interface Slice {
 
   /** Adapts the state of a backup to a new cluster. */
   default void restore(CommandTransaction tx) {}
-
-  /**
-   * The lowest cluster version that can run this slice. Restoring an older backup raises the
-   * restored state to this version.
-   */
-  default ClusterVersion minimumVersion() {
-    return ClusterVersion.MINIMUM;
-  }
 }

@@ -109,16 +109,16 @@ public final class StateMachine {
    */
   public static Optional<Result> resultWithoutDeciding(State state, Proposal proposal) {
     return proposal.guard().holdsIn(state)
-        ? gate(state, proposal)
+        ? refusalIfTooNew(state, proposal.command())
             .or(() -> earlierResult(state, proposal.id()))
             .or(() -> heldBack(state, proposal.command()))
         : Optional.of(new Refused(CoreError.AUTHORIZATION_STALE, ""));
   }
 
-  /** Refuses a proposal whose command or guard is newer than the cluster version. */
-  public static Optional<Result> gate(State state, Proposal proposal) {
-    ClusterVersion needed = proposal.since();
-    if (needed.equals(ClusterVersion.INITIAL) || !needed.isAfter(state.clusterVersion())) {
+  /** Refuses a command that is newer than the cluster version. */
+  public static Optional<Result> refusalIfTooNew(State state, Command command) {
+    ClusterVersion needed = command.since();
+    if (needed.equals(ClusterVersion.MINIMUM) || state.clusterVersion().isAtLeast(needed)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -221,9 +221,7 @@ public final class StateMachine {
    * fits, so a proposal that gets {@code ENTRY_FULL} can succeed on a retry.
    */
   private boolean hasRoomFor(WriteBuffer effects) {
-    return pending.writes().isEmpty()
-        || pending.excessWith(effects).isEmpty()
-        || !WriteLimits.areEnforcedIn(state);
+    return pending.writes().isEmpty() || pending.excessWith(effects).isEmpty();
   }
 
   /** Lets each {@link Slice}, or group of commands and tables, remove what has aged out. */

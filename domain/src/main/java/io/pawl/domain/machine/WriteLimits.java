@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.wire.Bytes;
@@ -57,10 +56,5 @@ public final class WriteLimits {
     return changes > MAX_CHANGES || bytes > MAX_TOTAL_BYTES
         ? Optional.of(Refusal.of(CoreRefusal.CHANGES_TOO_LARGE, MAX_CHANGES, MAX_TOTAL_BYTES))
         : Optional.empty();
-  }
-
-  /** Whether the rules of a state's cluster version include these limits. */
-  static boolean areEnforcedIn(State state) {
-    return state.clusterVersion().isAtLeast(ClusterVersion.V4);
   }
 }

@@ -55,10 +55,10 @@ class KeyChangeTest {
     Registration writer = registration(RAFT, 1);
 
     machine
-        .execute(new Bootstrap(TIME, key(STORAGE), key(RAFT), List.of(writer), ClusterVersion.V2))
+        .execute(new Bootstrap(TIME, key(STORAGE), key(RAFT), List.of(writer), ClusterVersion.V5))
         .orThrow();
 
-    assertThat(machine.view().clusterVersion()).isEqualTo(ClusterVersion.V2);
+    assertThat(machine.view().clusterVersion()).isEqualTo(ClusterVersion.V5);
     assertThat(WriterTable.get(machine.view(), writer.rowKey())).isPresent();
     assertRefused(bootstrap(NEXT, RAFT), CoreRefusal.ALREADY_BOOTSTRAPPED, 7, 8);
   }

@@ -37,8 +37,15 @@ class ClusterVersionTest {
   }
 
   @Test
+  void a_release_refuses_to_run_a_cluster_of_an_earlier_version() {
+    assertThatNoException().isThrownBy(() -> ClusterVersion.MINIMUM.requireMinimum("The cluster"));
+    assertThatThrownBy(() -> new ClusterVersion(4).requireMinimum("The cluster"))
+        .hasMessageStartingWith("CLUSTER_TOO_OLD: The cluster has not reached cluster version 5.");
+  }
+
+  @Test
   void the_application_version_that_pawl_3_0_stored_is_ignored() {
-    assertThat(ClusterVersion.ofStored(0x0704)).isEqualTo(ClusterVersion.V4);
+    assertThat(ClusterVersion.ofStored(0x0704)).isEqualTo(new ClusterVersion(4));
     assertThat(ClusterVersion.ofStored(5)).isEqualTo(ClusterVersion.V5);
   }
 }

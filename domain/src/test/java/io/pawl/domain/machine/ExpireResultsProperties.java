@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import java.util.HashMap;
@@ -27,7 +26,6 @@ class ExpireResultsProperties {
   @BeforeTry
   void start() {
     machine = InMemoryMachine.withRegistry();
-    machine.execute(new Upgrade(ClusterVersion.V4, List.of()));
   }
 
   /** The bounds may decrease or lie in the future, as if several confused leaders chose them. */

@@ -47,8 +47,7 @@ class StateMachineTest {
 
   @Test
   void a_proposal_whose_guard_fails_can_be_retried_under_the_same_id() {
-    Proposal guarded =
-        new Proposal(new RequestId(0, 0, 0), NOOP, new AtRevision(1, ClusterVersion.INITIAL));
+    Proposal guarded = new Proposal(new RequestId(0, 0, 0), NOOP, new AtRevision(1));
 
     assertRefused(guarded, CoreError.AUTHORIZATION_STALE);
     machine.execute(NOOP);
@@ -57,14 +56,11 @@ class StateMachineTest {
   }
 
   @Test
-  void a_newer_command_or_guard_is_refused_until_the_upgrade() {
-    Proposal newer = new Proposal(new RequestId(0, 0, 0), new Edit(ClusterVersion.V2, tx -> {}));
+  void a_newer_command_is_refused_until_the_upgrade() {
+    Proposal newer = new Proposal(new RequestId(0, 0, 0), new Edit(ClusterVersion.V6, tx -> {}));
 
     assertRefused(newer, CoreError.UPGRADE_REQUIRED);
-    assertRefused(
-        new Proposal(newer.id(), NOOP, new AtRevision(0, ClusterVersion.V2)),
-        CoreError.UPGRADE_REQUIRED);
-    machine.execute(new Upgrade(ClusterVersion.V2, List.of()));
+    machine.execute(new Upgrade(ClusterVersion.V6, List.of()));
 
     assertThat(machine.apply(List.of(newer))).containsExactly(new Done(2, 0));
   }
@@ -221,7 +217,7 @@ class StateMachineTest {
         .hasMessageStartingWith(error.name());
   }
 
-  private record AtRevision(long revision, ClusterVersion since) implements Guard {
+  private record AtRevision(long revision) implements Guard {
     @Override
     public boolean holdsIn(State state) {
       return state.revision() == revision;

@@ -11,7 +11,6 @@ import com.google.common.collect.Maps;
 import io.pawl.domain.arbitrary.Edit;
 import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
@@ -61,24 +60,23 @@ class WriteLimitsTest {
   @ParameterizedTest
   @MethodSource("withinTheLimits")
   void a_command_can_reach_each_limit(Command command) {
-    assertThat(at(ClusterVersion.V4).execute(command)).isInstanceOf(Result.Done.class);
+    assertThat(newMachine().execute(command)).isInstanceOf(Result.Done.class);
   }
 
   @ParameterizedTest
   @MethodSource("beyondTheLimits")
-  void a_command_beyond_a_limit_is_refused_from_cluster_version_4(Command command) {
-    InMemoryMachine machine = at(ClusterVersion.V4);
+  void a_command_beyond_a_limit_is_refused(Command command) {
+    InMemoryMachine machine = newMachine();
 
     assertThat(outcomeOf(machine.execute(command))).isEqualTo("WRITE_LIMIT_EXCEEDED");
     assertThat(machine.rows()).isEqualTo(machine.rows("!"));
-    assertThat(outcomeOf(at(ClusterVersion.V3).execute(command))).isEqualTo("done");
   }
 
   @Test
   void an_endless_command_ends_at_the_limit() {
     Command endless = new Edit(writeMebibytes(0, Integer.MAX_VALUE));
 
-    assertThat(outcomeOf(at(ClusterVersion.V4).execute(endless))).isEqualTo("WRITE_LIMIT_EXCEEDED");
+    assertThat(outcomeOf(newMachine().execute(endless))).isEqualTo("WRITE_LIMIT_EXCEEDED");
   }
 
   @Test
@@ -89,14 +87,14 @@ class WriteLimitsTest {
               throw CoreError.STORED_VALUE_MALFORMED.fault("");
             });
 
-    assertThatThrownBy(() -> at(ClusterVersion.V4).execute(failing))
+    assertThatThrownBy(() -> newMachine().execute(failing))
         .hasMessageStartingWith("STORED_VALUE_MALFORMED");
   }
 
   @Property(tries = 20)
   void batching_changes_no_outcome_and_no_entry_exceeds_the_limit(
       @ForAll @Size(max = 5) List<@IntRange(max = 130) Integer> mebibytes) {
-    InMemoryMachine machine = at(ClusterVersion.V4);
+    InMemoryMachine machine = newMachine();
     List<Proposal> queue = new ArrayList<>();
     mebibytes.forEach(size -> queue.add(proposal(queue.size(), size)));
     Map<Integer, String> outcomes = new HashMap<>();
@@ -120,20 +118,17 @@ class WriteLimitsTest {
   }
 
   @Test
-  void an_entry_has_no_limit_before_cluster_version_4() {
+  void a_proposal_that_overfills_its_entry_does_not_hold_up_a_smaller_one() {
     List<Proposal> entry = List.of(proposal(0, 100), proposal(1, 100), proposal(2, 1));
 
-    assertThat(at(ClusterVersion.V3).apply(entry))
-        .map(WriteLimitsTest::outcomeOf)
-        .containsOnly("done");
-    assertThat(at(ClusterVersion.V4).apply(entry))
+    assertThat(newMachine().apply(entry))
         .map(WriteLimitsTest::outcomeOf)
         .containsExactly("done", "ENTRY_FULL", "done");
   }
 
   @Test
   void the_number_of_changes_is_limited_for_a_command_and_for_its_entry() {
-    InMemoryMachine machine = at(ClusterVersion.V4);
+    InMemoryMachine machine = newMachine();
     assertThat(outcomeOf(machine.execute(removeRows(400_001)))).isEqualTo("WRITE_LIMIT_EXCEEDED");
     StateMachine entry = new StateMachine(machine.view());
 
@@ -146,8 +141,7 @@ class WriteLimitsTest {
   @Test
   void a_cleanup_beyond_the_limits_is_skipped() {
     InMemoryMachine machine =
-        at(
-            ClusterVersion.V4,
+        newMachine(
             cleaning(writeMebibytes(1, 20)),
             cleaning(tx -> tx.put(bytes(MAX_KEY_BYTES + 1), KEY)),
             cleaning(writeMebibytes(2, 19)));
@@ -173,10 +167,8 @@ class WriteLimitsTest {
     };
   }
 
-  private static InMemoryMachine at(ClusterVersion version, Slice... slices) {
-    InMemoryMachine machine = new InMemoryMachine(new Catalog(List.of(slices)));
-    machine.execute(new Upgrade(version, List.of())).orThrow();
-    return machine;
+  private static InMemoryMachine newMachine(Slice... slices) {
+    return new InMemoryMachine(new Catalog(List.of(slices)));
   }
 
   private static Proposal proposal(int number, int mebibytes) {

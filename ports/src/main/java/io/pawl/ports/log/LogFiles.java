@@ -4,6 +4,7 @@ package io.pawl.ports.log;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.AppliedEntry;
+import io.pawl.domain.wire.Bytes;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -55,9 +56,11 @@ public interface LogFiles {
    *
    * @param verifySnapshot has the contract of {@link Snapshots#verifySnapshot}. It is called before
    *     the cipher is used, so it can supply the cipher's keys
+   * @param onEntry receives the plaintext of each entry with proposals
    * @throws Fault that names the damage, or a failure of the KEK
    */
-  void verifyRebuild(Function<Path, AppliedEntry> verifySnapshot, LogCipher cipher);
+  void verifyRebuild(
+      Function<Path, AppliedEntry> verifySnapshot, LogCipher cipher, Consumer<Bytes> onEntry);
 
   /**
    * Authenticates the log, and applies the entries that the store is missing, committed or not.

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.peers;
 
-import java.util.Optional;
-
 /**
  * The rows in a member's store, each of which takes some of its heap.
  *
@@ -16,22 +14,16 @@ import java.util.Optional;
  *
  * @param count the rows of data and credentials
  * @param limit the count from which the cluster refuses writes
- * @param overhead all other rows, mostly the results and changes of recent writes. Empty if the
- *     member runs a release before 3.0. Such a count must still be readable, so that a joining node
- *     can recognize the old release and refuse to join
+ * @param overhead all other rows, mostly the results and changes of recent writes
  */
-public record RowCount(long count, long limit, Optional<Long> overhead) {
+public record RowCount(long count, long limit, long overhead) {
   // Consecutive shares of the headroom, as percentages of the limit.
   private static final int OVERHEAD_PERCENT = 25;
   private static final int RESTORE_PERCENT = 5;
   private static final int CREDENTIAL_PERCENT = 5;
 
-  public static RowCount of(long count, long limit, long overhead) {
-    return new RowCount(count, limit, Optional.of(overhead));
-  }
-
   public long total() {
-    return count + overhead.orElse(0L);
+    return count + overhead;
   }
 
   public boolean hasRoomForWrites() {

@@ -39,8 +39,8 @@ import java.util.function.IntConsumer;
  *
  * <p>A committed entry cannot be skipped, so an engine that rejects its changes halts the member,
  * and does so again after every restart. An engine must therefore accept everything up to the
- * limits below. They include the encryption's overhead. From cluster version 4, the state machine
- * refuses commands that exceed them.
+ * limits below. They include the encryption's overhead. The state machine refuses commands that
+ * exceed them.
  *
  * <h2>Memory</h2>
  *

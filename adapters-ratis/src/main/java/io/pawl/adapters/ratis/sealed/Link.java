@@ -11,8 +11,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 
 /**
- * Binds an entry to the history before it, from cluster version 3 (ADR 0087). It is authenticated
- * with the entry, and stored in a protobuf field unknown to Ratis:
+ * Binds an entry to the history before it, once the cluster has its keys (ADR 0087). It is
+ * authenticated with the entry, and stored in a protobuf field unknown to Ratis:
  *
  * <pre>
  * lineage u64 | parent_lineage u64 | parent_digest u64 | parent_term u64 | parent_index u64

@@ -64,7 +64,7 @@ public final class LogChain {
   /** Returns the link for the next entry with proposals. The caller holds the server's lock. */
   public Link next() throws IOException {
     Link tip = tip();
-    if (!tip.isAbsent() || ClusterVersion.V3.isAfter(applier.clusterVersion())) {
+    if (!tip.isAbsent() || applier.clusterVersion().equals(ClusterVersion.INITIAL)) {
       return tip;
     }
     // The first link contains the digest of the state just before its entry. That digest is unknown

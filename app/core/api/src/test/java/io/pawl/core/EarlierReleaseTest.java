@@ -27,7 +27,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Files that applications wrote on Pawl 3.0, under the KEK of {@link Nodes}. Each backup that
- * restores is the result of following the advice with which the file above it is refused.
+ * restores has replaced the file above it, which is refused.
  *
  * <pre>
  * notebook.zip          the data directory of the tutorial's notebook, after a key rotation
@@ -57,9 +57,7 @@ final class EarlierReleaseTest {
               .data(data)
               .store("mvstore")
               .kek(new KekSource(() -> new InMemoryKek(1)));
-      assertThatThrownBy(standalone::start)
-          .hasMessageStartingWith("RESTORE_REQUIRED")
-          .hasMessageContainingAll("Node.backUp", "empty data directories", "NodeBuilder.restore");
+      assertThatThrownBy(standalone::start).hasMessageStartingWith("CLUSTER_TOO_OLD");
       assertThat(TestDirectories.listRecursively(data)).hasSameElementsAs(paths);
       assertThat(TestDirectories.hashes(data)).isEqualTo(hashes);
 

@@ -8,7 +8,6 @@ import io.pawl.app.state.GoldenHistories;
 import io.pawl.core.Node;
 import io.pawl.core.NodeBuilder;
 import io.pawl.core.internal.protocol.json.Json;
-import io.pawl.domain.log.ClusterVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,9 +25,7 @@ final class GoldenCoreFilesTest {
   @TempDir Path directory;
 
   static Stream<GoldenCoreFiles> versions() {
-    return GoldenHistories.frozenVersions()
-        .filter(version -> version >= ClusterVersion.V5.value())
-        .mapToObj(GoldenCoreFiles::of);
+    return GoldenHistories.frozenVersions().mapToObj(GoldenCoreFiles::of);
   }
 
   @ParameterizedTest

@@ -46,16 +46,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Every release must read the files of every earlier one. If this test fails, do not record the
- * files again: restore compatibility.
+ * Every release must read the files of the previous one, and the backups of all earlier ones. If
+ * this test fails, do not record the files again: restore compatibility.
  */
 @Execution(ExecutionMode.CONCURRENT)
 final class GoldenFilesTest {
+  private static final GoldenFiles UPGRADED = GoldenFiles.of(4);
+
   @TempDir Path directory;
 
   static Stream<GoldenFiles> versions() {
@@ -95,13 +96,9 @@ final class GoldenFilesTest {
     }
   }
 
-  static Stream<GoldenFiles> runnableVersions() {
-    return versions().filter(golden -> golden.clusterVersion() >= ClusterVersion.MINIMUM.value());
-  }
-
   /** A node would hide an incompatibility in the store, by rebuilding it as if corrupt. */
   @ParameterizedTest
-  @MethodSource("runnableVersions")
+  @MethodSource("versions")
   void the_store_is_intact(GoldenFiles golden) throws IOException {
     TestNode node = nodeWithKekOf(golden);
     TestDirectories.copy(golden.data(), node.data);
@@ -111,13 +108,9 @@ final class GoldenFilesTest {
     }
   }
 
-  static Stream<GoldenFiles> versionsWithChecksums() {
-    return versions().filter(golden -> golden.clusterVersion() >= ClusterVersion.V3.value());
-  }
-
   /** A node would hide an incompatibility in these files, by repairing them as if corrupt. */
   @ParameterizedTest
-  @MethodSource("versionsWithChecksums")
+  @MethodSource("versions")
   void the_files_with_checksums_are_intact(GoldenFiles golden) throws IOException {
     TestNode node = nodeWithKekOf(golden);
     TestDirectories.copy(golden.data(), node.data);
@@ -129,16 +122,16 @@ final class GoldenFilesTest {
     }
     assertThat(new VoteFile(TestDirectories.largestFile(node.data, "raft-meta")).isIntact())
         .isTrue();
-    assertThat(
-            VersionMarker.open(
-                    () -> node.data.resolve("pawl.internal/version"), ClusterVersion.MINIMUM)
-                .get()
-                .value())
+    assertThat(VersionMarker.open(() -> node.data.resolve("pawl.internal/version")).get().value())
         .isEqualTo(golden.clusterVersion());
   }
 
+  static Stream<GoldenFiles> backups() {
+    return GoldenHistories.releasedVersions().mapToObj(GoldenFiles::of);
+  }
+
   @ParameterizedTest
-  @MethodSource("versions")
+  @MethodSource("backups")
   @Tag("faults")
   void a_node_restores_the_backup_and_serves_its_data(GoldenFiles golden) throws IOException {
     try (TestNode node = nodeWithKekOf(golden);
@@ -156,7 +149,7 @@ final class GoldenFilesTest {
 
   /** A checkout is a copy of the data directory, so the node is suspended until it is recovered. */
   @ParameterizedTest
-  @MethodSource("runnableVersions")
+  @MethodSource("versions")
   @Tag("faults")
   void a_node_recovers_the_data_directory_and_serves_its_data(GoldenFiles golden)
       throws IOException {
@@ -171,13 +164,13 @@ final class GoldenFilesTest {
     }
   }
 
+  /** The directory is from Pawl 3.0. Pawl 4.0 has upgraded it, but has not compacted its log. */
   @ParameterizedTest
-  @CsvSource({"1, false", "2, false", "2, true", "3, false"})
-  void an_older_data_directory_is_refused_and_left_untouched(int version, boolean isMarkerDamaged)
+  @ValueSource(booleans = {false, true})
+  void a_log_with_older_entries_is_refused_and_left_untouched(boolean isMarkerDamaged)
       throws IOException {
-    GoldenFiles golden = GoldenFiles.of(version);
-    try (TestNode node = nodeWithKekOf(golden)) {
-      TestDirectories.copy(golden.data(), node.data);
+    try (TestNode node = nodeWithKekOf(UPGRADED)) {
+      installAsOriginal(UPGRADED, node);
       if (isMarkerDamaged) {
         Files.writeString(node.data.resolve("pawl.internal/version"), "?");
       }
@@ -189,92 +182,33 @@ final class GoldenFilesTest {
     }
   }
 
-  /** The marker never falls, so it is too high once an older cluster has reused the directory. */
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3})
-  @Tag("faults")
-  void a_member_of_an_older_cluster_halts_even_if_its_marker_is_current(int version)
-      throws IOException {
-    GoldenFiles golden = GoldenFiles.of(version);
-    try (TestNode node = nodeWithKekOf(golden)) {
-      installAsOriginal(golden, node);
-      Files.writeString(
-          node.data.resolve("pawl.internal/version"), ClusterVersion.MINIMUM.toString());
-
-      node.launch();
-
-      assertThat(node.awaitHalt()).hasMessageStartingWith("CLUSTER_TOO_OLD");
-    }
-  }
-
-  /**
-   * Follows the advice of {@code CLUSTER_TOO_OLD}. The log still starts with the old entries, which
-   * a new member has to apply, and so does one that rebuilds its store.
-   */
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3})
+  /** Follows the advice of {@code CLUSTER_TOO_OLD}. */
+  @Test
   @Tag("upgrade")
-  void an_older_cluster_runs_and_can_be_joined_only_once_the_previous_release_has_upgraded_it(
-      int version, @TempDir Path other) throws IOException {
-    GoldenFiles golden = GoldenFiles.of(version);
-    try (TestNode node = nodeWithKekOf(golden);
+  void once_the_previous_release_has_compacted_that_log_the_cluster_runs_and_can_be_joined(
+      @TempDir Path other) throws IOException {
+    try (TestNode node = nodeWithKekOf(UPGRADED);
         TestNode joiner = new TestNode(other);
         PawlClient pawl = node.http().pawlClient();
         PawlClient joined = joiner.http().pawlClient()) {
-      installAsOriginal(golden, node);
+      installAsOriginal(UPGRADED, node);
       node.jvmOptions = PreviousReleaseTest.JVM_OPTIONS;
-      if (version < ClusterVersion.V3.value()) {
-        node.release = Release.oldest();
-        node.start();
-        assertThat(pawl.cluster().upgrade().raised()).isTrue();
-        node.stop();
-      }
       node.release = Release.previous();
       node.start();
+      var unused = pawl.cluster().compact();
+      node.kill();
+
+      deleteStore(node);
+      node.release = null;
+      node.jvmOptions = null;
+      node.launch();
+      assertServes(UPGRADED, node, pawl);
+
       joiner.name = "n2";
       joiner.kek = node.kek;
       joiner.join = List.of(node.httpAddress());
       joiner.launch();
-      assertThat(joiner.awaitHalt()).hasMessageStartingWith("CLUSTER_TOO_OLD");
-      joiner.stop();
-
-      assertThat(pawl.cluster().upgrade().raised()).isTrue();
-      node.kill();
-      node.release = null;
-      node.jvmOptions = null;
-      node.launch();
-      assertServes(golden, node, pawl);
-      joiner.launch();
-      assertServes(golden, joiner, joined);
-
-      node.stop();
-      deleteStore(node);
-      node.launch();
-      assertServes(golden, node, pawl);
-    }
-  }
-
-  @Test
-  @Tag("upgrade")
-  void a_store_is_rebuilt_from_a_snapshot_that_precedes_the_minimum_version() throws IOException {
-    GoldenFiles golden = GoldenFiles.of(ClusterVersion.V3.value());
-    try (TestNode node = nodeWithKekOf(golden);
-        PawlClient pawl = node.http().pawlClient()) {
-      installAsOriginal(golden, node);
-      node.jvmOptions = PreviousReleaseTest.JVM_OPTIONS;
-      node.release = Release.previous();
-      node.start();
-      var unused = pawl.cluster().takeSnapshot();
-      assertThat(pawl.cluster().upgrade().raised()).isTrue();
-      node.kill();
-      deleteStore(node);
-
-      node.release = null;
-      node.jvmOptions = null;
-      node.launch();
-
-      assertServes(golden, node, pawl);
-      assertThat(pawl.cluster().status().clusterVersion()).contains(ClusterVersion.MINIMUM.value());
+      assertServes(UPGRADED, joiner, joined);
     }
   }
 

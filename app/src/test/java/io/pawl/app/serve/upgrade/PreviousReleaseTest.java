@@ -133,35 +133,6 @@ final class PreviousReleaseTest {
     assertThat(memberIds()).as("No member had to discard its data and rejoin").isEqualTo(ids);
   }
 
-  @Test
-  void a_cluster_that_began_two_releases_ago_loses_no_write() throws IOException {
-    startCluster(Release.oldest());
-    List<String> ids = memberIds();
-    try (load) {
-      startLoad();
-      for (int i = 0; i < cluster.size(); i++) {
-        restartOnPreviousRelease(i);
-      }
-      assertThat(operator.cluster().upgrade().raised()).isTrue();
-
-      useFeatures();
-      rollTheRest(current);
-      assertThat(operator.cluster().upgrade().raised()).isTrue();
-      exercise(0);
-    }
-
-    assertNoWriteIsLost();
-    assertThat(memberIds()).isEqualTo(ids);
-  }
-
-  private void restartOnPreviousRelease(int member) {
-    load.awaitWrites(WRITES_PER_STEP);
-    cluster.stop(member);
-    cluster.node(member).release = previous;
-    cluster.start(member);
-    cluster.node(member).awaitReady();
-  }
-
   private void assertNoWriteIsLost() {
     for (int i = 0; i < cluster.size(); i++) {
       try (PawlClient client = cluster.client(i)) {

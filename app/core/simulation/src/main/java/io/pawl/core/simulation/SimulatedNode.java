@@ -79,7 +79,6 @@ final class SimulatedNode {
         Replica.open(
             new Replica.Settings(
                 catalog,
-                catalog.minimumVersion(),
                 CLUSTER,
                 self.name(),
                 isFirst,

@@ -31,17 +31,13 @@ public final class OperatorAdvice {
           remedy(CoreError.KEY_ID_RESERVED, "Use an id that `pawl keys list` shows."),
           remedy(
               CoreError.CLUSTER_TOO_OLD,
-              "Run Pawl 3.0 on this node until `pawl members list` shows cluster version 4 for it,"
-                  + " which may take a `pawl upgrade` with every member on 3.0. If the other members are"
-                  + " already above version 4, start this node with an empty data directory instead."),
+              "Run Pawl 4.0 on every node. Run `pawl upgrade`, and then `pawl compact`, before"
+                  + " you install this release again. If the other members already run this release,"
+                  + " start this node with an empty data directory instead."),
           remedy(
               ClusterError.ALREADY_INITIALIZED,
               "To create another cluster, start a node with an empty data directory, and without"
                   + " --database or --join."),
-          remedy(
-              CoreError.RESTORE_REQUIRED,
-              "Use the application that owns the data. It must take a backup on Pawl 3.0, and"
-                  + " restore it on this release with empty data directories."),
           remedy(
               CoreError.UPGRADE_REQUIRED,
               "Install the new release on every member, then run `pawl upgrade`."),

@@ -8,11 +8,9 @@ import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.secrets.api.ClusterApi;
 import io.pawl.secrets.api.KeyApi;
-import io.pawl.secrets.api.OperatorAdvice;
 import io.pawl.secrets.api.Problems;
 import io.pawl.secrets.api.error.AdminError;
 import java.io.IOException;
@@ -179,12 +177,6 @@ public final class ClusterAdmin {
    */
   public void restore(Path backup, Path undo, Set<RestoreOption> options, RestoreListener listener)
       throws IOException {
-    if (!options.contains(RestoreOption.DESTROY_KEYS)
-        && ClusterVersion.V4.isAfter(status().toStatus().versions().supported())) {
-      throw OperatorAdvice.reword(
-          CoreError.UPGRADE_REQUIRED.fault(
-              "Nothing was restored. This member's release destroys any transit key version that the backup lacks. Upgrade it, or accept that with --destroy-keys."));
-    }
     new LiveRestore(transport, options, listener).run(backup, undo);
   }
 

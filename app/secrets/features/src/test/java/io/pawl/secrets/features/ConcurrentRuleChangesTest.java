@@ -10,8 +10,6 @@ import static io.pawl.secrets.server.state.policy.Capability.READ;
 import static io.pawl.secrets.server.state.policy.Capability.UPDATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.machine.Upgrade;
 import io.pawl.secrets.server.http.InMemoryApi;
 import io.pawl.secrets.server.http.InMemoryApi.Client;
 import io.pawl.secrets.server.http.InMemoryApi.Reply;
@@ -158,15 +156,6 @@ final class ConcurrentRuleChangesTest {
 
       operator.get("team/config").expect(200, "\"max_versions\":3", "\"cas_required\":true");
     }
-  }
-
-  @Test
-  void a_member_that_is_still_applying_the_entries_of_cluster_version_1_accepts_a_write() {
-    InMemoryApi api = new InMemoryApi(List.of(KV), ClusterVersion.INITIAL);
-    api.pauseFollowers(Duration.ofMillis(200));
-    api.commit(List.of(new Upgrade(ClusterVersion.MINIMUM, List.of("n1-1", "n2-1", "n3-1"))));
-
-    api.operator.race("DELETE", "sys/policies/acl/app", "").forEach(reply -> reply.expect(204));
   }
 
   @Nested

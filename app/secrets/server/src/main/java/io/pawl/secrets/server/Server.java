@@ -56,7 +56,7 @@ import io.pawl.secrets.server.spi.Host;
 import io.pawl.secrets.server.state.access.AccessSlice;
 import io.pawl.secrets.server.state.mount.Mountable;
 import io.pawl.secrets.server.state.restore.RestoreSlice;
-import io.pawl.secrets.server.state.succession.SuccessionSlice;
+import io.pawl.secrets.server.state.restore.SecretStoreBackups;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,7 +94,7 @@ public final class Server implements Host, AutoCloseable {
                 new RegistrySlice(),
                 new KeyRingSlice(),
                 new AccessSlice(),
-                new SuccessionSlice(),
+                new SecretStoreBackups(),
                 new RestoreSlice()));
     features.forEach(feature -> slices.add(feature.slice()));
     return new Catalog(slices);

@@ -77,7 +77,7 @@ public final class InMemoryMember {
   public final Environment environment;
   public final Pipeline pipeline;
   public final List<AuditRecord> auditLog = new ArrayList<>();
-  public RowCount rows = RowCount.of(0, Integer.MAX_VALUE, 0);
+  public RowCount rows = new RowCount(0, Integer.MAX_VALUE, 0);
   private final StoreApplier applier;
 
   /** Opens a replica, whose peers are unreachable. The member {@code n1} bootstraps its cluster. */
@@ -96,8 +96,6 @@ public final class InMemoryMember {
           Replica.Settings settings =
               new Replica.Settings(
                   Server.catalogOf(features),
-                  // Some tests create the data of older clusters.
-                  ClusterVersion.INITIAL,
                   CLUSTER,
                   self.name(),
                   self.node().equals("n1"),

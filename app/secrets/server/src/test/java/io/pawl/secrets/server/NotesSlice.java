@@ -2,7 +2,6 @@
 package io.pawl.secrets.server;
 
 import io.pawl.domain.keyring.KeyTable;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
@@ -23,14 +22,10 @@ import java.util.Optional;
 
 /** The state of {@link Notes}. A row holds an envelope, and a counter its version. */
 public final class NotesSlice implements Slice, Mountable {
-  private static final MountType ENGINE =
-      MountType.engine(1, "notes", ClusterVersion.INITIAL).withVersion(1);
-  private static final MountType ENGINE_V2 =
-      MountType.engine(2, "notes", ClusterVersion.INITIAL).withVersion(2);
-  private static final MountType LOGIN_METHOD =
-      MountType.loginMethod(3, "badge", ClusterVersion.INITIAL);
-  private static final MountType UNVERSIONED =
-      MountType.engine(4, "unversioned", ClusterVersion.INITIAL);
+  private static final MountType ENGINE = MountType.engine(1, "notes").withVersion(1);
+  private static final MountType ENGINE_V2 = MountType.engine(2, "notes").withVersion(2);
+  private static final MountType LOGIN_METHOD = MountType.loginMethod(3, "badge");
+  private static final MountType UNVERSIONED = MountType.engine(4, "unversioned");
 
   public static final Mount MOUNT = new Mount("secret/", 0, ENGINE_V2, Mount.Settings.UNSET);
 

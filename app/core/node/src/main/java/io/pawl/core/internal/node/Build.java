@@ -37,6 +37,6 @@ public record Build(
   }
 
   DataDirectory openDirectory(NodeSettings settings, Consumer<StoredIdentity> precondition) {
-    return DataDirectory.open(settings, log, catalog.minimumVersion(), precondition);
+    return DataDirectory.open(settings, log, precondition);
   }
 }

@@ -205,7 +205,7 @@ final class Membership implements AutoCloseable {
       throw ClusterError.MEMBER_LOST_DATA.fault(
           "The log ends before acknowledged entry %s.", acknowledged);
     }
-    local.requireMinimumVersion();
+
     supervisor.report(lifecycle, new Event.Confirmed(node.scheduler().nanos()));
     local.checkDivergence().ifPresent(local.failure()::complete);
     surveyIfDue(running, local);

@@ -197,7 +197,6 @@ final class RunningMember implements AutoCloseable {
   private Replica.Settings replicaSettings(Frontend frontend) {
     return new Replica.Settings(
         node.catalog(),
-        node.catalog().minimumVersion(),
         identity.clusterId(),
         self.name(),
         identity.isFirstMember(),
@@ -280,7 +279,7 @@ final class RunningMember implements AutoCloseable {
 
   private RowCount rows() {
     long limit = Math.min(store.rowLimit(), node.settings().limits().maxRows());
-    return RowCount.of(store.dataRows(), limit, store.overheadRows());
+    return new RowCount(store.dataRows(), limit, store.overheadRows());
   }
 
   MemberMonitor monitor() {
@@ -313,22 +312,6 @@ final class RunningMember implements AutoCloseable {
     var unused = replica.cluster().transferLeadership().join();
   }
 
-  /**
-   * Throws if the cluster version is below the application's minimum. The check at startup can miss
-   * that if the data directory was reused or is damaged.
-   */
-  void requireMinimumVersion() {
-    // A low version is normal while replaying old entries, and until a new cluster has keys.
-    if (replica.catalog().minimumVersion().isAfter(replica.applier().clusterVersion())
-        && log.readBarrier().join()
-        && KeyTable.ring(replica.storedState()).isPresent()) {
-      replica
-          .applier()
-          .clusterVersion()
-          .requireMinimum("This member's cluster", replica.catalog().minimumVersion());
-    }
-  }
-
   /** Returns a fault if this member's state has diverged from that of the others. */
   Optional<Fault> checkDivergence() {
     return replica.cluster().compareDigests(replica.applier().applied().index()).join();
@@ -348,9 +331,7 @@ final class RunningMember implements AutoCloseable {
           log.readBarrier().join()
               && KeyTable.ring(state).isPresent()
               && restorer.outage(state).isEmpty();
-      return isServing
-          ? Optional.of(restorer.originalCluster(state).orElse(identity.clusterId()))
-          : Optional.empty();
+      return isServing ? Optional.of(identity.clusterId()) : Optional.empty();
     }
 
     @Override

@@ -89,7 +89,7 @@ public final class Replica implements AutoCloseable {
   private final UnwrappedKeys keys;
   private final KeyGenerator generator;
   private final StoreApplier applier;
-  private final ClusterVersion minimumVersion;
+
   private final RaftCipher raftCipher;
   private final RunningLog log;
   private final WriterSessions sessions;
@@ -106,7 +106,6 @@ public final class Replica implements AutoCloseable {
   /**
    * What a replica needs apart from its store and its log.
    *
-   * @param minimumVersion the member proposes nothing below this cluster version
    * @param name under which it registers its epochs
    * @param isFirstMember whether it initializes the cluster, as opposed to joining it
    * @param reservedBytes the disk space that snapshots must leave free for the log
@@ -117,7 +116,6 @@ public final class Replica implements AutoCloseable {
    */
   public record Settings(
       Catalog catalog,
-      ClusterVersion minimumVersion,
       ClusterId cluster,
       NodeName name,
       boolean isFirstMember,
@@ -176,7 +174,7 @@ public final class Replica implements AutoCloseable {
             keys::find,
             settings.reservedBytes(),
             settings.beforeUpgrade());
-    minimumVersion = settings.minimumVersion();
+
     raftCipher = RaftCipher.of(settings.catalog(), keys, stored);
 
     // Never bootstrap if the store has keys but no applied position: its cluster already exists.
@@ -267,29 +265,11 @@ public final class Replica implements AutoCloseable {
   /**
    * Makes one attempt to append a proposal. A command that needs a higher cluster version never
    * leaves this member, because an older release could not decode it.
-   *
-   * <p>Every command is refused while this member is below the minimum version. Either it is still
-   * replaying old entries, or the whole cluster is too old and the node is about to halt.
    */
   public CompletableFuture<Result> propose(Proposal proposal) {
-    return versionProblem()
-        .<Result>map(problem -> new Result.Refused(LogError.OVERLOADED, problem))
-        .or(() -> refusalIfTooNew(proposal))
+    return StateMachine.refusalIfTooNew(state(), proposal.command())
         .map(CompletableFuture::completedFuture)
         .orElseGet(() -> log.propose(proposal));
-  }
-
-  private Optional<Result> refusalIfTooNew(Proposal proposal) {
-    return proposal.since().isAfter(ClusterVersion.MINIMUM)
-        ? StateMachine.gate(state(), proposal)
-        : Optional.empty();
-  }
-
-  /** Why this member cannot serve, if it has not yet applied the minimum cluster version. */
-  public Optional<String> versionProblem() {
-    return minimumVersion.isAfter(applier.clusterVersion())
-        ? Optional.of("This member has not reached cluster version %s.".formatted(minimumVersion))
-        : Optional.empty();
   }
 
   private CompletableFuture<Result> proposeOwn(Command command) {

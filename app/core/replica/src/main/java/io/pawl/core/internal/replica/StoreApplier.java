@@ -90,7 +90,7 @@ public final class StoreApplier implements Applier {
    * @param reservedBytes the disk space that snapshots must leave free for the log, in bytes
    * @param beforeUpgrade called with each higher cluster version before it is stored, and at
    *     startup if the store is past the initial version
-   * @throws Fault {@code RELEASE_TOO_OLD}
+   * @throws Fault {@code RELEASE_TOO_OLD} or {@code CLUSTER_TOO_OLD}
    */
   public StoreApplier(
       Catalog catalog,
@@ -107,7 +107,7 @@ public final class StoreApplier implements Applier {
     this.beforeUpgrade = beforeUpgrade;
     this.stored = catalog.state(store);
     this.readableState = catalog.state(new ConsistentView());
-    adopt(stored.clusterVersion());
+    adoptVersionOf(stored);
     publish(stored);
   }
 
@@ -119,8 +119,9 @@ public final class StoreApplier implements Applier {
     }
     StateMachine machine = new StateMachine(stored);
     List<Result> results = machine.apply(entry.position(), entry.lineage(), entry.proposals());
-    if (machine.pendingWrites().containsKey(State.CLUSTER_VERSION)) {
-      adopt(machine.state().clusterVersion());
+    if (clusterVersion.equals(ClusterVersion.INITIAL)
+        || machine.pendingWrites().containsKey(State.CLUSTER_VERSION)) {
+      adoptVersionOf(machine.state());
     }
     // The writes include the entry's position, so a crash cannot separate the two. Open readers are
     // told which rows change, because they must not mix two states.
@@ -137,9 +138,17 @@ public final class StoreApplier implements Applier {
     requireNonNull(nextCommit.getAndSet(new CompletableFuture<>())).complete(null);
   }
 
+  /** A cluster gets its first version together with its first keys. */
+  private void adoptVersionOf(State state) {
+    if (state.get(KeyRingCodec.KEY).isPresent()) {
+      adopt(state.clusterVersion());
+    }
+  }
+
   /** Records a cluster version. If it is unsupported, throws before the store is changed. */
   private void adopt(ClusterVersion version) {
     version.requireSupported("The cluster");
+    version.requireMinimum("The cluster");
     if (version.isAfter(clusterVersion)) {
       beforeUpgrade.accept(version);
       clusterVersion = version;
@@ -223,7 +232,9 @@ public final class StoreApplier implements Applier {
 
   @Override
   public void readSnapshot(Path file) {
-    install(verified(file));
+    SnapshotFile snapshot = verified(file);
+    adopt(snapshot.clusterVersion());
+    install(snapshot);
   }
 
   @Override
@@ -264,7 +275,7 @@ public final class StoreApplier implements Applier {
     StateMachine machine = new StateMachine(stored);
     machine.restore(
         tx -> {
-          tx.raiseClusterVersion(catalog.minimumVersion());
+          tx.raiseClusterVersion(ClusterVersion.MINIMUM);
           RestoredKeys.activate(tx, newKeys, snapshot.cluster());
           amendments.apply(tx).forEach(command -> command.decide(tx).toResult().orThrow());
         },
@@ -274,6 +285,7 @@ public final class StoreApplier implements Applier {
     machine.pendingWrites().forEach(writer::put);
     writer.commit();
     store.sync();
+    adoptVersionOf(stored);
   }
 
   /**
@@ -281,7 +293,6 @@ public final class StoreApplier implements Applier {
    * written last. A crash in between therefore leaves a store that counts as empty.
    */
   private void install(SnapshotFile snapshot) {
-    adopt(snapshot.clusterVersion());
     // Make the count odd. It already is if the previous installation failed.
     readers.changeAll(() -> installations.updateAndGet(count -> count | 1));
     BatchWriter install = new BatchWriter(store);

@@ -17,6 +17,7 @@ import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.keyring.KeyTable;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Restorer;
@@ -101,7 +102,7 @@ final class BackupTest {
     assertThat(state.get(DATA)).isPresent();
     assertThat(state.get(CREDENTIAL).isPresent()).isEqualTo(keepCredentials);
     assertThat(KeyTable.rotationPeriod(state)).isEqualTo(1L << 30);
-    assertThat(state.clusterVersion()).isEqualTo(CATALOG.minimumVersion());
+    assertThat(state.clusterVersion()).isEqualTo(ClusterVersion.MINIMUM);
   }
 
   /** The backup may lack their latest epochs, so encrypting under them could repeat a nonce. */

@@ -1,51 +1,73 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica;
 
+import static io.pawl.core.internal.replica.TestStates.KEK;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.domain.commit.CommitSlice;
-import io.pawl.domain.fault.LogError;
+import io.pawl.core.internal.replica.snapshot.SnapshotFile;
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.Purpose;
 import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.log.Result;
-import io.pawl.domain.machine.Catalog;
-import io.pawl.domain.machine.Noop;
-import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.machine.Upgrade;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.ports.testkit.InMemoryStore;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** A member cannot tell whether it is replaying old entries, or its whole cluster is too old. */
+/** Whichever way the state of an older cluster reaches a member, the applier refuses it. */
 final class OldClusterTest {
-  @Test
-  void a_member_proposes_nothing_until_it_has_applied_the_minimum_version() {
-    assertWaitsForMinimum(TestStates.CATALOG, ClusterVersion.V3);
-  }
+  private static final ClusterVersion OLD = new ClusterVersion(4);
+
+  private final InMemoryStore store = new InMemoryStore();
 
   @Test
-  void the_minimum_for_an_application_is_the_version_that_has_transactions() {
-    assertWaitsForMinimum(CommitSlice.CATALOG, ClusterVersion.V4);
+  void its_first_entry_is_not_applied() {
+    KeyChange.Bootstrap bootstrap =
+        new KeyChange.Bootstrap(
+            new CreatedAt.Recorded(1),
+            TestStates.newKey(KEK, 1, Purpose.STORAGE),
+            TestStates.newKey(KEK, 2, Purpose.RAFT),
+            List.of(),
+            OLD);
+
+    assertTooOld(() -> TestStates.apply(applierOf(store), bootstrap));
+
+    assertThat(TestStates.rows(store)).isEmpty();
   }
 
-  private static void assertWaitsForMinimum(Catalog catalog, ClusterVersion old) {
-    ScriptedReplica member = new ScriptedReplica(catalog);
-    KeyChange.Bootstrap keys = member.replica.generator().bootstrap(member.state());
-    member.commit(
-        new KeyChange.Bootstrap(keys.createdAt(), keys.storage(), keys.raft(), keys.cohort(), old));
-    long revision = member.state().revision();
+  @Test
+  void its_snapshot_is_not_installed(@TempDir Path directory) {
+    Path snapshot = directory.resolve("snapshot");
+    var unused = SnapshotFile.write(snapshot, TestStates.CLUSTER, oldStore(), KEK::unwrap, 0);
 
-    assertThat(propose(member))
-        .isInstanceOfSatisfying(
-            Result.Refused.class, it -> assertThat(it.sentinel()).isEqualTo(LogError.OVERLOADED));
-    assertThat(member.state().revision()).isEqualTo(revision);
+    assertTooOld(() -> applierOf(store).readSnapshot(snapshot));
 
-    member.commit(new Upgrade(catalog.minimumVersion(), List.of()));
-
-    assertThat(propose(member)).isInstanceOf(Result.Done.class);
+    assertThat(TestStates.rows(store)).isEmpty();
   }
 
-  private static Result propose(ScriptedReplica member) {
-    return member.await(
-        member.replica.propose(new Proposal(TestStates.ENTROPY.requestId(0), new Noop())));
+  @Test
+  void its_store_is_not_opened() {
+    assertTooOld(() -> applierOf(oldStore()));
+  }
+
+  private static InMemoryStore oldStore() {
+    InMemoryStore old = new InMemoryStore();
+    var unused = TestStates.bootstrap(old);
+    old.commit(Map.of(State.CLUSTER_VERSION, Optional.of(OLD.writeTo(new ByteWriter()).toBytes())));
+    return old;
+  }
+
+  private static StoreApplier applierOf(InMemoryStore store) {
+    return new StoreApplier(TestStates.CATALOG, TestStates.CLUSTER, store, KEK::unwrap);
+  }
+
+  private static void assertTooOld(Runnable action) {
+    assertThatThrownBy(action::run).hasMessageStartingWith("CLUSTER_TOO_OLD");
   }
 }

@@ -137,7 +137,6 @@ final class ReplicaTest {
     Replica.Settings settings =
         new Replica.Settings(
             CATALOG,
-            CATALOG.minimumVersion(),
             new ClusterId(1, 2),
             member.name(),
             member.equals(N1),

@@ -37,7 +37,7 @@ public final class ScriptedPeers implements Peers {
     public ClusterVersion supported = ClusterVersion.SUPPORTED;
     public List<Kek> keks = List.of(TestStates.KEK);
     public DiskSpace disk = new DiskSpace(1, 0);
-    public RowCount rows = RowCount.of(0, 1, 0);
+    public RowCount rows = new RowCount(0, 1, 0);
     public long revision;
     public Optional<Instant> time = Optional.empty();
     public Optional<Long> digest = Optional.empty();

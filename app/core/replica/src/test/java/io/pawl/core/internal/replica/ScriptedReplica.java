@@ -79,7 +79,6 @@ public final class ScriptedReplica {
     Replica.Settings settings =
         new Replica.Settings(
             catalog,
-            catalog.minimumVersion(),
             TestStates.CLUSTER,
             peers.n1.member.name(),
             /* isFirstMember= */ true,

@@ -351,14 +351,14 @@ final class StoreApplierTest {
                 0,
                 version -> announced.add(stored.clusterVersion() + " to " + version));
 
-    TestStates.apply(start.get(), new Upgrade(ClusterVersion.V3, List.of()));
+    TestStates.apply(start.get(), new Upgrade(ClusterVersion.V6, List.of()));
     StoreApplier restarted = start.get();
 
-    assertThat(announced).containsExactly("1 to 3", "3 to 3");
+    assertThat(announced).containsExactly("5 to 5", "5 to 6", "6 to 6");
     assertThat(restarted.revision()).isEqualTo(stored.revision());
 
     restarted.writeSnapshot(snapshot);
     applier.readSnapshot(snapshot);
-    assertThat(applier.clusterVersion()).as("after a snapshot").isEqualTo(ClusterVersion.V3);
+    assertThat(applier.clusterVersion()).as("after a snapshot").isEqualTo(ClusterVersion.V6);
   }
 }

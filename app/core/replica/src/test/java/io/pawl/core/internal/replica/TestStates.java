@@ -116,7 +116,7 @@ public final class TestStates {
             newKey(kek, 1, Purpose.STORAGE),
             newKey(kek, 2, Purpose.RAFT),
             List.of(),
-            ClusterVersion.INITIAL));
+            ClusterVersion.MINIMUM));
     return applier;
   }
 

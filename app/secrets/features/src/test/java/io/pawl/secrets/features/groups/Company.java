@@ -10,7 +10,6 @@ import static io.pawl.secrets.features.TestFeatures.LOGIN;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.secrets.features.SynchronousProviders;
 import io.pawl.secrets.features.jwt.io.TestIssuer;
 import io.pawl.secrets.server.http.InMemoryApi;
@@ -40,14 +39,9 @@ final class Company {
   private int oldTokens;
 
   Company() {
-    this(ClusterVersion.SUPPORTED);
-  }
-
-  Company(ClusterVersion version) {
     api =
         new InMemoryApi(
-            List.of(new SynchronousProviders().asFeature(), KV, GROUPS, LOGIN, JWT, APPROLE),
-            version);
+            List.of(new SynchronousProviders().asFeature(), KV, GROUPS, LOGIN, JWT, APPROLE));
     operator = api.operator;
     enable("sso");
     api.putPolicy(

@@ -4,8 +4,6 @@ package io.pawl.secrets.features.groups;
 import static io.pawl.secrets.features.groups.Company.ROLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.http.InMemoryApi;
 import io.pawl.secrets.server.http.InMemoryApi.Client;
@@ -137,19 +135,6 @@ final class OperatorGroupTest {
 
     Stream.of(alice, admin()).forEach(client -> assertOperates(client, 403));
     mallory.post(ROLE, "groups_claim", "name").expect(403);
-  }
-
-  @Test
-  void a_method_that_is_reserved_at_the_upgrade_stays_so_until_it_is_disabled() {
-    Company old = new Company(ClusterVersion.V3);
-    old.api.putPolicy("principal:mallory", Rule.of(ROLE, Capability.UPDATE));
-    String rootAlias = old.group("admins", "root");
-    old.api.commit(List.of(new Upgrade(ClusterVersion.V4, List.of("n1-1", "n2-1", "n3-1"))));
-
-    old.operator.send("DELETE", rootAlias, "").expect(204);
-
-    old.api.withCertificate("mallory").post(ROLE).expect(403, "not an operator");
-    assertSweptWithMethod(old, "!group-operators|");
   }
 
   @ParameterizedTest

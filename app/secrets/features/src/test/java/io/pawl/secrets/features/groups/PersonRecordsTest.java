@@ -3,18 +3,14 @@ package io.pawl.secrets.features.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.secrets.server.http.InMemoryApi.Client;
 import io.pawl.secrets.server.http.InMemoryApi.Reply;
 import io.pawl.secrets.server.http.InMemoryRestore;
 import io.pawl.secrets.server.state.token.PersonChange;
 import io.pawl.secrets.server.state.token.PersonRecord;
 import io.pawl.secrets.server.state.token.PersonTable;
 import io.pawl.secrets.server.state.token.TokenSpec;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -23,25 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** Whom the cluster remembers, and for how long. */
 final class PersonRecordsTest {
-  @Test
-  void people_with_a_token_or_a_rule_are_known_before_and_after_the_upgrade() {
-    Company company = new Company(ClusterVersion.V3);
-    company.signIn("1", "former");
-    company.signIn("1", "dana");
-    Client eric = company.signIn("2", "eric");
-    company.allow("auth/sso/sub:2", "read", "").expect(200);
-    eric.post("auth/token/revoke-self").expect(204);
-    company.api.runJobs();
-    company.operator.get("access/dana").expect(200, "last_login", "staff");
-    assertThat(PersonTable.all(company.api.states().get(0), "")).isEmpty();
-
-    company.api.commit(List.of(new Upgrade(ClusterVersion.V4, List.of("n1-1", "n2-1", "n3-1"))));
-    company.api.advance(Duration.ofHours(2));
-    company.api.runJobs();
-
-    company.operator.get("access/dana").expect(200, "last_login", "staff", "\"tokens\":0");
-    company.deny("eric").expect(200, "auth/sso/sub:2");
-  }
 
   @Test
   void a_full_method_refuses_only_its_own_newcomers_until_some_people_are_evicted() {

@@ -41,7 +41,7 @@ final class LowDiskSpaceTest {
   private final ValueWrites writes = cluster.member.server.require(ValueWrites.class);
   private DiskSpace space = LOW;
   private final CapacityCheck capacity =
-      new CapacityCheck("n1", () -> space, () -> RowCount.of(0, 1, 0));
+      new CapacityCheck("n1", () -> space, () -> new RowCount(0, 1, 0));
   private long requests;
 
   /** Fills the history, so that another put would evict a version. */

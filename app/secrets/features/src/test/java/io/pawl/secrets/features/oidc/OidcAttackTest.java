@@ -7,9 +7,8 @@ import static io.pawl.secrets.features.TestFeatures.LOGIN;
 import static io.pawl.secrets.features.TestFeatures.OIDC;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import io.pawl.core.internal.protocol.json.Json;
-import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.machine.Upgrade;
 import io.pawl.secrets.features.SynchronousProviders;
 import io.pawl.secrets.features.login.io.ProviderFixture;
 import io.pawl.secrets.server.http.InMemoryApi;
@@ -110,12 +109,12 @@ class OidcAttackTest extends ProviderFixture {
   }
 
   @Test
-  void no_code_is_redeemed_for_a_conflict_from_cluster_version_3_until_it_is_resolved() {
-    api = new InMemoryApi(features, ClusterVersion.V3);
+  void no_code_is_redeemed_for_a_conflict_from_an_old_backup_until_it_is_resolved() {
     enable("oidc", partner, OTHER_PORT);
     api.beforeNextProposal(() -> enable("corporate", corporate, CLI));
-    allow("oidc/role/people", CLI, OTHER_PORT).expect(204);
-    api.commit(List.of(new Upgrade(ClusterVersion.V4, List.of("n1-1", "n2-1", "n3-1"))));
+    allow("oidc/role/people", CLI, OTHER_PORT).expect(400);
+    // Pawl 2.0 accepted the command that has lost this race.
+    api.commit(List.of(Iterables.getLast(api.proposals()).command()));
     String pending = callback("oidc", partner, CLI);
 
     proxy().get(pending).expect(400, "different providers");

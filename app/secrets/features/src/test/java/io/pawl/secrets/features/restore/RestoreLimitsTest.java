@@ -6,7 +6,6 @@ import static io.pawl.secrets.features.TestFeatures.TRANSIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandTransaction;
@@ -46,28 +45,13 @@ final class RestoreLimitsTest {
     public Slice slice() {
       return schema -> {
         schema.tables(List.of(TableSpec.index(TABLE)));
-        schema.command(PutLongKey.OPCODE, in -> new PutLongKey());
+
         schema.command(AddWriters.OPCODE, in -> new AddWriters(new DekId(in.u32("key"))));
       };
     }
 
     @Override
     public void install(Host host) {}
-  }
-
-  private record PutLongKey() implements Command {
-    static final int OPCODE = 0x80;
-
-    @Override
-    public StoredResult decide(CommandTransaction tx) {
-      tx.put(TABLE.concat(Bytes.wrap(new byte[WriteLimits.MAX_KEY_BYTES])), Bytes.EMPTY);
-      return tx.done();
-    }
-
-    @Override
-    public void writeTo(ByteWriter out) {
-      out.u8(OPCODE);
-    }
   }
 
   private record AddWriters(DekId key) implements Command {
@@ -93,8 +77,9 @@ final class RestoreLimitsTest {
 
   @Test
   void a_backup_with_a_row_beyond_the_write_limits_is_rejected_before_the_row_is_staged() {
-    InMemoryApi api = new InMemoryApi(List.of(KV, new TestCommands()), ClusterVersion.V3);
-    api.commit(List.of(new PutLongKey()));
+    InMemoryApi api = new InMemoryApi(List.of(KV, new TestCommands()));
+    // Pawl 2.0 had no write limits.
+    api.plantRow(TABLE.concat(Bytes.wrap(new byte[WriteLimits.MAX_KEY_BYTES])), Bytes.EMPTY);
     Bytes backup = InMemoryRestore.backUp(api);
     InMemoryRestore restore = new InMemoryRestore(api, backup, /* keepTokens= */ false);
 

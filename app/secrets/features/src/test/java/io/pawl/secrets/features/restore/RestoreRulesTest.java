@@ -104,7 +104,7 @@ final class RestoreRulesTest {
           .expect(204);
     }
     Bytes backup = InMemoryRestore.backUp(api);
-    api.reportRows(RowCount.of(0, 100, /* overhead= */ 90));
+    api.reportRows(new RowCount(0, 100, /* overhead= */ 90));
 
     new InMemoryRestore(api, backup, /* keepTokens= */ false)
         .upload(backup.length())
@@ -117,16 +117,16 @@ final class RestoreRulesTest {
       operator.send("PUT", "values/" + i, "").expect(204);
     }
     Bytes backup = InMemoryRestore.backUp(api);
-    api.reportRows(RowCount.of(0, 100, /* overhead= */ 0));
+    api.reportRows(new RowCount(0, 100, /* overhead= */ 0));
     InMemoryRestore restore = new InMemoryRestore(api, backup, /* keepTokens= */ false);
 
-    api.reportRows(RowCount.of(0, 100, /* overhead= */ 90));
+    api.reportRows(new RowCount(0, 100, /* overhead= */ 90));
     restore.upload(backup.length()).expect(507, "ROW_LIMIT_REACHED", "more than 40 rows");
 
     assertThat(restore.freeze().status()).isNotEqualTo(200);
     restore.abandon().expect(200);
     api.runJobs();
-    api.reportRows(RowCount.of(100, 100, /* overhead= */ 30));
+    api.reportRows(new RowCount(100, 100, /* overhead= */ 30));
     InMemoryRestore.run(api, backup, /* keepTokens= */ false);
   }
 

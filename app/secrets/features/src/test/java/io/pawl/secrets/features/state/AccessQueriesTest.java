@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Guard;
 import io.pawl.domain.machine.Priority;
@@ -25,7 +24,6 @@ import io.pawl.secrets.features.login.state.LoginTable;
 import io.pawl.secrets.features.login.state.Role;
 import io.pawl.secrets.features.login.state.TokenSettings;
 import io.pawl.secrets.server.state.Annotations;
-import io.pawl.secrets.server.state.Rules;
 import io.pawl.secrets.server.state.Sweepable;
 import io.pawl.secrets.server.state.TestState;
 import io.pawl.secrets.server.state.access.AccessGuard;
@@ -101,9 +99,7 @@ class AccessQueriesTest {
     assertThat(PolicyTable.get(recorded, POLICY)).isPresent();
     assertThat(LoginTable.role(recorded, MOUNT.id(), WEB)).isPresent();
     assertThat(SecretIdTable.find(recorded, MOUNT.id(), WEB, SECRET_ID)).isPresent();
-    Guard guard =
-        new AccessGuard.ByPremises(
-            Rules.version(view), premises, Optional.of(new AccessGuard.Bearer(TOKEN.digest(), 0)));
+    Guard guard = new AccessGuard(premises, Optional.of(new AccessGuard.Bearer(TOKEN.digest(), 0)));
 
     state.execute(new PolicyChange.Put(Policy.DEFAULT)).orThrow();
     assertThat(guard.holdsIn(view)).as("after an unrelated change").isTrue();
@@ -111,7 +107,6 @@ class AccessQueriesTest {
     state.execute(revocation).orThrow();
     // A secret ID is not a rule: the command that redeems it checks it again.
     assertThat(guard.holdsIn(view)).isEqualTo(revocation instanceof SecretIdChange);
-    assertThat(guard.since()).isEqualTo(ClusterVersion.V2);
   }
 
   @Test

@@ -9,7 +9,6 @@ import com.sun.management.ThreadMXBean;
 import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Guard;
@@ -68,12 +67,11 @@ class CodecsTest {
 
   @ParameterizedTest
   @MethodSource("signOnCommands")
-  void a_sign_on_command_round_trips_and_needs_cluster_version_2(Command command) {
+  void a_sign_on_command_round_trips(Command command) {
     assertThat(CATALOG.decodeCommand(command.encode()).orElseThrow()).isEqualTo(command);
-    assertThat(command.since()).isEqualTo(ClusterVersion.V2);
   }
 
-  /** It would count as a command of cluster version 1, although release 1.0 cannot decode it. */
+  /** A command has only one encoding. */
   @Test
   void a_jwt_role_with_empty_optional_fields_is_rejected() {
     Role role =
@@ -110,16 +108,13 @@ class CodecsTest {
   private static List<Proposal> proposals(List<Command> commands) {
     List<Guard> guards =
         List.of(
-            new AccessGuard.ByRules(
-                3, Optional.of(new AccessGuard.Bearer(Bytes.ofHex("ab".repeat(32)), 4))),
-            new AccessGuard.ByPremises(
-                6,
+            new AccessGuard(
                 List.of(
                     Premise.Row.of(Bytes.utf8("!policy|a"), Optional.of(Bytes.EMPTY)),
                     Premise.Row.of(Bytes.utf8("!policy|b"), Optional.empty()),
                     Premise.Mounted.of(KvMounts.DEFAULT)),
                 Optional.of(new AccessGuard.Bearer(Bytes.ofHex("cd".repeat(32)), 7))),
-            new AccessGuard.ByRules(5, Optional.empty()),
+            new AccessGuard(List.of(), Optional.empty()),
             Guard.NONE);
     return IntStream.range(0, commands.size())
         .mapToObj(
@@ -145,7 +140,6 @@ class CodecsTest {
   void a_corrupt_row_is_rejected_or_round_trips(
       @ForAll @Size(20) List<Command> commands, @ForAll @IntRange(min = 1, max = 255) int mask) {
     TestState state = TestState.bootstrapped(CATALOG);
-    state.execute(SignOnFixtures.UPGRADE);
     commands.forEach(state::execute);
     for (Map.Entry<Bytes, Bytes> row : state.rows().entrySet()) {
       assertThat(RowCodecs.reencode(row.getKey(), row.getValue())).isEqualTo(row.getValue());

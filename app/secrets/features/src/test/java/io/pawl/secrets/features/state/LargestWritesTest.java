@@ -19,10 +19,8 @@ import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.key.WrappedDek;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.StateMachine;
-import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.Bytes;
@@ -52,7 +50,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The largest names and values that the secret store accepts are within the write limits. */
@@ -60,11 +57,6 @@ class LargestWritesTest {
   private static final ValueName NAME = new ValueName(text(ValueName.MAX_LENGTH));
 
   private final TestState state = TestState.bootstrapped(CATALOG);
-
-  @BeforeEach
-  void enforceLimits() {
-    state.execute(new Upgrade(ClusterVersion.V4, List.of())).orThrow();
-  }
 
   @Test
   void the_longest_names_and_the_largest_value_fit() {

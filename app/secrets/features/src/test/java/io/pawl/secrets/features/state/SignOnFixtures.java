@@ -4,9 +4,7 @@ package io.pawl.secrets.features.state;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.groups.state.Group;
 import io.pawl.secrets.features.groups.state.GroupChange;
@@ -46,7 +44,6 @@ import java.util.Optional;
 public final class SignOnFixtures {
   public static final Mount MOUNT =
       new Mount("auth/oidc/", 0, OidcBinding.METHOD, Mount.Settings.UNSET);
-  public static final Command UPGRADE = new Upgrade(ClusterVersion.V2, List.of());
 
   static final ClaimRules RULES = new ClaimRules("sub", List.of("pawl"), "", false, List.of());
   private static final ClaimMapping MAPPING =

@@ -60,7 +60,6 @@ class SliceProperties {
 
   private static TestState stateAfter(List<Command> commands) {
     TestState state = TestState.bootstrapped(CATALOG);
-    state.execute(SignOnFixtures.UPGRADE);
     commands.forEach(state::execute);
     return state;
   }

@@ -54,7 +54,6 @@ class StateMachineTest {
 
   private static Map<Bytes, Bytes> rowsAfter(List<Command> commands) {
     TestState state = TestState.bootstrapped(CATALOG);
-    state.execute(SignOnFixtures.UPGRADE);
     commands.forEach(state::execute);
     return state.rows();
   }

@@ -92,10 +92,9 @@ class StoredResultTest {
   private static final DekId NEXT = new DekId(9);
   private static final Mount MOUNT = new Mount("a/", 0, KvMounts.V2, Mount.Settings.UNSET);
   private static final Token TOKEN = TestState.token(0, 0, Optional.empty());
-  private static final Command V3 = new Upgrade(ClusterVersion.V3, List.of());
-  private static final Command V4 = new Upgrade(ClusterVersion.V4, List.of());
+
   private static final Command BEGIN = new RestoreChange.Begin();
-  private static final Command COMMIT = new RestoreChange.Step(3, RestoreChange.Action.COMMIT);
+  private static final Command COMMIT = new RestoreChange.Step(2, RestoreChange.Action.COMMIT);
 
   /** Commands of which the last is refused, and the expected encoding of that refusal. */
   private record Sample(TestState state, List<Command> commands, Bytes bytes) {}
@@ -200,11 +199,11 @@ class StoredResultTest {
       case "READS_CHANGED" ->
           empty("008b", new Upgrade(ClusterVersion.V5, List.of()), conflictingCommit());
       case "ROW_KEY_LENGTH" ->
-          empty("0088 0000000000000000 00000000000003c0", V4, store(Bytes.EMPTY, 0));
+          empty("0088 0000000000000000 00000000000003c0", store(Bytes.EMPTY, 0));
       case "ROW_TOO_LARGE" ->
-          empty("0089 0000000001036641 0000000001036640", V4, store(Rows.u64(1), 17_000_001));
+          empty("0089 0000000001036641 0000000001036640", store(Rows.u64(1), 17_000_001));
       case "CHANGES_TOO_LARGE" ->
-          empty("008a 0000000000061a80 0000000007800000", V4, storeLargeRows(8));
+          empty("008a 0000000000061a80 0000000007800000", storeLargeRows(8));
       case "KEY_ALREADY_ROTATED" ->
           bootstrapped(
               "0086 0000000000000008",
@@ -220,7 +219,6 @@ class StoredResultTest {
           sample(
               withFull("!people-bytes|secret/"),
               "0041 0000000000800000",
-              V4,
               SignOnFixtures.loginOfPerson(KvMounts.DEFAULT));
       case "ROLES_FULL" ->
           sample(withFull("!login-bytes"), "0064 0000000004000000", putRole("web"));
@@ -255,19 +253,17 @@ class StoredResultTest {
               withFull("!group-bytes"),
               "008d 0000000001000000",
               SignOnFixtures.put(group("1", "ops")));
-      case "FLOW_COMPLETED" ->
-          empty("0096", SignOnFixtures.UPGRADE, completeFlow(), completeFlow());
+      case "FLOW_COMPLETED" -> empty("0096", completeFlow(), completeFlow());
       case "FLOWS_FULL" -> sample(withFull("!oidc-bytes"), "0097 0000000004000000", completeFlow());
-      case "RESTORE_UNDER_WAY" -> bootstrapped("00a0 0000000000000003", V3, BEGIN, BEGIN);
-      case "RESTORE_ABANDONED" -> bootstrapped("00a1 0000000000000003", V3, COMMIT);
-      case "RESTORE_STEP_UNEXPECTED" -> bootstrapped("00a2 0000000000000003", V3, BEGIN, COMMIT);
+      case "RESTORE_UNDER_WAY" -> bootstrapped("00a0 0000000000000002", BEGIN, BEGIN);
+      case "RESTORE_ABANDONED" -> bootstrapped("00a1 0000000000000002", COMMIT);
+      case "RESTORE_STEP_UNEXPECTED" -> bootstrapped("00a2 0000000000000002", BEGIN, COMMIT);
       case "RESTORE_KEY_ROTATED" ->
           bootstrapped(
               "00a3",
-              V3,
               BEGIN,
               rotation(Purpose.STORAGE, NEXT),
-              new RestoreChange.Stage(3, 0, Optional.empty(), List.of(), List.of()));
+              new RestoreChange.Stage(2, 0, Optional.empty(), List.of(), List.of()));
       default -> throw new AssertionError("Add a sample for " + code + ".");
     };
   }

@@ -187,7 +187,7 @@ final class Authorization {
 
   /** What the request has relied on. */
   Guard guard() {
-    return new AccessGuard.ByPremises(
+    return new AccessGuard(
         List.copyOf(premises),
         token.map(valid -> new AccessGuard.Bearer(valid.digest(), checkedAt)));
   }

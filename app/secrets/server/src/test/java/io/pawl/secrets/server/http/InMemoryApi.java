@@ -298,6 +298,11 @@ public final class InMemoryApi {
     operator.post("sys/policies/acl/" + name, "policy", Joiner.on('\n').join(rules)).expect(204);
   }
 
+  /** Writes a row to every member's store, without a command. */
+  public void plantRow(Bytes key, Bytes row) {
+    nodes.forEach(node -> node.store().commit(Map.of(key, Optional.of(row))));
+  }
+
   /** Commits commands directly, which is faster than a request for each. */
   public void commit(List<Command> commands) {
     Entropy entropy = new SystemEntropy();

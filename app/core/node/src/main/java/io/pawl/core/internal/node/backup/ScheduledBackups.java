@@ -71,10 +71,7 @@ public final class ScheduledBackups implements AutoCloseable {
 
   /** The member whose state is backed up. Its methods block. */
   public interface Source {
-    /**
-     * Waits for every acknowledged write, and returns the id that the cluster had before any
-     * restore. Empty if the member is not serving.
-     */
+    /** Waits for every acknowledged write, and returns the cluster's id if the member serves. */
     Optional<ClusterId> catchUp();
 
     /** The space that must stay free on the data disk. */

@@ -59,18 +59,13 @@ public final class DataDirectory implements AutoCloseable {
   private Optional<MemberIdentity> identity = Optional.empty();
   private Bytes manifest = Bytes.EMPTY;
 
-  private DataDirectory(
-      NodeSettings settings,
-      LogEngine logs,
-      Path root,
-      DirectoryLock lock,
-      ClusterVersion minimum) {
+  private DataDirectory(NodeSettings settings, LogEngine logs, Path root, DirectoryLock lock) {
     this.settings = settings;
     this.logs = logs;
     this.root = root;
     this.lock = lock;
     this.members = new CreatedMembers(layout, settings.engine());
-    this.version = VersionMarker.open(layout::version, minimum);
+    this.version = VersionMarker.open(layout::version);
   }
 
   /**
@@ -79,15 +74,12 @@ public final class DataDirectory implements AutoCloseable {
    *
    * @param precondition throws if the directory must not be used. It runs before anything is
    *     written, and again once the directory is locked
-   * @throws Fault {@code RELEASE_TOO_OLD}, {@code CLUSTER_TOO_OLD}, {@code RESTORE_REQUIRED},
-   *     {@code STORE_LOCKED}, {@code STATE_MISMATCH}, {@code SYMLINK_FOUND}, {@code
-   *     DIRECTORY_UNWRITABLE} or {@code FILESYSTEM_UNSUPPORTED}
+   * @throws Fault {@code RELEASE_TOO_OLD}, {@code CLUSTER_TOO_OLD}, * {@code STORE_LOCKED}, {@code
+   *     STATE_MISMATCH}, {@code SYMLINK_FOUND}, {@code DIRECTORY_UNWRITABLE} or {@code
+   *     FILESYSTEM_UNSUPPORTED}
    */
   public static DataDirectory open(
-      NodeSettings settings,
-      LogEngine logs,
-      ClusterVersion minimum,
-      Consumer<StoredIdentity> precondition) {
+      NodeSettings settings, LogEngine logs, Consumer<StoredIdentity> precondition) {
     Path root = settings.data();
     try {
       Layout unlocked = new Layout(() -> root);
@@ -97,7 +89,7 @@ public final class DataDirectory implements AutoCloseable {
       }
       FileSystemChecks.requireWritable(root.toAbsolutePath());
       FileSystemChecks.requireNoLinks(unlocked.internal());
-      requireMinimumVersion(unlocked, minimum);
+      requireMinimumVersion(unlocked);
       precondition.accept(new StoredIdentity(unlocked, logs));
       FileSystemChecks.requireDurableRename(root.toAbsolutePath());
       DurableFile.createDirectories(unlocked.created());
@@ -106,7 +98,7 @@ public final class DataDirectory implements AutoCloseable {
       Path real = root.toRealPath();
       DirectoryLock lock = DirectoryLock.acquire(real.resolve(Layout.INTERNAL), Layout.LOCK);
       try {
-        DataDirectory opened = new DataDirectory(settings, logs, real, lock, minimum);
+        DataDirectory opened = new DataDirectory(settings, logs, real, lock);
         opened.prepare(precondition);
         return opened;
       } catch (IOException | RuntimeException | Error e) {
@@ -123,14 +115,13 @@ public final class DataDirectory implements AutoCloseable {
    * file is missing or unreadable, the directory may be old, new or damaged. It then counts as old
    * only if its manifest has the old format, without a checksum.
    */
-  private static void requireMinimumVersion(Layout layout, ClusterVersion minimum)
-      throws IOException {
-    ClusterVersion marked = VersionMarker.open(layout::version, minimum).get();
+  private static void requireMinimumVersion(Layout layout) throws IOException {
+    ClusterVersion marked = VersionMarker.open(layout::version).get();
     Path file = layout.manifest();
     if (marked.isAfter(ClusterVersion.INITIAL)
         || (Files.exists(file)
             && NodeManifest.predatesChecksum(Bytes.wrap(SectorReader.readAll(file))))) {
-      marked.requireMinimum("The data directory " + layout.root().get(), minimum);
+      marked.requireMinimum("The data directory " + layout.root().get());
     }
   }
 

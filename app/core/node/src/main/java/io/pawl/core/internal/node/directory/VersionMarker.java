@@ -36,13 +36,12 @@ public final class VersionMarker {
   private static final Pattern CONTENT = Pattern.compile("([1-9]\\d{0,4})(\\s+\\1)?\\s*");
 
   private final Supplier<Path> path;
-  private final ClusterVersion minimum;
+
   private volatile ClusterVersion version = ClusterVersion.INITIAL;
   private String content = "";
 
-  private VersionMarker(Supplier<Path> path, ClusterVersion minimum) {
+  private VersionMarker(Supplier<Path> path) {
     this.path = path;
-    this.minimum = minimum;
   }
 
   /**
@@ -50,8 +49,8 @@ public final class VersionMarker {
    *
    * @throws Fault {@code RELEASE_TOO_OLD} or {@code STORE_UNAVAILABLE}
    */
-  public static VersionMarker open(Supplier<Path> path, ClusterVersion minimum) {
-    VersionMarker marker = new VersionMarker(path, minimum);
+  public static VersionMarker open(Supplier<Path> path) {
+    VersionMarker marker = new VersionMarker(path);
     Path file = path.get();
     if (Files.exists(file)) {
       marker.read(file);
@@ -79,9 +78,8 @@ public final class VersionMarker {
     return version;
   }
 
-  /** Never records less than the minimum, although a member may replay older entries. */
   public synchronized void raiseTo(ClusterVersion target) {
-    ClusterVersion highest = version.max(target).max(minimum);
+    ClusterVersion highest = version.max(target);
     String expected = "%-15s\n%s\n".formatted(highest.value(), highest.value());
     if (!expected.equals(content)) {
       Path file = path.get();

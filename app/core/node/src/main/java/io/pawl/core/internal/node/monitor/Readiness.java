@@ -59,7 +59,7 @@ public record Readiness(
     }
     if (status.notReadyReason().isEmpty()) {
       // Report these only if no other problem, such as loading a snapshot, may explain them.
-      missingKey(state).or(replica::versionProblem).ifPresent(problems::add);
+      missingKey(state).ifPresent(problems::add);
     }
     if (log.applied() + MAX_LAG < log.committed()) {
       problems.add("Applied %s of %s log entries.".formatted(log.applied(), log.committed()));

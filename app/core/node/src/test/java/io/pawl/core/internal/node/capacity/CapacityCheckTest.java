@@ -8,7 +8,6 @@ import io.pawl.core.internal.replica.ScriptedPeers;
 import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.StoredResult;
@@ -44,8 +43,8 @@ final class CapacityCheckTest {
   private static final DiskSpace AMPLE = new DiskSpace(100, 100);
   private static final DiskSpace LOW = new DiskSpace(50, 100);
   private static final DiskSpace EXHAUSTED = new DiskSpace(49, 100);
-  private static final RowCount FEW_ROWS = RowCount.of(99, 100, 0);
-  private static final RowCount TOO_MANY_ROWS = RowCount.of(100, 100, 0);
+  private static final RowCount FEW_ROWS = new RowCount(99, 100, 0);
+  private static final RowCount TOO_MANY_ROWS = new RowCount(100, 100, 0);
   private static final Bytes ROW = Bytes.utf8("!row");
   private static final Command WRITE = new Removal(Priority.ROUTINE);
   private static final Command PURGE = new Removal(Priority.PURGE);
@@ -79,7 +78,7 @@ final class CapacityCheckTest {
   })
   void as_any_member_fills_up_commands_are_refused_in_the_order_of_their_priority(
       long free, long count, long overhead, Priority lowest, @Nullable String refusal) {
-    observe(new DiskSpace(free, 100), RowCount.of(count, 100, overhead));
+    observe(new DiskSpace(free, 100), new RowCount(count, 100, overhead));
 
     for (Priority priority : Priority.values()) {
       Proposal proposal = byClient(new Removal(priority));
@@ -250,11 +249,6 @@ final class CapacityCheckTest {
     @Override
     public ByteWriter writeTo(ByteWriter out) {
       return out.u8(0x80).flag(isValid);
-    }
-
-    @Override
-    public ClusterVersion since() {
-      return ClusterVersion.INITIAL;
     }
   }
 

@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.arbitrary.Edit;
 import io.pawl.domain.arbitrary.InMemoryMachine;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.Bytes;
@@ -22,7 +20,6 @@ final class ForecastTest {
   @Test
   void a_proposal_that_does_not_fit_in_the_forecast_waits_for_those_in_flight() {
     InMemoryMachine machine = new InMemoryMachine(new Catalog(List.of()));
-    machine.execute(new Upgrade(ClusterVersion.V4, List.of())).orThrow();
     Bytes row = Bytes.wrap(new byte[WriteLimits.MAX_TOTAL_BYTES / 100]);
     Command large = new Edit(tx -> IntStream.range(0, 60).forEach(n -> tx.put(Rows.u64(n), row)));
     Proposal first = new Proposal(new RequestId(0, 7, 1), large);

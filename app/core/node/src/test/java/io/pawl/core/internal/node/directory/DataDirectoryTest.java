@@ -266,7 +266,6 @@ final class DataDirectoryTest {
             NodeSettings.Limits.DEFAULT,
             /* backups= */ null),
         new RatisEngine(),
-        ClusterVersion.MINIMUM,
         stored -> {});
   }
 

@@ -24,14 +24,6 @@ final class VersionMarkerTest {
     assertThatThrownBy(() -> open(file)).hasMessageContaining("RELEASE_TOO_OLD");
   }
 
-  @Test
-  void replaying_an_old_log_does_not_mark_the_directory_as_too_old() {
-    Path file = directory.resolve("version");
-    open(file).raiseTo(ClusterVersion.V3);
-
-    assertThat(open(file).get()).isEqualTo(ClusterVersion.MINIMUM);
-  }
-
   /** A service manager restarts a node after a disk error, but not after invalid input. */
   @Test
   void a_failed_read_is_a_disk_error() {
@@ -71,6 +63,6 @@ final class VersionMarkerTest {
   }
 
   private static VersionMarker open(Path file) {
-    return VersionMarker.open(() -> file, ClusterVersion.MINIMUM);
+    return VersionMarker.open(() -> file);
   }
 }

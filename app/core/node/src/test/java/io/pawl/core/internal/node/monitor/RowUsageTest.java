@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class RowUsageTest {
-  private static final RowCount ROOMY = RowCount.of(10, 1000, 0);
+  private static final RowCount ROOMY = new RowCount(10, 1000, 0);
 
   private final ScriptedReplica member = ScriptedReplica.bootstrapped(CommitSlice.CATALOG);
 
@@ -36,7 +36,7 @@ final class RowUsageTest {
   @CsvSource({"999, 0", "1000, 0", "5000, 0", "5, 1244", "5, 1245"})
   void the_rows_reach_the_limit_exactly_when_writes_stop(long weight, long overhead) {
     put("key");
-    RowCount weighted = RowCount.of(weight, 1000, overhead);
+    RowCount weighted = new RowCount(weight, 1000, overhead);
 
     RowUsage usage = measure(weighted);
 

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class UpgradesTest {
-  private static final ClusterVersion OLD = ClusterVersion.V4;
-  private static final ClusterVersion NEW = ClusterVersion.V5;
+  private static final ClusterVersion OLD = ClusterVersion.V5;
+  private static final ClusterVersion NEW = ClusterVersion.V6;
 
   private final ScriptedReplica member = new ScriptedReplica(TestStates.CATALOG);
 

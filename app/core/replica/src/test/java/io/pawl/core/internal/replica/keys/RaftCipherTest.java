@@ -311,10 +311,5 @@ final class RaftCipherTest {
     public ByteWriter writeTo(ByteWriter out) {
       return out.u8(1);
     }
-
-    @Override
-    public ClusterVersion since() {
-      return ClusterVersion.INITIAL;
-    }
   }
 }

@@ -18,7 +18,6 @@ import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.keyring.KeyRingSlice;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Catalog;
-import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.row.TableSpec;
@@ -170,7 +169,6 @@ final class StoreLimitsTest {
     InMemoryStore source = new InMemoryStore();
     StoreApplier original = TestStates.bootstrap(catalog, source, KEK);
     source.commit(Map.of(OVERLONG, Optional.of(OVERLONG)));
-    TestStates.apply(original, new Upgrade(ClusterVersion.V4, List.of()));
     Path backup = directory.resolve("backup");
     original.writeBackup(backup, 0);
     WriterRegistryStore target = TestStates.open(new InMemoryStore(), KEK);

@@ -48,7 +48,7 @@ class StoreTamperingProperties {
     StoreApplier applier = TestStates.bootstrap(open(disk, KEK));
     TestStates.apply(applier, new KeyChange.ScheduleRotation(EARLIER_PERIOD));
     EARLIER = rows(disk);
-    TestStates.apply(applier, new Upgrade(ClusterVersion.V2, List.of()));
+    TestStates.apply(applier, new Upgrade(ClusterVersion.V6, List.of()));
     TestStates.apply(applier, new KeyChange.ScheduleRotation(0));
     CURRENT = rows(disk);
   }

@@ -4,7 +4,6 @@ package io.pawl.secrets.features.approle.state;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Utf8;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.secrets.features.login.state.Binding;
@@ -26,8 +25,7 @@ import java.util.Optional;
  */
 public record AppRoleBinding(String roleId, long secretIdTtl, long secretIdUses)
     implements Binding {
-  public static final MountType METHOD =
-      MountType.loginMethod(16, "approle", ClusterVersion.INITIAL);
+  public static final MountType METHOD = MountType.loginMethod(16, "approle");
 
   private static final int MAX_ROLE_ID_BYTES = 256;
 

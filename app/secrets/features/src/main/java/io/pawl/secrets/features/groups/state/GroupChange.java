@@ -2,7 +2,6 @@
 package io.pawl.secrets.features.groups.state;
 
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
@@ -28,11 +27,6 @@ import java.util.Optional;
  */
 public sealed interface GroupChange extends Command {
   int OPCODE = 0x18;
-
-  @Override
-  default ClusterVersion since() {
-    return ClusterVersion.V2;
-  }
 
   /** Creates or replaces groups in order, all or none. Moving an alias changes two. */
   record Put(List<Group> groups) implements GroupChange {

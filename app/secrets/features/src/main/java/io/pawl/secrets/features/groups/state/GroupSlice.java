@@ -50,8 +50,6 @@ public final class GroupSlice
 
   @Override
   public List<MountData> mountData() {
-    // Before cluster version 4, the last alias takes the reservation with it, so no sweep names
-    // one.
     return List.of(
         new MountData(GroupTable.CLAIMS, GroupTable::purgeAlias),
         new MountData(GroupTable.OPERATORS, CommandTransaction::remove));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.features.groups.state;
 
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.row.Rows;
@@ -93,18 +92,10 @@ public final class GroupTable {
     return state.counter(OPERATORS.concat(Rows.u64(mountId))) > 0;
   }
 
-  /**
-   * Reserves the login method of a group of operators. From cluster version 4, it stays reserved
-   * until it is disabled. Before that, the row counts the aliases of such groups.
-   */
-  private static void reserveMethod(CommandTransaction tx, Group group, int aliasDelta) {
+  /** Reserves the login method of a group of operators, until the method is disabled. */
+  private static void reserveMethod(CommandTransaction tx, Group group) {
     if (group.grantsRoot() && group.alias().isPresent()) {
-      Bytes key = OPERATORS.concat(Rows.u64(group.alias().get().mountId()));
-      if (ClusterVersion.V4.isAfter(tx.clusterVersion())) {
-        tx.add(key, aliasDelta);
-      } else {
-        tx.put(key, Rows.u64(1));
-      }
+      tx.put(OPERATORS.concat(Rows.u64(group.alias().get().mountId())), Rows.u64(1));
     }
   }
 
@@ -138,14 +129,14 @@ public final class GroupTable {
   static void add(CommandTransaction tx, Group group) {
     tx.putCounted(Selector.ID.of(group.id()), group.writeTo(new ByteWriter()).toBytes(), SIZE);
     indexKeys(group).forEach(key -> tx.putCounted(key, Bytes.utf8(group.id()), SIZE));
-    reserveMethod(tx, group, 1);
+    reserveMethod(tx, group);
   }
 
   static void remove(CommandTransaction tx, String id) {
     Optional<Group> group = get(tx, Selector.ID, id);
     if (group.isPresent()) {
       indexKeys(group.get()).forEach(key -> tx.removeCounted(key, SIZE));
-      reserveMethod(tx, group.get(), -1);
+      reserveMethod(tx, group.get());
     }
     tx.removeCounted(Selector.ID.of(id), SIZE);
   }

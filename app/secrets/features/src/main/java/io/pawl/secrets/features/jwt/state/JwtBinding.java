@@ -3,7 +3,6 @@ package io.pawl.secrets.features.jwt.state;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.secrets.server.state.mount.MountType;
@@ -19,7 +18,7 @@ import java.util.Optional;
  */
 public record JwtBinding(ClaimRules rules, ClaimMapping mapping, List<String> redirectUris)
     implements ClaimBinding {
-  public static final MountType METHOD = MountType.loginMethod(17, "jwt", ClusterVersion.INITIAL);
+  public static final MountType METHOD = MountType.loginMethod(17, "jwt");
 
   public JwtBinding {
     redirectUris = List.copyOf(redirectUris);
@@ -58,11 +57,6 @@ public record JwtBinding(ClaimRules rules, ClaimMapping mapping, List<String> re
   @Override
   public MountType method() {
     return METHOD;
-  }
-
-  @Override
-  public ClusterVersion since() {
-    return hasOnlyRules() ? ClusterVersion.INITIAL : ClusterVersion.V2;
   }
 
   @Override

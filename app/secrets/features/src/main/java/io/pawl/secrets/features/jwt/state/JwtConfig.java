@@ -3,7 +3,6 @@ package io.pawl.secrets.features.jwt.state;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.secrets.features.login.state.LoginConfig;
@@ -81,11 +80,6 @@ public record JwtConfig(
     List<String> algorithms = tag == HAS_ALGORITHMS ? in.stringList("algorithms") : List.of();
     SigningKeys keys = SigningKeys.read(algorithms.isEmpty() ? tag : in.u8("key_source"), in);
     return new JwtConfig(keys, in.string("bound_issuer"), in.string("default_role"), algorithms);
-  }
-
-  @Override
-  public ClusterVersion since() {
-    return algorithms.isEmpty() ? ClusterVersion.INITIAL : ClusterVersion.V2;
   }
 
   @Override

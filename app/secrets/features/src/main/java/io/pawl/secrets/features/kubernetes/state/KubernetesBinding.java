@@ -3,7 +3,6 @@ package io.pawl.secrets.features.kubernetes.state;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.secrets.features.login.state.Binding;
@@ -23,8 +22,7 @@ import java.util.Optional;
  */
 public record KubernetesBinding(List<String> names, List<String> namespaces, String audience)
     implements Binding {
-  public static final MountType METHOD =
-      MountType.loginMethod(18, "kubernetes", ClusterVersion.INITIAL);
+  public static final MountType METHOD = MountType.loginMethod(18, "kubernetes");
 
   public KubernetesBinding {
     names = List.copyOf(names);

@@ -1,17 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.features.kv.state;
 
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.secrets.server.state.mount.Mount;
 import io.pawl.secrets.server.state.mount.MountType;
 import io.pawl.secrets.server.state.mount.ValueSettings;
 
 /** The two versions of the KV engine. */
 public final class KvMounts {
-  public static final MountType V1 =
-      MountType.engine(1, "kv", ClusterVersion.INITIAL).withVersion(1);
-  public static final MountType V2 =
-      MountType.engine(2, "kv", ClusterVersion.INITIAL).withVersion(2);
+  public static final MountType V1 = MountType.engine(1, "kv").withVersion(1);
+  public static final MountType V2 = MountType.engine(2, "kv").withVersion(2);
 
   /** Mounted in every new cluster, and the default of the native API. */
   public static final Mount DEFAULT = new Mount("secret/", 0, V2, Mount.Settings.UNSET);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.features.login.state;
 
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.secrets.server.state.mount.MountType;
 import java.util.Optional;
@@ -9,11 +8,6 @@ import java.util.Optional;
 /** The part of a role that is specific to its login method: which credentials it accepts. */
 public interface Binding {
   MountType method();
-
-  /** The first cluster version that can store it. */
-  default ClusterVersion since() {
-    return method().since();
-  }
 
   /** Writes the fields. The caller records the method. */
   ByteWriter writeTo(ByteWriter out);

@@ -4,7 +4,6 @@ package io.pawl.secrets.features.login.state;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
@@ -66,11 +65,6 @@ public sealed interface LoginChange extends Command {
     @Override
     public void writeTo(ByteWriter out) {
       LoginCodec.write(CommandHeader.write(out, OPCODE).u8(byDelegate ? 4 : 1).u64(mountId), role);
-    }
-
-    @Override
-    public ClusterVersion since() {
-      return byDelegate ? ClusterVersion.V4.max(role.binding().since()) : role.binding().since();
     }
   }
 
@@ -136,11 +130,6 @@ public sealed interface LoginChange extends Command {
     public void writeTo(ByteWriter out) {
       LoginCodec.write(CommandHeader.write(out, OPCODE).u8(byDelegate ? 5 : 3).u64(mountId), config)
           .optional(secret, envelope -> out.u16(envelope.length()).bytes(envelope));
-    }
-
-    @Override
-    public ClusterVersion since() {
-      return byDelegate ? ClusterVersion.V4.max(config.since()) : config.since();
     }
 
     @Override

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.features.login.state;
 
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.secrets.features.kv.state.ValueName;
 import io.pawl.secrets.server.state.Annotations;
@@ -11,11 +10,6 @@ import java.util.Optional;
 /** The settings that all roles of a mount share, such as the keys of an issuer. */
 public interface LoginConfig {
   MountType method();
-
-  /** The cluster version below which a command that stores it is refused. */
-  default ClusterVersion since() {
-    return method().since();
-  }
 
   default Annotations annotations() {
     return Annotations.NONE;

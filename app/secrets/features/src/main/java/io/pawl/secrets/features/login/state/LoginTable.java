@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.features.login.state;
 
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
@@ -88,9 +87,7 @@ public final class LoginTable {
   }
 
   private static void markWritten(CommandTransaction tx, MountType type) {
-    if (tx.clusterVersion().isAtLeast(ClusterVersion.V4)) {
-      tx.put(writtenKey(type), Rows.u64(tx.newRevision()));
-    }
+    tx.put(writtenKey(type), Rows.u64(tx.newRevision()));
   }
 
   private static Bytes writtenKey(MountType type) {

@@ -4,7 +4,6 @@ package io.pawl.secrets.features.oidc.state;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
@@ -34,11 +33,6 @@ import java.util.Optional;
  */
 public sealed interface FlowChange extends Command {
   int OPCODE = 0x19;
-
-  @Override
-  default ClusterVersion since() {
-    return ClusterVersion.V2;
-  }
 
   /** Records a flow and adds its token, or does neither. */
   record Complete(FlowId flow, Token token) implements FlowChange, Prioritized, Weighted {

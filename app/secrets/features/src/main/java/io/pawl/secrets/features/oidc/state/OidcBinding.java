@@ -3,7 +3,6 @@ package io.pawl.secrets.features.oidc.state;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.secrets.features.jwt.state.ClaimBinding;
@@ -27,7 +26,7 @@ import java.util.regex.Pattern;
 public record OidcBinding(
     ClaimRules rules, ClaimMapping mapping, List<String> redirectUris, List<String> scopes)
     implements ClaimBinding {
-  public static final MountType METHOD = MountType.loginMethod(19, "oidc", ClusterVersion.V2);
+  public static final MountType METHOD = MountType.loginMethod(19, "oidc");
 
   private static final Pattern REDIRECT_URI =
       Pattern.compile("https?://[\\w.~:/?\\[\\]@!$&'()+,;=%-]{1,500}");

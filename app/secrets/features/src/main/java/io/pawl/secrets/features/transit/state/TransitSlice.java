@@ -2,7 +2,6 @@
 package io.pawl.secrets.features.transit.state;
 
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
@@ -28,7 +27,7 @@ import java.util.stream.Stream;
 /** Transit keys. Each version is stored in an envelope, and has writers of its own. */
 public final class TransitSlice
     implements Slice, Mountable, MountData.Owner, KeyOwner, ClientKeyOwner, EnvelopeOwner {
-  public static final MountType TYPE = MountType.engine(3, "transit", ClusterVersion.INITIAL);
+  public static final MountType TYPE = MountType.engine(3, "transit");
 
   @Override
   public void declare(Schema schema) {

@@ -32,7 +32,6 @@ import io.pawl.secrets.server.state.mount.MountChange;
 import io.pawl.secrets.server.state.policy.PolicyChange;
 import io.pawl.secrets.server.state.restore.RestoreChange;
 import io.pawl.secrets.server.state.restore.RestoreRefusal;
-import io.pawl.secrets.server.state.succession.SuccessionSlice;
 import io.pawl.secrets.server.state.token.PersonChange;
 import io.pawl.secrets.server.state.token.TokenChange;
 import java.util.ArrayList;
@@ -51,7 +50,7 @@ import net.jqwik.api.statistics.StatisticsCoverage;
  */
 final class Coverage {
   private static final String LABEL = "outcomes";
-  private static final int LAST_UNGATED_OPCODE = 0x17;
+  private static final int LAST_UNGATED_OPCODE = 0x21;
 
   /** Cases that neither a type nor a refusal code identifies. */
   enum Scenario {
@@ -62,12 +61,10 @@ final class Coverage {
     VERSION_EXPIRED,
     VALUE_SWEPT,
     REENCRYPTED_UNDER_NEW_KEY,
-    RULES_GUARD_WITH_TOKEN,
-    RULES_GUARD_WITHOUT_TOKEN,
+
     STALE_GUARD,
     STALE_PREMISE,
-    CURRENT_RULES_VERSION_IGNORED,
-    GUARD_NEWER_THAN_CLUSTER,
+
     COMMAND_NEWER_THAN_CLUSTER,
     EXPIRED_TOKEN,
     INVALID_ANCESTOR,
@@ -107,8 +104,8 @@ final class Coverage {
     record(opcode(code));
     if (code > LAST_UNGATED_OPCODE) {
       assertThat(command.since())
-          .as("since() of %s, which release 1.0 cannot decode", command)
-          .isNotEqualTo(ClusterVersion.INITIAL);
+          .as("since() of %s, which release 4.0 cannot decode", command)
+          .isNotEqualTo(ClusterVersion.MINIMUM);
     }
   }
 
@@ -128,6 +125,7 @@ final class Coverage {
       required.addAll(schema.refusals());
       schema.opcodes().forEach(code -> required.add(opcode(code)));
     }
+    required.add(AccessGuard.class);
     // These limits take too many commands or bytes to reach. StoredResultTest covers their
     // refusals.
     required.removeAll(
@@ -149,8 +147,6 @@ final class Coverage {
     required.removeAll(
         List.of(
             CoreRefusal.ROW_KEY_LENGTH, CoreRefusal.ROW_TOO_LARGE, CoreRefusal.CHANGES_TOO_LARGE));
-    // A handover would end the run. SuccessionTest covers it.
-    required.remove(opcode(SuccessionSlice.OPCODE));
     // RestoreProperties covers the restore of a running cluster.
     required.remove(opcode(RestoreChange.OPCODE));
     required.removeAll(List.of(RestoreRefusal.values()));
@@ -167,7 +163,6 @@ final class Coverage {
             GroupChange.class,
             FlowChange.class,
             TransitChange.class,
-            AccessGuard.class,
             Premise.class,
             RegistrationOutcome.Accepted.class)
         .forEach(type -> Collections.addAll(required, type.getPermittedSubclasses()));

@@ -5,10 +5,13 @@ import static io.pawl.secrets.features.TestFeatures.CATALOG;
 
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.keyring.KeyChange;
+import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.State;
 import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.secrets.server.state.TestState;
 import java.util.List;
 
@@ -22,6 +25,10 @@ public final class InMemorySystem implements SystemUnderTest {
 
   public InMemorySystem(Catalog catalog) {
     state = new TestState(catalog);
+  }
+
+  public void setVersion(ClusterVersion version) {
+    state.putRow(State.CLUSTER_VERSION, version.writeTo(new ByteWriter()).toBytes());
   }
 
   @Override

@@ -94,8 +94,7 @@ final class KeyCommands {
                         defects(),
                         Arbitraries.of(false, true),
                         newWriters(time).list().ofMaxSize(2),
-                        Arbitraries.of(
-                            ClusterVersion.INITIAL, ClusterVersion.V2, ClusterVersion.SUPPORTED))
+                        Arbitraries.of(ClusterVersion.MINIMUM, ClusterVersion.SUPPORTED))
                     .as(
                         (defect, inStorage, cohort, version) ->
                             bootstrap(time, defect, inStorage, cohort, version)));

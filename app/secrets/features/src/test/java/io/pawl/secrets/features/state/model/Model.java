@@ -31,14 +31,11 @@ import io.pawl.secrets.features.groups.state.GroupChange;
 import io.pawl.secrets.features.kv.state.Write;
 import io.pawl.secrets.features.login.state.LoginChange;
 import io.pawl.secrets.features.oidc.state.FlowChange;
-import io.pawl.secrets.features.oidc.state.OidcBinding;
-import io.pawl.secrets.features.state.SignOnFixtures;
 import io.pawl.secrets.features.state.model.Coverage.Scenario;
 import io.pawl.secrets.features.transit.state.TransitChange;
 import io.pawl.secrets.server.state.Rules;
 import io.pawl.secrets.server.state.access.AccessGuard;
 import io.pawl.secrets.server.state.mount.MountChange;
-import io.pawl.secrets.server.state.mount.MountType;
 import io.pawl.secrets.server.state.policy.PolicyChange;
 import io.pawl.secrets.server.state.policy.PolicyName;
 import io.pawl.secrets.server.state.token.PersonChange;
@@ -82,10 +79,6 @@ final class Model {
     return revision;
   }
 
-  long rulesVersion() {
-    return rulesVersion;
-  }
-
   /** Every proposal so far, oldest first. */
   List<Proposal> history() {
     return Collections.unmodifiableList(history);
@@ -99,15 +92,7 @@ final class Model {
       Coverage.record(Scenario.STALE_GUARD);
       return new Refused(CoreError.AUTHORIZATION_STALE, "");
     }
-    if (proposal.guard() instanceof AccessGuard.ByPremises && clusterVersion < 2) {
-      Coverage.record(Scenario.GUARD_NEWER_THAN_CLUSTER);
-      return new Refused(CoreError.UPGRADE_REQUIRED, "");
-    }
-    if ((needsVersion2(proposal.command()) && clusterVersion < 2)
-        || (tunesTokenMethod(proposal.command()) && clusterVersion < 3)
-        || (proposal.command() instanceof PersonChange && clusterVersion < 4)
-        || (proposal.command() instanceof ExpireResults && clusterVersion < 4)
-        || (namesKek(proposal.command()) && clusterVersion < 6)) {
+    if (namesKek(proposal.command()) && clusterVersion < 6) {
       Coverage.record(Scenario.COMMAND_NEWER_THAN_CLUSTER);
       return new Refused(CoreError.UPGRADE_REQUIRED, "");
     }
@@ -148,53 +133,14 @@ final class Model {
     return command instanceof KekChange.Replace || command instanceof KekChange.Release;
   }
 
-  /**
-   * Whether release 1.0 cannot decode the command. This is independent of {@link Command#since}.
-   */
-  private static boolean tunesTokenMethod(Command command) {
-    return command instanceof MountChange.Tune tune && tune.mount().type().equals(MountType.TOKEN);
-  }
-
-  private static boolean needsVersion2(Command command) {
-    if (command instanceof TokenChange.Create create) {
-      return create.token().identity().memberships().isPresent();
-    } else if (command instanceof LoginChange.PutRole put) {
-      return SignOnFixtures.BINDINGS.contains(put.role().binding());
-    } else if (command instanceof LoginChange.Configure configure) {
-      return SignOnFixtures.CONFIGS.contains(configure.config());
-    } else if (command instanceof MountChange.Add add) {
-      return add.mount().type().equals(OidcBinding.METHOD);
-    }
-    return command instanceof GroupChange || command instanceof FlowChange;
-  }
-
   private boolean holds(Guard guard) {
     if (guard instanceof Guard.None) {
       return true;
-    } else if (guard instanceof AccessGuard.ByRules rules) {
-      Coverage.record(
-          rules.bearer().isPresent()
-              ? Scenario.RULES_GUARD_WITH_TOKEN
-              : Scenario.RULES_GUARD_WITHOUT_TOKEN);
-      return trusts(rules.rulesVersion())
-          && rules.bearer().stream().allMatch(token -> tokens.isValid(token.digest(), token.at()));
-    } else if (guard instanceof AccessGuard.ByPremises relied) {
+    } else if (guard instanceof AccessGuard relied) {
       return relied.bearer().stream().allMatch(token -> tokens.isValid(token.digest(), token.at()))
-          && (trusts(relied.rulesVersion()) || Premises.allHold(relied.premises(), this));
+          && Premises.allHold(relied.premises(), this);
     }
     throw new AssertionError("Add a rule to the model for " + guard.getClass());
-  }
-
-  /** Whether a guard's rules version stands in for the rules that its request relied on. */
-  private boolean trusts(long claimedRulesVersion) {
-    if (claimedRulesVersion != rulesVersion) {
-      return false;
-    }
-    if (clusterVersion >= 3) {
-      Coverage.record(Scenario.CURRENT_RULES_VERSION_IGNORED);
-      return false;
-    }
-    return true;
   }
 
   private boolean isForgotten(RequestId id) {

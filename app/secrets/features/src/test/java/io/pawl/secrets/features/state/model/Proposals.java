@@ -15,7 +15,6 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Upgrade;
 import io.pawl.secrets.server.state.access.AccessGuard;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -137,37 +136,19 @@ final class Proposals {
   }
 
   private static Arbitrary<Template<Guard>> guards() {
-    Arbitrary<Template<Long>> versions =
-        frequency(Tuple.of(6, 0), Tuple.of(1, -1), Tuple.of(1, 1))
-            .map(offset -> model -> model.rulesVersion() + offset);
-    Arbitrary<Template<Guard>> byRules =
-        versions.map(
-            version -> model -> new AccessGuard.ByRules(version.resolve(model), Optional.empty()));
-    Arbitrary<Template<Guard>> byToken =
-        combine(versions, TokenCommands.targets(), TokenCommands.times())
-            .as(
-                (version, token, time) ->
-                    model ->
-                        new AccessGuard.ByRules(
-                            version.resolve(model),
-                            Optional.of(new AccessGuard.Bearer(token.resolve(model), time))));
     Arbitrary<Template<AccessGuard.Bearer>> bearers =
         combine(TokenCommands.targets(), TokenCommands.times())
             .as((token, time) -> model -> new AccessGuard.Bearer(token.resolve(model), time));
     Arbitrary<Template<Guard>> byPremises =
-        combine(Arbitraries.of(0, 1, 2), Premises.any().list().ofMaxSize(3), bearers.optional(0.3))
+        combine(Premises.any().list().ofMaxSize(3), bearers.optional(0.3))
             .as(
-                (lag, premises, bearer) ->
+                (premises, bearer) ->
                     model ->
-                        new AccessGuard.ByPremises(
-                            model.rulesVersion() - lag,
+                        new AccessGuard(
                             Template.resolveAll(premises, model),
                             bearer.map(token -> token.resolve(model))));
     return frequencyOf(
-        Tuple.of(16, Arbitraries.just(Template.constant(Guard.NONE))),
-        Tuple.of(2, byPremises),
-        Tuple.of(1, byRules),
-        Tuple.of(1, byToken));
+        Tuple.of(16, Arbitraries.just(Template.constant(Guard.NONE))), Tuple.of(4, byPremises));
   }
 
   private static Template<Proposal> request(

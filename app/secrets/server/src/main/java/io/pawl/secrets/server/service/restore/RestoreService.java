@@ -94,7 +94,7 @@ public final class RestoreService implements AutoCloseable {
             .min()
             .orElse(Long.MAX_VALUE);
     return () ->
-        Math.max(0, maxTotal - cluster.self().get().rows().flatMap(RowCount::overhead).orElse(0L));
+        Math.max(0, maxTotal - cluster.self().get().rows().map(RowCount::overhead).orElse(0L));
   }
 
   private static void requireDiskSpace(List<MemberStatus> members, long length) {

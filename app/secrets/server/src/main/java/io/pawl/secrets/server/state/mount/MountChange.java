@@ -3,7 +3,6 @@ package io.pawl.secrets.server.state.mount;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
@@ -58,11 +57,6 @@ public sealed interface MountChange extends Command {
     public void writeTo(ByteWriter out) {
       MountCodec.write(CommandHeader.write(out, OPCODE), mount);
     }
-
-    @Override
-    public ClusterVersion since() {
-      return mount.type().since();
-    }
   }
 
   /** Replaces the settings of a mount, and may upgrade it to a later version of its type. */
@@ -90,11 +84,6 @@ public sealed interface MountChange extends Command {
     @Override
     public void writeTo(ByteWriter out) {
       MountCodec.write(CommandHeader.write(out, OPCODE), mount);
-    }
-
-    @Override
-    public ClusterVersion since() {
-      return mount.type().since();
     }
   }
 

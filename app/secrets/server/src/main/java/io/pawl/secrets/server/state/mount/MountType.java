@@ -1,31 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.state.mount;
 
-import io.pawl.domain.log.ClusterVersion;
-
 /**
  * What serves the paths below a mount.
  *
  * @param code identifies it in commands and rows
  * @param name as Vault's API calls it
  * @param version tells types of one name apart, or is 0. A mount can be upgraded to a higher one
- * @param since the cluster version from which it can be mounted
  */
-public record MountType(
-    int code, String name, int version, boolean isLoginMethod, ClusterVersion since) {
+public record MountType(int code, String name, int version, boolean isLoginMethod) {
   /** The type of the built-in {@code auth/token/}. Every other type belongs to a slice. */
-  public static final MountType TOKEN = loginMethod(20, "token", ClusterVersion.V3);
+  public static final MountType TOKEN = loginMethod(20, "token");
 
-  public static MountType engine(int code, String name, ClusterVersion since) {
-    return new MountType(code, name, 0, false, since);
+  public static MountType engine(int code, String name) {
+    return new MountType(code, name, 0, false);
   }
 
-  public static MountType loginMethod(int code, String name, ClusterVersion since) {
-    return new MountType(code, name, 0, true, since);
+  public static MountType loginMethod(int code, String name) {
+    return new MountType(code, name, 0, true);
   }
 
   public MountType withVersion(int number) {
-    return new MountType(code, name, number, isLoginMethod, since);
+    return new MountType(code, name, number, isLoginMethod);
   }
 
   boolean canBecome(MountType other) {

@@ -6,7 +6,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.keyring.KeyTable;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
@@ -46,11 +45,6 @@ import java.util.function.Function;
  */
 public sealed interface RestoreChange extends Command, Prioritized, RestoreSurvivor {
   int OPCODE = 0x1b;
-
-  @Override
-  default ClusterVersion since() {
-    return ClusterVersion.V3;
-  }
 
   @Override
   default Priority priority() {
@@ -231,10 +225,6 @@ public sealed interface RestoreChange extends Command, Prioritized, RestoreSurvi
    * @param keptMounts must have been compared with the backup while the restore was frozen
    */
   record MergingCommit(long id, List<Long> keptMounts) implements RestoreChange {
-    @Override
-    public ClusterVersion since() {
-      return ClusterVersion.V4;
-    }
 
     @Override
     public StoredResult decide(CommandTransaction tx) {

@@ -2,7 +2,6 @@
 package io.pawl.secrets.server.state.restore;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.log.Refusal;
@@ -21,7 +20,6 @@ import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.Rules;
 import io.pawl.secrets.server.state.restore.Restore.Phase;
-import io.pawl.secrets.server.state.succession.SuccessionSlice;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -104,10 +102,5 @@ public final class RestoreSlice implements Slice, Gate, Restorer, EnvelopeOwner 
   @Override
   public boolean belongsInBackup(Bytes key, Bytes row) {
     return RestoreTable.belongsInBackup(key, row);
-  }
-
-  @Override
-  public Optional<ClusterId> originalCluster(State state) {
-    return SuccessionSlice.originalCluster(state);
   }
 }

@@ -161,7 +161,7 @@ public final class RestoreTable {
   /** Removes what is left of a restore whose batches have all been taken. */
   static void end(CommandTransaction tx) {
     PROGRESS.forEach(tx::remove);
-    // Even removing an absent row changes the digest, which must match that of cluster version 3.
+    // Even removing an absent row would change the digest.
     if (isMerging(tx)) {
       tx.remove(KEPT);
     }

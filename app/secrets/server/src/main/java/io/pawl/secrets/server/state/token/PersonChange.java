@@ -4,7 +4,6 @@ package io.pawl.secrets.server.state.token;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
@@ -34,11 +33,6 @@ import java.util.Optional;
 public sealed interface PersonChange extends Command {
   int OPCODE = 0x1c;
 
-  @Override
-  default ClusterVersion since() {
-    return ClusterVersion.V4;
-  }
-
   /**
    * Records people who signed in before cluster version 4. It ignores the table's limit, because
    * that of their tokens bounds them.
@@ -52,15 +46,9 @@ public sealed interface PersonChange extends Command {
       people = List.copyOf(people);
     }
 
-    /**
-     * The next batch, or empty if the adoption is over or has nothing to do. Scans the store.
-     *
-     * <p>A leader that is still replaying entries from before cluster version 4 has not seen all of
-     * the old tokens, so it waits. Otherwise, it could end the adoption too early.
-     */
+    /** The next batch, or empty if the adoption is over or has nothing to do. Scans the store. */
     public static Optional<Adopt> next(State state) {
-      if (!state.clusterVersion().isAtLeast(ClusterVersion.V4)
-          || state.get(PersonTable.ADOPTED).isPresent()
+      if (state.get(PersonTable.ADOPTED).isPresent()
           || TokenTable.principals(state, Principal.ASSIGNED).findFirst().isEmpty()) {
         return Optional.empty();
       }

@@ -4,7 +4,6 @@ package io.pawl.secrets.server.state.token;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
@@ -53,9 +52,8 @@ public sealed interface TokenChange extends Command, Weighted {
       }
       Optional<PersonRecord> signedIn =
           PersonRecord.of(token).filter(person -> person.lastLogin().isPresent());
-      if (signedIn.isPresent()
-          && tx.clusterVersion().isAtLeast(ClusterVersion.V4)
-          && !PersonTable.recordLogin(tx, signedIn.get())) {
+      if (signedIn.isPresent() && !PersonTable.recordLogin(tx, signedIn.get())) {
+
         return Refusal.of(AccessRefusal.PEOPLE_FULL, PersonTable.MAX_BYTES_PER_METHOD);
       }
       TokenTable.add(tx, token);
@@ -73,11 +71,6 @@ public sealed interface TokenChange extends Command, Weighted {
     @Override
     public void writeTo(ByteWriter out) {
       TokenCodec.write(CommandHeader.write(out, OPCODE).u8(1).bytes(token.digest()), token);
-    }
-
-    @Override
-    public ClusterVersion since() {
-      return token.spec().since();
     }
   }
 

@@ -5,7 +5,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Utf8;
 import com.google.common.collect.ImmutableSortedMap;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.secrets.server.state.policy.Identity;
 import io.pawl.secrets.server.state.policy.PolicyName;
 import io.pawl.secrets.server.state.policy.Principal;
@@ -90,11 +89,6 @@ public record TokenSpec(
 
   public TokenSpec createdBy(List<String> principals) {
     return new TokenSpec(identity, lifetime, maxUses, displayName, metadata, login, principals);
-  }
-
-  /** The cluster version below which a command that stores it is refused. */
-  public ClusterVersion since() {
-    return identity.memberships().isPresent() ? ClusterVersion.V2 : ClusterVersion.INITIAL;
   }
 
   private static int sizeOf(String label) {

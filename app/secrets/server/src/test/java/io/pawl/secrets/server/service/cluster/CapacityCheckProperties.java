@@ -87,13 +87,13 @@ final class CapacityCheckProperties {
   }
 
   private static Guard guard(Optional<AccessGuard.Bearer> bearer) {
-    return new AccessGuard.ByPremises(0, List.of(), bearer);
+    return new AccessGuard(List.of(), bearer);
   }
 
   private static final class Leader {
     private final ScriptedFollower cluster = new ScriptedFollower(List.of(Notes.FEATURE));
     private final CapacityCheck reserve =
-        new CapacityCheck("n1", () -> new DiskSpace(50, 100), () -> RowCount.of(0, 1, 0));
+        new CapacityCheck("n1", () -> new DiskSpace(50, 100), () -> new RowCount(0, 1, 0));
     private final List<Proposal> entry = new ArrayList<>();
     private final List<Command> appended = new ArrayList<>();
 

@@ -4,9 +4,7 @@ package io.pawl.secrets.server.state.access;
 import static io.pawl.domain.machine.Prioritized.priorityOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
@@ -15,7 +13,6 @@ import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
-import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.secrets.server.service.access.ReservedPaths;
@@ -38,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Mounts of a type that the server has never heard of. */
 final class AccessSliceTest {
-  private static final MountType TYPE = MountType.engine(99, "pki", ClusterVersion.V2);
+  private static final MountType TYPE = MountType.engine(99, "pki");
 
   private final Catalog catalog = catalogWith(TYPE);
 
@@ -48,14 +45,10 @@ final class AccessSliceTest {
   }
 
   @Test
-  void a_new_type_can_only_be_mounted_from_its_cluster_version() {
+  void a_slice_can_add_a_type() {
     StateMachine machine = new StateMachine(catalog.state(OrderedBytes.EMPTY));
-    Proposal add = new Proposal(new RequestId(0, 0, 1), add("pki/"));
 
-    assertThatThrownBy(() -> machine.apply(add).orThrow())
-        .hasMessageStartingWith("UPGRADE_REQUIRED");
-    machine.apply(new Proposal(new RequestId(0, 0, 2), new Upgrade(ClusterVersion.V2, List.of())));
-    machine.apply(add).orThrow();
+    machine.apply(new Proposal(new RequestId(0, 0, 1), add("pki/"))).orThrow();
 
     assertThat(MountTable.get(machine.state(), "pki/").map(Mount::type)).contains(TYPE);
   }
@@ -85,7 +78,7 @@ final class AccessSliceTest {
   @CsvSource({"99, ssh", "98, pki"})
   void two_types_cannot_share_a_code_or_a_name(int code, String name) {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> catalogWith(TYPE, MountType.engine(code, name, ClusterVersion.V2)))
+        .isThrownBy(() -> catalogWith(TYPE, MountType.engine(code, name)))
         .withMessageContaining("used twice");
   }
 

@@ -4,9 +4,8 @@ package io.pawl.secrets.server.state.token;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSortedSet;
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.arbitrary.Edit;
 import io.pawl.domain.log.Result;
-import io.pawl.domain.machine.Upgrade;
 import io.pawl.secrets.server.Server;
 import io.pawl.secrets.server.state.TestState;
 import io.pawl.secrets.server.state.policy.Identity;
@@ -34,8 +33,20 @@ final class PersonLimitTest {
   }
 
   @Test
+  void the_people_in_a_backup_from_pawl_2_0_are_adopted_from_their_tokens() {
+    String principal = tokenOf("1").identity().name();
+    state.execute(new TokenChange.Create(tokenOf("1"))).orThrow();
+    state.execute(new Edit(tx -> PersonTable.remove(tx, principal))).orThrow();
+
+    state.execute(PersonChange.Adopt.next(state.view()).orElseThrow()).orThrow();
+    assertThat(PersonTable.get(state.view(), principal)).isPresent();
+
+    state.execute(PersonChange.Adopt.next(state.view()).orElseThrow()).orThrow();
+    assertThat(PersonChange.Adopt.next(state.view())).isEmpty();
+  }
+
+  @Test
   void a_person_cannot_take_all_the_room_that_their_role_has_left() {
-    state.execute(new Upgrade(ClusterVersion.V3, List.of()));
     long used = TokenTable.MAX_BYTES_PER_PRINCIPAL - 2000;
     state.putCounter("!token-bytes|" + ROLE, used);
 
