@@ -281,7 +281,8 @@ final class RatisLogTest {
     return new Proposal(
         new RequestId(0, 0, number),
         new Register(
-            new Registration(new DekId(7), new NodeId(1), new LocalEpoch(0), Incarnation.ABSENT)));
+            new Registration(
+                new DekId(7), new NodeId(1), new LocalEpoch(0), new Incarnation(1, 2))));
   }
 
   @Test

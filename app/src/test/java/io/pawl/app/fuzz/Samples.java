@@ -67,7 +67,7 @@ public final class Samples {
   private static final DekId STORAGE = new DekId(1);
   private static final DekId RAFT = new DekId(2);
   static final DekId ROTATED = new DekId(3);
-  private static final CreatedAt.Recorded TIME = new CreatedAt.Recorded(5);
+  private static final CreatedAt TIME = new CreatedAt(5);
   private static final ValueName NAME = new ValueName("app/a");
   private static final ValueName OTHER = new ValueName("app/b");
   private static final Token PARENT = AccessFixtures.token("ops", "ops", true);
@@ -106,7 +106,8 @@ public final class Samples {
             key(STORAGE, 1),
             key(RAFT, 2),
             List.of(writer(STORAGE, 0)),
-            ClusterVersion.INITIAL),
+            ClusterVersion.INITIAL,
+            Optional.empty()),
         new Register(writer(STORAGE, 1)),
         new Register(writer(STORAGE, 0)),
         write(put(NAME), put(OTHER)),
@@ -116,11 +117,7 @@ public final class Samples {
         write(new ValueChange.Delete(OTHER, Condition.NONE, false)),
         write(new ValueChange.Mark(NAME, MarkKind.DESTROY, List.of(2L))),
         new KeyChange.Rotate(
-            TIME,
-            KeyChange.Rotate.Kind.ROTATE,
-            Purpose.STORAGE,
-            key(ROTATED, 3),
-            writer(ROTATED, 0)),
+            TIME, Purpose.STORAGE, key(ROTATED, 3), writer(ROTATED, 0), Optional.empty()),
         write(new ValueChange.Reencrypt(NAME, 1, 4, envelope(ROTATED))),
         write(
             new ValueChange.Configure(
@@ -167,7 +164,7 @@ public final class Samples {
 
   static Registration writer(DekId key, int epoch) {
     return new Registration(
-        key, new NodeId(0xabcd), new LocalEpoch(epoch), new Incarnation.Present(1, epoch));
+        key, new NodeId(0xabcd), new LocalEpoch(epoch), new Incarnation(1, epoch));
   }
 
   private static WrappedKey key(DekId id, long content) {

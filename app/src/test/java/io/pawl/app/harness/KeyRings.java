@@ -52,7 +52,7 @@ public final class KeyRings {
   private static RingKey generate(Kek kek, KeyBinding binding) {
     try (SecretBytes key = SecretBytes.filledBy(TestStates.ENTROPY::fill)) {
       WrappedKey wrapped = new WrappedKey(binding.id(), kek.wrap(binding, key));
-      return new RingKey(wrapped, Purpose.STORAGE, CreatedAt.UNRECORDED, 1);
+      return new RingKey(wrapped, Purpose.STORAGE, new CreatedAt(1), 1);
     }
   }
 }

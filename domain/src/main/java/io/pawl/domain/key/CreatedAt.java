@@ -2,15 +2,8 @@
 package io.pawl.domain.key;
 
 /**
- * When a key was generated. Members read it from the log entry, never from their own clock. Version
- * 1 entries do not record it.
+ * When a key was generated. Members read it from the log entry, never from their own clock.
+ *
+ * @param unixMillis unsigned
  */
-public sealed interface CreatedAt {
-
-  /** Unix milliseconds, unsigned. */
-  record Recorded(long unixMillis) implements CreatedAt {}
-
-  record Unrecorded() implements CreatedAt {}
-
-  CreatedAt UNRECORDED = new Unrecorded();
-}
+public record CreatedAt(long unixMillis) {}

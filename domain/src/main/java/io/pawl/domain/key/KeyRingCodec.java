@@ -15,7 +15,7 @@ import java.util.Optional;
  * key    "!encryption|keyring" 19
  * value  version u8 (1 or 2) | active_storage u32 | active_raft u32 | count u32 (2..4096)
  *          | count keys in id order, each:
- *            id u32 | purpose u8 | recorded u8 (0 or 1) | [created_at_ms u64] | revision u64
+ *            id u32 | purpose u8 | recorded u8 = 1 | created_at_ms u64 | revision u64
  *              | has_origin u8 (0 or 1) | [cluster_id 16] | wrapped_len u32 (1..4096) | wrapped
  *          | only in version 2: kek_id u32 | unreleased u8 | count u8 | count former KEKs, each: kek_id u32
  * </pre>
@@ -50,11 +50,7 @@ public final class KeyRingCodec {
 
   private static void write(ByteWriter out, RingKey key) {
     out.u32(key.id().value()).u8(key.purpose().code());
-    if (key.createdAt() instanceof CreatedAt.Recorded recorded) {
-      out.flag(true).u64(recorded.unixMillis());
-    } else {
-      out.flag(false);
-    }
+    out.flag(true).u64(key.createdAt().unixMillis());
     out.u64(key.revision()).optional(key.origin(), cluster -> cluster.writeTo(out));
     out.blob(key.wrapped().bytes());
   }
@@ -98,10 +94,8 @@ public final class KeyRingCodec {
   private static RingKey readKey(ByteReader in) {
     DekId id = new DekId(in.u32("id"));
     Purpose purpose = Purpose.ofCode(in.u8("purpose"));
-    CreatedAt createdAt =
-        in.flag("recorded")
-            ? new CreatedAt.Recorded(in.u64("created_at_ms"))
-            : CreatedAt.UNRECORDED;
+    in.require(in.flag("recorded"), "The key has no creation time.");
+    CreatedAt createdAt = new CreatedAt(in.u64("created_at_ms"));
     long revision = in.u64("revision");
     Optional<ClusterId> origin = in.optional("has_origin", ClusterId::read);
     WrappedDek wrapped = new WrappedDek(in.bytes(in.u32("wrapped_len"), "wrapped"));

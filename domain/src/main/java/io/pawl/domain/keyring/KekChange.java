@@ -97,7 +97,7 @@ public sealed interface KekChange extends Command, RestoreSurvivor {
    *
    * @param keys every key in the ring, in id order
    */
-  record Rewrap(CreatedAt.Recorded createdAt, List<WrappedKey> keys) implements KekChange {
+  record Rewrap(CreatedAt createdAt, List<WrappedKey> keys) implements KekChange {
     static final int SUBTAG = 2;
 
     public Rewrap {

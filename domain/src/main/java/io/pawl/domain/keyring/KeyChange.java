@@ -22,7 +22,6 @@ import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.RestoreSurvivor;
 import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.registry.Register;
-import io.pawl.domain.registry.RegistrationCodec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.writer.Registration;
 import java.util.List;
@@ -69,16 +68,6 @@ public sealed interface KeyChange extends Command, RestoreSurvivor {
           clusterVersion);
     }
 
-    /** A bootstrap that does not name its KEK. */
-    public Bootstrap(
-        CreatedAt createdAt,
-        WrappedKey storage,
-        WrappedKey raft,
-        List<Registration> cohort,
-        ClusterVersion clusterVersion) {
-      this(createdAt, storage, raft, cohort, clusterVersion, Optional.empty());
-    }
-
     @Override
     public StoredResult decide(CommandTransaction tx) {
       Optional<KeyRing> existing = KeyTable.ring(tx);
@@ -112,11 +101,11 @@ public sealed interface KeyChange extends Command, RestoreSurvivor {
       } else {
         clusterVersion.writeTo(out.u8(OPCODE_WITH_VERSION));
       }
-      int version = KeyChangeCodec.writeHeader(out, createdAt);
+      KeyChangeCodec.writeHeader(out, createdAt);
       KeyChangeCodec.write(out, storage);
       KeyChangeCodec.write(out, raft);
       out.u32(cohort.size());
-      cohort.forEach(writer -> RegistrationCodec.write(out, writer, version));
+      cohort.forEach(writer -> writer.writeTo(out));
     }
 
     @Override
@@ -139,46 +128,18 @@ public sealed interface KeyChange extends Command, RestoreSurvivor {
    */
   record Rotate(
       CreatedAt createdAt,
-      Kind kind,
       Purpose purpose,
       WrappedKey key,
       Registration proposer,
       Optional<KekId> kek)
       implements KeyChange {
-    /** Shared with {@link KekChange.Rewrap}. */
+    /** Shared with {@link KekChange.Rewrap}, which has another subtag. */
     static final int OPCODE = 0x05;
 
-    /**
-     * Only {@link #ROTATE} takes effect. The other kinds are reserved by the golden vectors (see
-     * {@code docs/reference/formats.md}): they would turn encryption on, which in Pawl is never
-     * off, so they are decoded but always refused.
-     */
-    public enum Kind {
-      ROTATE(1),
-      ENABLE_STORAGE_ENVELOPE(4),
-      ENABLE_RAFT_ENVELOPE(5);
-
-      final int subtag;
-
-      Kind(int subtag) {
-        this.subtag = subtag;
-      }
-
-      boolean allows(Purpose purpose, WrappedKey key) {
-        return key.wrapped().isEmpty() == (this != ROTATE)
-            && (this != ENABLE_STORAGE_ENVELOPE || purpose == Purpose.STORAGE)
-            && (this != ENABLE_RAFT_ENVELOPE || purpose == Purpose.RAFT);
-      }
-    }
+    static final int SUBTAG = 1;
 
     public Rotate {
-      checkArgument(kind.allows(purpose, key), "Wrong purpose or key for %s.", kind);
-    }
-
-    /** A rotation for a ring that does not name its KEK. */
-    public Rotate(
-        CreatedAt createdAt, Kind kind, Purpose purpose, WrappedKey key, Registration proposer) {
-      this(createdAt, kind, purpose, key, proposer, Optional.empty());
+      checkArgument(!key.wrapped().isEmpty(), "A rotation needs a wrapped key.");
     }
 
     @Override
@@ -189,9 +150,6 @@ public sealed interface KeyChange extends Command, RestoreSurvivor {
     @Override
     public StoredResult decide(CommandTransaction tx) {
       DekId id = key.id();
-      if (kind != Kind.ROTATE) {
-        return Refusal.of(CoreRefusal.ROTATION_UNSUPPORTED, kind.subtag, id.value());
-      }
       Optional<KeyRing> ring = KeyTable.ring(tx);
       if (ring.isEmpty()) {
         return Refusal.of(CoreRefusal.NOT_BOOTSTRAPPED);
@@ -218,14 +176,14 @@ public sealed interface KeyChange extends Command, RestoreSurvivor {
     @Override
     public void writeTo(ByteWriter out) {
       KeyChangeCodec.writeKek(out, kek);
-      int version = KeyChangeCodec.writeHeader(out.u8(OPCODE), createdAt);
-      out.u8(kind.subtag).u32(key.id().value()).u8(purpose.code()).blob(key.wrapped().bytes());
-      RegistrationCodec.write(out, proposer, version);
+      KeyChangeCodec.writeHeader(out.u8(OPCODE), createdAt);
+      out.u8(SUBTAG).u32(key.id().value()).u8(purpose.code()).blob(key.wrapped().bytes());
+      proposer.writeTo(out);
     }
 
     @Override
     public Optional<RingKey> addedRaftKey() {
-      return kind == Kind.ROTATE && purpose == Purpose.RAFT
+      return purpose == Purpose.RAFT
           ? Optional.of(new RingKey(key, purpose, createdAt, 0))
           : Optional.empty();
     }

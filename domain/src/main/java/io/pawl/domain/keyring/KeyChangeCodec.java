@@ -7,20 +7,19 @@ import io.pawl.domain.key.KekId;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.machine.CommandHeader;
-import io.pawl.domain.registry.RegistrationCodec;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.Optional;
 
 /**
- * Encodes the fields that the commands of the key ring share. Members write version 2 and read both
- * versions. Fields in brackets exist only in version 2. {@link RegistrationCodec} encodes a writer.
+ * Encodes the fields that the commands of the key ring share. {@link Registration} encodes a
+ * writer.
  *
  * <pre>
- * 04 bootstrap  version u8 | [created_at_ms u64] | dek_id u32 | len u32 | wrapped     for storage
+ * 04 bootstrap  version u8 = 2 | created_at_ms u64 | dek_id u32 | len u32 | wrapped   for storage
  *                 | dek_id u32 | len u32 | wrapped                                    for raft
  *                 | count u32 | writers
- * 05 rotate     version u8 | [created_at_ms u64] | kind u8 (1, 4, 5) | dek_id u32 | purpose u8
+ * 05 rotate     version u8 = 2 | created_at_ms u64 | kind u8 = 1 | dek_id u32 | purpose u8
  *                 | len u32 | wrapped | writer
  *    rewrap     version u8 = 2 | created_at_ms u64 | kind u8 = 2
  *                 | count u32 | each: dek_id u32 | len u32 | wrapped
@@ -43,18 +42,13 @@ final class KeyChangeCodec {
     kek.ifPresent(id -> id.writeTo(CommandHeader.write(out, UNDER_KEK)));
   }
 
-  /** Writes the format version and the time, and returns the version that it chose. */
-  static int writeHeader(ByteWriter out, CreatedAt createdAt) {
-    if (createdAt instanceof CreatedAt.Recorded recorded) {
-      out.u8(2).u64(recorded.unixMillis());
-      return 2;
-    }
-    out.u8(1);
-    return 1;
+  /** Writes the format version and the time. */
+  static void writeHeader(ByteWriter out, CreatedAt createdAt) {
+    out.u8(2).u64(createdAt.unixMillis());
   }
 
-  static CreatedAt readCreatedAt(ByteReader in, int version) {
-    return version == 1 ? CreatedAt.UNRECORDED : new CreatedAt.Recorded(in.u64("created_at_ms"));
+  static CreatedAt readHeader(ByteReader in) {
+    return new CreatedAt(CommandHeader.requireCurrentFormat(in).u64("created_at_ms"));
   }
 
   static void write(ByteWriter out, WrappedKey key) {

@@ -18,19 +18,17 @@ import io.pawl.domain.keyring.KeyChange.Rotate;
 import io.pawl.domain.keyring.KeyChange.ScheduleRotation;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.KeyOwner;
-import io.pawl.domain.registry.RegistrationCodec;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.writer.Registration;
 import io.pawl.domain.writer.WriterKey;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The key ring. Every encrypted state machine needs this slice, and the {@link RegistrySlice}. */
 public final class KeyRingSlice implements Slice, KeyOwner {
@@ -104,12 +102,12 @@ public final class KeyRingSlice implements Slice, KeyOwner {
 
   private static Bootstrap readBootstrap(
       ByteReader in, ClusterVersion clusterVersion, Optional<KekId> kek) {
-    int version = CommandHeader.readVersion(in);
+
     return new Bootstrap(
-        KeyChangeCodec.readCreatedAt(in, version),
+        KeyChangeCodec.readHeader(in),
         KeyChangeCodec.readKey(in),
         KeyChangeCodec.readKey(in),
-        in.list(in.u32("count"), each -> RegistrationCodec.read(each, version)),
+        in.list(in.u32("count"), Registration::read),
         clusterVersion,
         kek);
   }
@@ -127,20 +125,16 @@ public final class KeyRingSlice implements Slice, KeyOwner {
   }
 
   private static Command readRotateOrRewrap(ByteReader in, Optional<KekId> kek) {
-    int version = CommandHeader.readVersion(in);
-    CreatedAt createdAt = KeyChangeCodec.readCreatedAt(in, version);
+    CreatedAt createdAt = KeyChangeCodec.readHeader(in);
     int subtag = in.u8("kind");
-    if (subtag == Rewrap.SUBTAG && createdAt instanceof CreatedAt.Recorded recorded) {
-      return new Rewrap(recorded, in.list(in.u32("count"), KeyChangeCodec::readKey));
+    if (subtag == Rewrap.SUBTAG) {
+      return new Rewrap(createdAt, in.list(in.u32("count"), KeyChangeCodec::readKey));
     }
-    Rotate.Kind kind =
-        Stream.of(Rotate.Kind.values())
-            .filter(candidate -> candidate.subtag == subtag)
-            .findFirst()
-            .orElseThrow(() -> CoreError.ENTRY_SUBTAG_UNKNOWN.fault("Unknown kind %02x.", subtag));
+    in.require(
+        subtag == Rotate.SUBTAG, CoreError.ENTRY_SUBTAG_UNKNOWN, "Unknown kind %02x.", subtag);
     DekId id = DekId.read(in);
     Purpose purpose = Purpose.ofCode(in.u8("purpose"));
     WrappedKey key = new WrappedKey(id, new WrappedDek(in.blob("wrapped")));
-    return new Rotate(createdAt, kind, purpose, key, RegistrationCodec.read(in, version), kek);
+    return new Rotate(createdAt, purpose, key, Registration.read(in), kek);
   }
 }

@@ -48,10 +48,6 @@ public enum CoreRefusal implements RefusalCode {
       code(44).withNumbers("key", "existing"),
       CoreError.KEY_CONFLICT,
       "Wrapped key {key} is identical to key {existing}."),
-  ROTATION_UNSUPPORTED(
-      code(45).withNumbers("kind", "key"),
-      CoreError.ENTRY_SUBTAG_UNKNOWN,
-      "Unsupported rotation kind {kind} for key {key}."),
   KEY_RING_FULL(
       code(46).withNumbers("limit"),
       CoreError.KEY_RING_FULL,

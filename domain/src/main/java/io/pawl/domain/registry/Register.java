@@ -23,6 +23,10 @@ import java.util.stream.Stream;
 /**
  * The command with which a writer registers an epoch, before it encrypts anything under a key. It
  * reads the writer's row, lets the {@link WriterRegistry} decide, and writes the row back.
+ *
+ * <pre>
+ * 03 register   version u8 = 2 | writer
+ * </pre>
  */
 public record Register(Registration registration) implements Command {
   static final int OPCODE = 0x03;
@@ -77,14 +81,10 @@ public record Register(Registration registration) implements Command {
 
   @Override
   public void writeTo(ByteWriter out) {
-    int version = RegistrationCodec.version(registration);
-    RegistrationCodec.write(out.u8(OPCODE).u8(version), registration, version);
+    registration.writeTo(CommandHeader.write(out, OPCODE));
   }
 
   static Register read(ByteReader in) {
-    // Check the length first, so that a truncated registration is reported as malformed whatever
-    // its format version.
-    in.require(in.remaining() >= 15, "A registration must be 15 or 31 bytes long.");
-    return new Register(RegistrationCodec.read(in, CommandHeader.readVersion(in)));
+    return new Register(Registration.read(CommandHeader.requireCurrentFormat(in)));
   }
 }

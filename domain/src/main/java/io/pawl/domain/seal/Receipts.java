@@ -4,7 +4,6 @@ package io.pawl.domain.seal;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.Registration;
 import io.pawl.domain.writer.WriterKey;
@@ -32,10 +31,6 @@ public final class Receipts {
    */
   public synchronized NonceSequence redeem(Registration registration, long revision) {
     checkArgument(revision > 0, "Invalid revision %s for a registration.", revision);
-    checkArgument(
-        registration.incarnation() instanceof Incarnation.Present,
-        "The registration has no incarnation: %s.",
-        registration);
     LocalEpoch latest = last.get(registration.rowKey());
     checkArgument(
         latest == null || registration.epoch().isAfter(latest),

@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class SharedCounter {
   private final ClusterId cluster;
-  private final Incarnation.Present incarnation;
+  private final Incarnation incarnation;
   private final AtomicLong next = new AtomicLong(NonceSequence.FIRST);
 
   /**
@@ -30,11 +30,11 @@ public final class SharedCounter {
    */
   public SharedCounter(ClusterId cluster, long revision, long random) {
     this.cluster = cluster;
-    this.incarnation = new Incarnation.Present(revision, random);
+    this.incarnation = new Incarnation(revision, random);
   }
 
   /** The incarnation to register with. */
-  public Incarnation.Present incarnation() {
+  public Incarnation incarnation() {
     return incarnation;
   }
 

@@ -2,12 +2,32 @@
 package io.pawl.domain.writer;
 
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
 
-/** A process's request to use an epoch under a key. */
+/**
+ * A process's request to use an epoch under a key.
+ *
+ * <pre>
+ * writer        dek_id u32 | node_id u64 | epoch u16 | incarnation 16
+ * </pre>
+ */
 public record Registration(DekId dek, NodeId node, LocalEpoch epoch, Incarnation incarnation) {
 
   public WriterKey rowKey() {
     return new WriterKey(dek, node.slot());
+  }
+
+  public static Registration read(ByteReader in) {
+    return new Registration(
+        DekId.read(in),
+        new NodeId(in.u64("node_id")),
+        new LocalEpoch(in.u16("epoch")),
+        Incarnation.read(in));
+  }
+
+  public ByteWriter writeTo(ByteWriter out) {
+    return incarnation.writeTo(out.u32(dek.value()).u64(node.bits()).u16(epoch.value()));
   }
 
   @Override

@@ -13,12 +13,11 @@ import io.pawl.domain.wire.Decoded;
  *
  * <pre>
  * key    "!encryption|writers|" 20 | dek_id u32 | '|' | slot u16                         27 bytes
- * value  node_id u64 | first_seen u16 | last_seen u16                                    12 bytes
- *        node_id u64 | first_seen u16 | last_seen u16 | incarnation 16                   28 bytes
+ * value  node_id u64 | first_seen u16 | last_seen u16 | incarnation 16                   28 bytes
  * </pre>
  *
- * Encoded keys sort in {@link WriterKey} order. A value's length shows whether it has an
- * incarnation. Any other length is an error, and is never treated as a missing row.
+ * Encoded keys sort in {@link WriterKey} order. A value of another length is an error, and is never
+ * treated as a missing row.
  */
 public final class StoredRowCodec {
   /** The key prefix of all registry rows. */
@@ -56,10 +55,7 @@ public final class StoredRowCodec {
             .u64(row.owner().bits())
             .u16(row.firstEpoch().value())
             .u16(row.lastEpoch().value());
-    if (row.incarnation() instanceof Incarnation.Present incarnation) {
-      out.u64(incarnation.high()).u64(incarnation.low());
-    }
-    return out.toBytes();
+    return row.incarnation().writeTo(out).toBytes();
   }
 
   /** Decodes a key and its row, and checks that the owner's slot matches the key. */
@@ -70,14 +66,11 @@ public final class StoredRowCodec {
         in -> new StoredRow(decodeKey(key).orElseThrow(), readValue(in)));
   }
 
-  /** Reads a row, which must be the last field because its length varies. */
   public static WriterRow readValue(ByteReader in) {
     return new WriterRow(
         new NodeId(in.u64("node_id")),
         new LocalEpoch(in.u16("first_seen")),
         new LocalEpoch(in.u16("last_seen")),
-        in.remaining() == 0
-            ? Incarnation.ABSENT
-            : new Incarnation.Present(in.u64("incarnation"), in.u64("incarnation")));
+        Incarnation.read(in));
   }
 }

@@ -69,47 +69,32 @@ public class DomainArbitraries extends DomainContextBase {
         .map(LocalEpoch::new);
   }
 
+  /** Includes pairs that differ in only one half, to catch a partial comparison. */
   @Provide
   public Arbitrary<Incarnation> incarnations() {
-    return Arbitraries.oneOf(
-        presentIncarnations(), presentIncarnations(), Arbitraries.just(Incarnation.ABSENT));
-  }
-
-  /** Includes pairs that differ in only one half, to catch a partial comparison. */
-  private static Arbitrary<Incarnation> presentIncarnations() {
     return choice(
-        new Incarnation.Present(1, 1),
-        new Incarnation.Present(1, 2),
-        new Incarnation.Present(2, 1),
-        new Incarnation.Present(-1, Long.MIN_VALUE));
+        new Incarnation(1, 1),
+        new Incarnation(1, 2),
+        new Incarnation(2, 1),
+        new Incarnation(-1, Long.MIN_VALUE));
   }
 
   @Provide
   public Arbitrary<Registration> registrations() {
-    return registrations(incarnations());
-  }
-
-  private Arbitrary<Registration> registrations(Arbitrary<Incarnation> incarnations) {
-    return Combinators.combine(dekIds(), nodeIds(), localEpochs(), incarnations)
+    return Combinators.combine(dekIds(), nodeIds(), localEpochs(), incarnations())
         .as(Registration::new);
   }
 
-  /** Every command of the core, in each of its format versions. */
+  /** Every command of the core. */
   @Provide
   public Arbitrary<Command> commands() {
     return Arbitraries.frequencyOf(
         Tuple.of(4, registrations().map(Register::new)),
         Tuple.of(1, Arbitraries.just(new Noop())),
         Tuple.of(1, Arbitraries.longs().greaterOrEqual(0).map(it -> new ExpireResults(it, it / 2))),
-        Tuple.of(1, bootstraps(Arbitraries.just(Incarnation.ABSENT), unrecorded())),
-        Tuple.of(1, bootstraps(presentIncarnations(), recorded())),
-        Tuple.of(1, rotations(Arbitraries.just(Incarnation.ABSENT), unrecorded())),
-        Tuple.of(3, rotations(presentIncarnations(), recorded())),
-        Tuple.of(1, unsupportedRotations()),
-        Tuple.of(
-            1,
-            rotations(presentIncarnations(), recorded())
-                .map(rotation -> new KeyChange.AutoRotate(new DekId(7), rotation))),
+        Tuple.of(1, bootstraps()),
+        Tuple.of(3, rotations()),
+        Tuple.of(1, rotations().map(rotation -> new KeyChange.AutoRotate(new DekId(7), rotation))),
         Tuple.of(1, wrappedKeys().map(key -> new KeyChange.Retire(key.id()))),
         Tuple.of(
             1, Arbitraries.of(0L, 3_600_000L, Long.MAX_VALUE).map(KeyChange.ScheduleRotation::new)),
@@ -130,7 +115,7 @@ public class DomainArbitraries extends DomainContextBase {
         .list()
         .ofMinSize(2)
         .ofMaxSize(3)
-        .map(keys -> new Rewrap(new CreatedAt.Recorded(5), keys));
+        .map(keys -> new Rewrap(new CreatedAt(5), keys));
   }
 
   private static Arbitrary<KekId> keks() {
@@ -140,15 +125,14 @@ public class DomainArbitraries extends DomainContextBase {
   private Arbitrary<Command> changesUnderKek() {
     Arbitrary<Optional<KekId>> named = keks().map(Optional::of);
     Arbitrary<Rotate> rotations =
-        Combinators.combine(rotations(presentIncarnations(), recorded()), named)
+        Combinators.combine(rotations(), named)
             .as(
                 (it, kek) ->
-                    new Rotate(
-                        it.createdAt(), it.kind(), it.purpose(), it.key(), it.proposer(), kek));
+                    new Rotate(it.createdAt(), it.purpose(), it.key(), it.proposer(), kek));
     return Arbitraries.oneOf(
         rotations,
         rotations.map(rotation -> new KeyChange.AutoRotate(new DekId(7), rotation)),
-        Combinators.combine(bootstraps(presentIncarnations(), recorded()), named)
+        Combinators.combine(bootstraps(), named)
             .as(
                 (it, kek) ->
                     new Bootstrap(
@@ -160,52 +144,34 @@ public class DomainArbitraries extends DomainContextBase {
                         kek)));
   }
 
-  private Arbitrary<Bootstrap> bootstraps(
-      Arbitrary<Incarnation> incarnations, Arbitrary<CreatedAt> times) {
+  private Arbitrary<Bootstrap> bootstraps() {
     return Combinators.combine(
-            times,
+            times(),
             wrappedKeys(),
             wrappedKeys(),
-            registrations(incarnations).list().ofMaxSize(3),
+            registrations().list().ofMaxSize(3),
             Arbitraries.integers().between(1, 0xffff).map(ClusterVersion::new))
-        .as(Bootstrap::new);
+        .as(
+            (at, storage, raft, cohort, version) ->
+                new Bootstrap(at, storage, raft, cohort, version, Optional.empty()));
   }
 
   /** A rotation must register its proposer under the new key. */
-  private Arbitrary<Rotate> rotations(
-      Arbitrary<Incarnation> incarnations, Arbitrary<CreatedAt> times) {
+  private Arbitrary<Rotate> rotations() {
     return Combinators.combine(
-            times, Arbitraries.of(Purpose.class), wrappedDeks(), registrations(incarnations))
+            times(), Arbitraries.of(Purpose.class), wrappedDeks(), registrations())
         .as(
             (at, purpose, wrapped, proposer) ->
                 new Rotate(
                     at,
-                    Rotate.Kind.ROTATE,
                     purpose,
                     new WrappedKey(proposer.dek(), wrapped),
-                    proposer));
+                    proposer,
+                    Optional.empty()));
   }
 
-  private Arbitrary<Rotate> unsupportedRotations() {
-    return Combinators.combine(Arbitraries.of(Purpose.class), registrations(presentIncarnations()))
-        .as(
-            (purpose, proposer) ->
-                new Rotate(
-                    new CreatedAt.Recorded(5),
-                    purpose == Purpose.RAFT
-                        ? Rotate.Kind.ENABLE_RAFT_ENVELOPE
-                        : Rotate.Kind.ENABLE_STORAGE_ENVELOPE,
-                    purpose,
-                    new WrappedKey(proposer.dek(), WrappedDek.EMPTY),
-                    proposer));
-  }
-
-  private static Arbitrary<CreatedAt> unrecorded() {
-    return Arbitraries.just(CreatedAt.UNRECORDED);
-  }
-
-  private static Arbitrary<CreatedAt> recorded() {
-    return choice(0L, 1_802_350_870_283L, -1L).map(CreatedAt.Recorded::new);
+  private static Arbitrary<CreatedAt> times() {
+    return choice(0L, 1_802_350_870_283L, -1L).map(CreatedAt::new);
   }
 
   private Arbitrary<WrappedKey> wrappedKeys() {

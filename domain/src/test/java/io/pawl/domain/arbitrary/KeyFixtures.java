@@ -15,17 +15,19 @@ import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.Registration;
 import java.util.List;
+import java.util.Optional;
 
 /** Keys and key commands, for tests that never unwrap a key. */
 public final class KeyFixtures {
   public static final DekId STORAGE = new DekId(7);
   public static final DekId RAFT = new DekId(8);
-  public static final CreatedAt.Recorded TIME = new CreatedAt.Recorded(5);
+  public static final CreatedAt TIME = new CreatedAt(5);
 
   private KeyFixtures() {}
 
   public static Bootstrap bootstrap(DekId storage, DekId raft) {
-    return new Bootstrap(TIME, key(storage), key(raft), List.of(), ClusterVersion.INITIAL);
+    return new Bootstrap(
+        TIME, key(storage), key(raft), List.of(), ClusterVersion.INITIAL, Optional.empty());
   }
 
   public static WrappedKey key(DekId id) {
@@ -33,11 +35,11 @@ public final class KeyFixtures {
   }
 
   public static Rotate rotation(Purpose purpose, DekId id) {
-    return new Rotate(TIME, Rotate.Kind.ROTATE, purpose, key(id), registration(id, 1));
+    return new Rotate(TIME, purpose, key(id), registration(id, 1), Optional.empty());
   }
 
   public static Registration registration(DekId key, int epoch) {
     return new Registration(
-        key, new NodeId(0xabcd), new LocalEpoch(epoch), new Incarnation.Present(1, epoch));
+        key, new NodeId(0xabcd), new LocalEpoch(epoch), new Incarnation(1, epoch));
   }
 }

@@ -82,8 +82,8 @@ record Protocol(Configuration configuration, Decision decision) {
   private void register(World world, int process, Session session, List<Step> next) {
     Incarnation incarnation =
         configuration.isEnabled("Incarnations")
-            ? new Incarnation.Present(0, session.number())
-            : Incarnation.ABSENT;
+            ? new Incarnation(0, session.number())
+            : new Incarnation(0, 0);
     Registration registration =
         new Registration(
             DEK, configuration.node(process), new LocalEpoch(session.epoch()), incarnation);

@@ -75,10 +75,7 @@ class KeyRingTest {
         .isThrownBy(
             () ->
                 new RingKey(
-                    new WrappedKey(RAFT.id(), RAFT.wrapped()),
-                    Purpose.RAFT,
-                    CreatedAt.UNRECORDED,
-                    -1));
+                    new WrappedKey(RAFT.id(), RAFT.wrapped()), Purpose.RAFT, new CreatedAt(1), -1));
   }
 
   @Test
@@ -120,7 +117,7 @@ class KeyRingTest {
         new RingKey(
             new WrappedKey(new DekId(DekId.MAX), wrapped(1)),
             Purpose.STORAGE,
-            new CreatedAt.Recorded(-1),
+            new CreatedAt(-1),
             5);
     KeyRing ring = INITIAL.restoredFrom(new ClusterId(1, 2)).rotatedTo(timestamped);
 
@@ -152,13 +149,12 @@ class KeyRingTest {
   }
 
   private static RingKey key(long id, WrappedDek wrapped) {
-    return new RingKey(
-        new WrappedKey(new DekId(id), wrapped), Purpose.RAFT, CreatedAt.UNRECORDED, 0);
+    return new RingKey(new WrappedKey(new DekId(id), wrapped), Purpose.RAFT, new CreatedAt(1), 0);
   }
 
   private static RingKey key(long id, Purpose purpose) {
     WrappedDek wrapped = new WrappedDek(Bytes.ofHex("%016x".formatted(id)));
-    return new RingKey(new WrappedKey(new DekId(id), wrapped), purpose, CreatedAt.UNRECORDED, 3);
+    return new RingKey(new WrappedKey(new DekId(id), wrapped), purpose, new CreatedAt(1), 3);
   }
 
   @Test

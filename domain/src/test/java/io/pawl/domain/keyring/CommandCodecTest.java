@@ -3,34 +3,25 @@ package io.pawl.domain.keyring;
 
 import static io.pawl.domain.arbitrary.KeyFixtures.RAFT;
 import static io.pawl.domain.arbitrary.KeyFixtures.STORAGE;
-import static io.pawl.domain.arbitrary.KeyFixtures.TIME;
 import static io.pawl.domain.arbitrary.KeyFixtures.bootstrap;
 import static io.pawl.domain.arbitrary.KeyFixtures.key;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.arbitrary.DomainArbitraries;
 import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.keyring.KeyChange.Bootstrap;
-import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
-import io.pawl.domain.writer.Incarnation;
-import io.pawl.domain.writer.LocalEpoch;
-import io.pawl.domain.writer.NodeId;
-import io.pawl.domain.writer.Registration;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import net.jqwik.api.domains.Domain;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -83,16 +74,5 @@ class CommandCodecTest {
   void an_invalid_command_is_reported_with_its_own_sentinel(String hex, CoreError expected) {
     assertThatThrownBy(catalog.decodeCommand(Bytes.ofHex(hex.replace(" ", "")))::orElseThrow)
         .hasMessageStartingWith(expected.name());
-  }
-
-  /** Version 1 of the format has neither, and version 2 has both. */
-  @Test
-  void a_key_change_with_a_timestamp_but_no_incarnation_cannot_be_encoded() {
-    Registration old =
-        new Registration(STORAGE, new NodeId(1), new LocalEpoch(0), Incarnation.ABSENT);
-    Command change =
-        new Bootstrap(TIME, key(STORAGE), key(RAFT), List.of(old), ClusterVersion.INITIAL);
-
-    assertThatIllegalArgumentException().isThrownBy(() -> change.encode());
   }
 }

@@ -34,13 +34,11 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.registry.WriterTable;
-import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.Registration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The key commands and cases that {@code RegistryProperties} leaves out to stay small. */
 class KeyChangeTest {
@@ -55,7 +53,14 @@ class KeyChangeTest {
     Registration writer = registration(RAFT, 1);
 
     machine
-        .execute(new Bootstrap(TIME, key(STORAGE), key(RAFT), List.of(writer), ClusterVersion.V5))
+        .execute(
+            new Bootstrap(
+                TIME,
+                key(STORAGE),
+                key(RAFT),
+                List.of(writer),
+                ClusterVersion.V5,
+                Optional.empty()))
         .orThrow();
 
     assertThat(machine.view().clusterVersion()).isEqualTo(ClusterVersion.V5);
@@ -67,17 +72,29 @@ class KeyChangeTest {
   void an_invalid_bootstrap_leaves_no_key_ring() {
     assertRefused(bootstrap(RAFT, RAFT), CoreRefusal.KEY_ID_IN_USE, 8);
     assertRefused(
-        new Bootstrap(TIME, key(STORAGE), EMPTY_RAFT, List.of(), ClusterVersion.INITIAL),
+        new Bootstrap(
+            TIME, key(STORAGE), EMPTY_RAFT, List.of(), ClusterVersion.INITIAL, Optional.empty()),
         CoreRefusal.KEY_EMPTY,
         8);
     assertRefused(
-        new Bootstrap(TIME, key(STORAGE), RAFT_AS_STORAGE, List.of(), ClusterVersion.INITIAL),
+        new Bootstrap(
+            TIME,
+            key(STORAGE),
+            RAFT_AS_STORAGE,
+            List.of(),
+            ClusterVersion.INITIAL,
+            Optional.empty()),
         CoreRefusal.KEY_BYTES_IN_USE,
         8,
         7);
     assertRefused(
         new Bootstrap(
-            TIME, key(STORAGE), key(RAFT), List.of(registration(NEXT, 1)), ClusterVersion.INITIAL),
+            TIME,
+            key(STORAGE),
+            key(RAFT),
+            List.of(registration(NEXT, 1)),
+            ClusterVersion.INITIAL,
+            Optional.empty()),
         CoreRefusal.WRITER_KEY_NOT_ADDED,
         0xabcd,
         9);
@@ -108,20 +125,6 @@ class KeyChangeTest {
     assertRefused(
         new AutoRotate(RAFT, rotation(Purpose.RAFT, new DekId(10))),
         CoreRefusal.KEY_ALREADY_ROTATED,
-        8);
-  }
-
-  @Test
-  void a_reserved_kind_of_rotation_is_refused() {
-    assertRefused(
-        new Rotate(
-            TIME,
-            Rotate.Kind.ENABLE_RAFT_ENVELOPE,
-            Purpose.RAFT,
-            EMPTY_RAFT,
-            registration(RAFT, 1)),
-        CoreRefusal.ROTATION_UNSUPPORTED,
-        5,
         8);
   }
 
@@ -173,22 +176,17 @@ class KeyChangeTest {
                 key(STORAGE),
                 key(RAFT),
                 nCopies(size, registration(STORAGE, 1)),
-                ClusterVersion.INITIAL));
+                ClusterVersion.INITIAL,
+                Optional.empty()));
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "ROTATE, STORAGE, ''",
-    "ENABLE_STORAGE_ENVELOPE, STORAGE, 01",
-    "ENABLE_STORAGE_ENVELOPE, RAFT, ''",
-    "ENABLE_RAFT_ENVELOPE, STORAGE, ''",
-  })
-  void the_kind_of_a_rotation_must_match_its_purpose_and_key(
-      Rotate.Kind kind, Purpose purpose, String wrapped) {
-    WrappedKey key = new WrappedKey(STORAGE, new WrappedDek(Bytes.ofHex(wrapped)));
-
+  @Test
+  void a_rotation_needs_a_wrapped_key() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new Rotate(TIME, kind, purpose, key, registration(STORAGE, 1)));
+        .isThrownBy(
+            () ->
+                new Rotate(
+                    TIME, Purpose.RAFT, EMPTY_RAFT, registration(RAFT, 1), Optional.empty()));
   }
 
   @Test
@@ -197,7 +195,13 @@ class KeyChangeTest {
 
     assertThat(
             List.of(
-                new Bootstrap(TIME, key(STORAGE), key(RAFT), List.of(), ClusterVersion.INITIAL),
+                new Bootstrap(
+                    TIME,
+                    key(STORAGE),
+                    key(RAFT),
+                    List.of(),
+                    ClusterVersion.INITIAL,
+                    Optional.empty()),
                 rotation,
                 new KeyChange.AutoRotate(STORAGE, rotation)))
         .map(change -> change.addedRaftKey().orElseThrow().id())

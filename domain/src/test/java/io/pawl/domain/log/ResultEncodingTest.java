@@ -57,8 +57,10 @@ class ResultEncodingTest {
   @Test
   void an_accepted_registration_is_stored_as_its_outcome_revision_and_row() {
     WriterRow row =
-        new WriterRow(new NodeId(0xabcd), new LocalEpoch(1), new LocalEpoch(2), Incarnation.ABSENT);
-    String revisionAndRow = "0000000000000003 000000000000abcd 0001 0002";
+        new WriterRow(
+            new NodeId(0xabcd), new LocalEpoch(1), new LocalEpoch(2), new Incarnation(1, 2));
+    String revisionAndRow =
+        "0000000000000003 000000000000abcd 0001 0002 0000000000000001 0000000000000002";
 
     assertThat(Stream.of(new Inserted(row), new Advanced(row), new Replayed(row)))
         .map(outcome -> Done.registered(3, outcome).encode())

@@ -140,7 +140,7 @@ class OtherSlicesTest {
 
   private void register(DekId key, long node, int epoch) {
     Registration request =
-        new Registration(key, new NodeId(node), new LocalEpoch(epoch), Incarnation.ABSENT);
+        new Registration(key, new NodeId(node), new LocalEpoch(epoch), new Incarnation(1, 2));
     machine.execute(new Register(request)).orThrow();
   }
 

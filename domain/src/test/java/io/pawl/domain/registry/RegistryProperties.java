@@ -94,7 +94,7 @@ class RegistryProperties {
             keys(),
             Arbitraries.of(0xabcdL, 0x1_abcdL, 0x1234L).map(NodeId::new),
             Arbitraries.of(0, 1, 2, LocalEpoch.MAX).map(LocalEpoch::new),
-            Arbitraries.of(1, 2).map(process -> new Incarnation.Present(1, process)))
+            Arbitraries.of(1, 2).map(process -> new Incarnation(1, process)))
         .as(Registration::new);
   }
 

@@ -38,8 +38,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WriterRegistryTest {
   private static final NodeId NODE = new NodeId(0x08b3_7b07_b558_d4c0L);
   private static final NodeId NODE_IN_SAME_SLOT = new NodeId(0x1122_3344_5566_d4c0L);
-  private static final Incarnation ORIGINAL = new Incarnation.Present(1, 1);
-  private static final Incarnation OTHER = new Incarnation.Present(1, 2);
+  private static final Incarnation ORIGINAL = new Incarnation(1, 1);
+  private static final Incarnation OTHER = new Incarnation(1, 2);
 
   /** The node has registered epochs 3 and 5. */
   private static final WriterRow STORED = row(3, 5, ORIGINAL);
@@ -79,15 +79,6 @@ class WriterRegistryTest {
   @Test
   void the_same_epoch_from_another_incarnation_is_a_clone() {
     assertThat(decide(STORED, NODE, 5, OTHER)).isEqualTo(new Cloned(STORED));
-  }
-
-  @Test
-  void an_absent_incarnation_matches_only_another_absent_one() {
-    WriterRow absent = row(3, 5, Incarnation.ABSENT);
-
-    assertThat(decide(absent, NODE, 5, new Incarnation.Absent())).isEqualTo(new Replayed(absent));
-    assertThat(decide(absent, NODE, 5, ORIGINAL)).isEqualTo(new Cloned(absent));
-    assertThat(decide(STORED, NODE, 5, Incarnation.ABSENT)).isEqualTo(new Cloned(STORED));
   }
 
   /** Safety. Every nonce starts with the slot and the epoch, so two processes never share one. */

@@ -154,7 +154,7 @@ final class DefensesTest {
     /** Like a member, requests the epoch after the one that it has seen, until one is granted. */
     private LocalEpoch register(Optional<WriterRow> seen, Random random) {
       var epoch = new LocalEpoch(seen.map(row -> row.lastEpoch().value() + 1).orElse(0));
-      var incarnation = new Incarnation.Present(random.nextLong(), random.nextLong());
+      var incarnation = new Incarnation(random.nextLong(), random.nextLong());
       RegistrationOutcome outcome =
           WriterRegistry.decide(
               registry, new Registration(SealFixtures.DEK, SealFixtures.NODE, epoch, incarnation));

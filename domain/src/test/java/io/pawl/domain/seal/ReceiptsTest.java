@@ -34,7 +34,7 @@ class ReceiptsTest {
             registration(7),
             registration(6),
             new Registration(DEK, new NodeId(0x1_abcd), EPOCH_7, INCARNATION),
-            new Registration(DEK, NODE, EPOCH_7, new Incarnation.Present(3, 5)))) {
+            new Registration(DEK, NODE, EPOCH_7, new Incarnation(3, 5)))) {
       assertThatIllegalArgumentException()
           .isThrownBy(() -> receipts.redeem(duplicate, 2))
           .withMessageStartingWith("Epoch 7 has already been redeemed");
@@ -56,10 +56,8 @@ class ReceiptsTest {
   }
 
   @Test
-  void redeeming_requires_a_revision_and_an_incarnation() {
-    Registration absent = new Registration(DEK, NODE, EPOCH_7, Incarnation.ABSENT);
+  void redeeming_requires_a_revision() {
 
     assertThatIllegalArgumentException().isThrownBy(() -> receipts.redeem(registration(7), 0));
-    assertThatIllegalArgumentException().isThrownBy(() -> receipts.redeem(absent, 1));
   }
 }

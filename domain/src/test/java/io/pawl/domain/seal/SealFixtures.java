@@ -16,7 +16,7 @@ import java.util.Arrays;
 public final class SealFixtures {
   public static final ClusterId CLUSTER = new ClusterId(1, 2);
   public static final DekId DEK = new DekId(7);
-  static final Incarnation.Present INCARNATION = new Incarnation.Present(3, 4);
+  static final Incarnation INCARNATION = new Incarnation(3, 4);
   static final NodeId NODE = new NodeId(0xabcd);
 
   static final RandomSource RANDOM = new SecureRandom()::nextBytes;

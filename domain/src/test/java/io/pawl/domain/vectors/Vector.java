@@ -7,6 +7,7 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
+import io.pawl.domain.keyring.OriginalFormat;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
@@ -106,7 +107,7 @@ record Vector(JsonNode json) {
 
   Incarnation incarnation() {
     String hex = text("incarnation");
-    return new Incarnation.Present(hexLong(hex, 0), hexLong(hex, 16));
+    return new Incarnation(hexLong(hex, 0), hexLong(hex, 16));
   }
 
   /** Parses the 16 hex digits that start at this index. */
@@ -116,6 +117,9 @@ record Vector(JsonNode json) {
 
   Registration registrationV1() {
     return new Registration(
-        dek("dek_id"), node("full_node_id_hex"), epoch("local_epoch"), Incarnation.ABSENT);
+        dek("dek_id"),
+        node("full_node_id_hex"),
+        epoch("local_epoch"),
+        OriginalFormat.NO_INCARNATION);
   }
 }

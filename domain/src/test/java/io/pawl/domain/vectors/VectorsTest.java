@@ -15,12 +15,14 @@ import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.keyring.KeyChange.Bootstrap;
 import io.pawl.domain.keyring.KeyChange.Rotate;
 import io.pawl.domain.keyring.KeyRingSlice;
+import io.pawl.domain.keyring.OriginalFormat;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.registry.WriterRegistry;
+import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.domain.writer.Incarnation;
@@ -135,11 +137,12 @@ class VectorsTest {
   }
 
   private static void rowV1(Vector vector) {
-    WriterRow row = row(vector, vector.node("full_node_id_hex"), Incarnation.ABSENT);
+    WriterRow row = row(vector, vector.node("full_node_id_hex"), OriginalFormat.NO_INCARNATION);
 
-    assertThat(StoredRowCodec.encodeValue(row)).isEqualTo(vector.bytes("value"));
-    assertThat(decodedRow(row.owner().slot(), vector.bytes("value")).orElseThrow().row())
-        .isEqualTo(row);
+    Bytes value = translatedRow(vector.bytes("value"));
+
+    assertThat(StoredRowCodec.encodeValue(row)).isEqualTo(value);
+    assertThat(decodedRow(row.owner().slot(), value).orElseThrow().row()).isEqualTo(row);
   }
 
   private static Decoded<StoredRow> decodedRow(NodeSlot slot, Bytes value) {
@@ -162,29 +165,35 @@ class VectorsTest {
   }
 
   private static void registrationV1(Vector vector) {
-    assertCodec(vector.bytes("raft_entry"), new Register(vector.registrationV1()));
+    assertCodec(translated(vector), new Register(vector.registrationV1()));
   }
 
   private static void bootstrapV1(Vector vector) {
     assertCodec(
-        vector.bytes("raft_entry"),
+        translated(vector),
         new Bootstrap(
-            CreatedAt.UNRECORDED,
+            OriginalFormat.NO_TIME,
             vector.key("storage_dek_id", "wrapped_storage"),
             vector.key("raft_dek_id", "wrapped_raft"),
             vector.list("/rows").stream().map(Vector::registrationV1).toList(),
-            ClusterVersion.INITIAL));
+            ClusterVersion.INITIAL,
+            Optional.empty()));
   }
 
+  /** Only kind 1 is a rotation. The others turn encryption on, which in Pawl is never off. */
   private static void rotationV1(Vector vector) {
+    if (vector.number("subtag") != 1) {
+      assertMalformed(CATALOG.decodeCommand(translated(vector)), CoreError.ENTRY_SUBTAG_UNKNOWN);
+      return;
+    }
     assertCodec(
-        vector.bytes("raft_entry"),
+        translated(vector),
         new Rotate(
-            CreatedAt.UNRECORDED,
-            kind(vector),
+            OriginalFormat.NO_TIME,
             vector.purpose(),
             vector.key("dek_id", "wrapped"),
-            vector.nested("proposer").registrationV1()));
+            vector.nested("proposer").registrationV1(),
+            Optional.empty()));
   }
 
   private static void registrationV2(Vector vector) {
@@ -205,13 +214,14 @@ class VectorsTest {
     assertCodec(
         vector.bytes("entry"),
         new Bootstrap(
-            new CreatedAt.Recorded(vector.number("created_at_ms")),
+            new CreatedAt(vector.number("created_at_ms")),
             wrappedKey(Purpose.STORAGE),
             wrappedKey(Purpose.RAFT),
             vector.list("/rows").stream()
                 .map(row -> parseRegistrationV2(row.json().textValue()))
                 .toList(),
-            ClusterVersion.INITIAL));
+            ClusterVersion.INITIAL,
+            Optional.empty()));
   }
 
   /** The vector has no field for the proposer, so it is read from the end of the entry. */
@@ -220,11 +230,11 @@ class VectorsTest {
     assertCodec(
         vector.bytes("entry"),
         new Rotate(
-            new CreatedAt.Recorded(vector.number("created_at_ms")),
-            kind(vector),
+            new CreatedAt(vector.number("created_at_ms")),
             vector.purpose(),
             wrappedKey(vector.purpose()),
-            parseRegistrationV2(entry.substring(entry.length() - 60))));
+            parseRegistrationV2(entry.substring(entry.length() - 60)),
+            Optional.empty()));
   }
 
   private static void assertCodec(Bytes bytes, Command command) {
@@ -246,16 +256,22 @@ class VectorsTest {
         new DekId(Long.parseLong(hex.substring(0, 8), 16)),
         new NodeId(Vector.hexLong(hex, 8)),
         new LocalEpoch(Integer.parseInt(hex.substring(24, 28), 16)),
-        new Incarnation.Present(Vector.hexLong(hex, 28), Vector.hexLong(hex, 44)));
+        new Incarnation(Vector.hexLong(hex, 28), Vector.hexLong(hex, 44)));
   }
 
-  private static Rotate.Kind kind(Vector vector) {
-    return switch ((int) vector.number("subtag")) {
-      case 1 -> Rotate.Kind.ROTATE;
-      case 4 -> Rotate.Kind.ENABLE_STORAGE_ENVELOPE;
-      case 5 -> Rotate.Kind.ENABLE_RAFT_ENVELOPE;
-      default -> throw new IllegalArgumentException("Unknown subtag in " + vector);
-    };
+  private static Bytes translated(Vector vector) {
+    return OriginalFormat.translateCommand(vector.bytes("raft_entry")).orElseThrow();
+  }
+
+  private static Bytes translatedRow(Bytes row) {
+    return OriginalFormat.translateRow(row).orElseThrow();
+  }
+
+  private static Decoded<?> decodedOriginal(Bytes command) {
+    Decoded<Bytes> translated = OriginalFormat.translateCommand(command);
+    return translated instanceof Decoded.Value<Bytes> valid
+        ? CATALOG.decodeCommand(valid.value())
+        : translated;
   }
 
   /**
@@ -266,14 +282,12 @@ class VectorsTest {
     Registration incoming = vector.nested("incoming").registrationV1();
     Optional<WriterRow> stored = Optional.empty();
     if (vector.has("existing_row")) {
-      Decoded<StoredRow> decoded =
-          StoredRowCodec.decode(
-              StoredRowCodec.encodeKey(incoming.rowKey()), vector.bytes("existing_row"));
+      Decoded<Bytes> row = OriginalFormat.translateRow(vector.bytes("existing_row"));
       if (vector.text("name").equals("malformed-row")) {
-        assertMalformed(decoded, CoreError.REGISTRY_ROW_MALFORMED);
+        assertMalformed(row, CoreError.REGISTRY_ROW_MALFORMED);
         return;
       }
-      stored = Optional.of(decoded.orElseThrow().row());
+      stored = Optional.of(Rows.parse(row.orElseThrow(), StoredRowCodec::readValue));
     }
     RegistrationOutcome outcome = WriterRegistry.decide(stored, incoming);
 
@@ -284,7 +298,8 @@ class VectorsTest {
                 ? "EPOCH_ROLLBACK"
                 : vector.text("name").startsWith("case4") ? "SLOT_TAKEN" : vector.text("expected"));
 
-    assertThat(StoredRowCodec.encodeValue(outcome.row())).isEqualTo(vector.bytes("row_after"));
+    assertThat(StoredRowCodec.encodeValue(outcome.row()))
+        .isEqualTo(translatedRow(vector.bytes("row_after")));
   }
 
   /** The vectors contain payloads only, so the opcode is prepended here. */
@@ -292,11 +307,11 @@ class VectorsTest {
     String input = vector.text("input");
     Decoded<?> decoded =
         switch (vector.text("op")) {
-          case "decode_registration" -> CATALOG.decodeCommand(Bytes.ofHex("03" + input));
-          case "decode_bootstrap" -> CATALOG.decodeCommand(Bytes.ofHex("04" + input));
-          case "decode_rotation" -> CATALOG.decodeCommand(Bytes.ofHex("05" + input));
+          case "decode_registration" -> decodedOriginal(Bytes.ofHex("03" + input));
+          case "decode_bootstrap" -> decodedOriginal(Bytes.ofHex("04" + input));
+          case "decode_rotation" -> decodedOriginal(Bytes.ofHex("05" + input));
           case "decode_registry_key" -> StoredRowCodec.decodeKey(Bytes.ofHex(input));
-          case "decode_registry_value" -> decodedRow(new NodeSlot(0), Bytes.ofHex(input));
+          case "decode_registry_value" -> OriginalFormat.translateRow(Bytes.ofHex(input));
           default -> throw new IllegalArgumentException("Unknown operation in " + vector);
         };
     assertMalformed(

@@ -25,7 +25,7 @@ class IdentifiersTest {
         .isThrownBy(
             () ->
                 new WriterRow(
-                    new NodeId(1), new LocalEpoch(4), new LocalEpoch(3), Incarnation.ABSENT));
+                    new NodeId(1), new LocalEpoch(4), new LocalEpoch(3), new Incarnation(1, 2)));
   }
 
   private static void assertRange(long first, long last, LongFunction<Object> constructor) {
@@ -54,11 +54,11 @@ class IdentifiersTest {
     assertThat(ClusterId.parse("0000000000000001ffffffffffffffff"))
         .isEqualTo(new ClusterId(1, -1))
         .hasToString("0000000000000001ffffffffffffffff");
-    assertThat(Incarnation.Present.parse("0000000000000001ffffffffffffffff"))
-        .isEqualTo(new Incarnation.Present(1, -1))
+    assertThat(Incarnation.parse("0000000000000001ffffffffffffffff"))
+        .isEqualTo(new Incarnation(1, -1))
         .hasToString("0000000000000001ffffffffffffffff");
     for (String malformed : List.of("", "01", "+000000000000001+fffffffffffffff")) {
-      assertThatIllegalArgumentException().isThrownBy(() -> Incarnation.Present.parse(malformed));
+      assertThatIllegalArgumentException().isThrownBy(() -> Incarnation.parse(malformed));
       assertThatIllegalArgumentException().isThrownBy(() -> ClusterId.parse(malformed));
     }
     assertThat(new WrappedDek(Bytes.ofHex("deadbeef"))).hasToString("WrappedDek[bytes=Bytes[4]]");
@@ -69,10 +69,12 @@ class IdentifiersTest {
     NodeId node = new NodeId(0xabcd);
     LocalEpoch last = new LocalEpoch(12);
 
-    assertThat(new Registration(new DekId(7), node, last, Incarnation.ABSENT))
-        .hasToString("node 000000000000abcd under key 7, epoch 12, incarnation absent");
-    assertThat(new WriterRow(node, new LocalEpoch(3), last, Incarnation.ABSENT))
-        .hasToString("node 000000000000abcd, epochs 3 to 12, incarnation absent");
+    assertThat(new Registration(new DekId(7), node, last, new Incarnation(1, 2)))
+        .hasToString(
+            "node 000000000000abcd under key 7, epoch 12, incarnation 00000000000000010000000000000002");
+    assertThat(new WriterRow(node, new LocalEpoch(3), last, new Incarnation(1, 2)))
+        .hasToString(
+            "node 000000000000abcd, epochs 3 to 12, incarnation 00000000000000010000000000000002");
   }
 
   @Test

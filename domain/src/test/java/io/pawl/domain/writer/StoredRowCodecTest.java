@@ -33,7 +33,7 @@ class StoredRowCodecTest {
   @Test
   void a_row_whose_owner_belongs_in_another_slot_is_malformed() {
     LocalEpoch epoch = new LocalEpoch(1);
-    WriterRow row = new WriterRow(new NodeId(0xabce), epoch, epoch, Incarnation.ABSENT);
+    WriterRow row = new WriterRow(new NodeId(0xabce), epoch, epoch, new Incarnation(1, 2));
 
     assertThat(errorOf(StoredRowCodec.decode(KEY, StoredRowCodec.encodeValue(row))))
         .isEqualTo(CoreError.REGISTRY_ROW_MALFORMED);

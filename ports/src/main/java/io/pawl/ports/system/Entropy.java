@@ -21,8 +21,8 @@ public interface Entropy extends RandomSource {
     return new RequestId(seenRevision, bytes.getLong(), bytes.getLong());
   }
 
-  default Incarnation.Present incarnation() {
+  default Incarnation incarnation() {
     ByteBuffer bytes = nextBytes(2 * Long.BYTES);
-    return new Incarnation.Present(bytes.getLong(), bytes.getLong());
+    return new Incarnation(bytes.getLong(), bytes.getLong());
   }
 }

@@ -8,7 +8,6 @@ import com.google.common.collect.Lists;
 import io.pawl.core.internal.replica.database.KeyCalls;
 import io.pawl.core.internal.replica.keys.KeyLifecycle.KeyUsage;
 import io.pawl.core.internal.replica.keys.Rekey;
-import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KekHistory;
 import io.pawl.domain.key.KekId;
@@ -179,7 +178,7 @@ public final class Keys {
         calls.registerWriter(
             NodeId.of(new NodeName(writer)),
             new LocalEpoch(epoch),
-            new Incarnation.Present(
+            new Incarnation(
                 incarnation.getMostSignificantBits(), incarnation.getLeastSignificantBits())),
         Keys::describe);
   }
@@ -220,9 +219,7 @@ public final class Keys {
           case RAFT -> DataKey.Purpose.RAFT;
         },
         usage.state() == KeyState.ACTIVE,
-        key.createdAt() instanceof CreatedAt.Recorded time
-            ? Optional.of(Instant.ofEpochMilli(time.unixMillis()))
-            : Optional.empty(),
+        Optional.of(Instant.ofEpochMilli(key.createdAt().unixMillis())),
         usage.ciphertexts());
   }
 

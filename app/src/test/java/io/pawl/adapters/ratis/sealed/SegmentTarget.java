@@ -64,11 +64,12 @@ public final class SegmentTarget implements FuzzTarget {
     this.scratch = scratch;
     Command command =
         new KeyChange.Bootstrap(
-            new CreatedAt.Recorded(1),
+            new CreatedAt(1),
             key(1, Purpose.STORAGE),
             key(2, Purpose.RAFT),
             List.of(),
-            ClusterVersion.INITIAL);
+            ClusterVersion.INITIAL,
+            Optional.empty());
     bootstrap = List.of(new Proposal(new RequestId(0, 0, 0), command));
   }
 

@@ -232,7 +232,8 @@ public abstract class ReplicatedLogContract {
         new Proposal(
             new RequestId(0, 0, 2),
             new Register(
-                new Registration(FIRST_KEY, new NodeId(1), new LocalEpoch(0), Incarnation.ABSENT)));
+                new Registration(
+                    FIRST_KEY, new NodeId(1), new LocalEpoch(0), new Incarnation(1, 2))));
 
     assertThat(await(cluster.log("n1").propose(proposal(1)))).isNotInstanceOf(Result.Done.class);
     cluster.await(() -> await(cluster.log("n1").propose(prerequisite)) instanceof Result.Done);

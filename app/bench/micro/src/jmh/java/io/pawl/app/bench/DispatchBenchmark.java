@@ -64,10 +64,7 @@ public class DispatchBenchmark {
 
   private static Registration registration(long node, int epoch, long incarnation) {
     return new Registration(
-        new DekId(1),
-        new NodeId(node),
-        new LocalEpoch(epoch),
-        new Incarnation.Present(0, incarnation));
+        new DekId(1), new NodeId(node), new LocalEpoch(epoch), new Incarnation(0, incarnation));
   }
 
   @Benchmark

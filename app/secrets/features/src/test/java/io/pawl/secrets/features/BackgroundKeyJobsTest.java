@@ -114,7 +114,7 @@ final class BackgroundKeyJobsTest {
         List.of(
             new Register(
                 new Registration(
-                    key, new NodeId(1), new LocalEpoch(epoch), new Incarnation.Present(1, 1)))));
+                    key, new NodeId(1), new LocalEpoch(epoch), new Incarnation(1, 1)))));
   }
 
   private String encrypt(String key) {

@@ -30,11 +30,12 @@ final class OldClusterTest {
   void its_first_entry_is_not_applied() {
     KeyChange.Bootstrap bootstrap =
         new KeyChange.Bootstrap(
-            new CreatedAt.Recorded(1),
+            new CreatedAt(1),
             TestStates.newKey(KEK, 1, Purpose.STORAGE),
             TestStates.newKey(KEK, 2, Purpose.RAFT),
             List.of(),
-            OLD);
+            OLD,
+            Optional.empty());
 
     assertTooOld(() -> TestStates.apply(applierOf(store), bootstrap));
 

@@ -217,12 +217,10 @@ final class StoreApplierTest {
     StoreApplier other = applier(source);
     WrappedKey next = TestStates.newKey(KEK, 3, Purpose.RAFT);
     Registration proposer =
-        new Registration(
-            next.id(), new NodeId(1), new LocalEpoch(0), new Incarnation.Present(1, 1));
+        new Registration(next.id(), new NodeId(1), new LocalEpoch(0), new Incarnation(1, 1));
     TestStates.apply(
         other,
-        new KeyChange.Rotate(
-            new CreatedAt.Recorded(2), KeyChange.Rotate.Kind.ROTATE, Purpose.RAFT, next, proposer));
+        new KeyChange.Rotate(new CreatedAt(2), Purpose.RAFT, next, proposer, Optional.empty()));
     other.verifySnapshot(snapshot);
 
     TestStates.apply(other, new KeyChange.Retire(new DekId(2)));
@@ -314,11 +312,12 @@ final class StoreApplierTest {
         restored -> List.of(),
         () ->
             new KeyChange.Bootstrap(
-                new CreatedAt.Recorded(2),
+                new CreatedAt(2),
                 TestStates.newKey(KEK, 3, Purpose.STORAGE),
                 TestStates.newKey(KEK, 4, Purpose.RAFT),
                 List.of(),
-                ClusterVersion.INITIAL));
+                ClusterVersion.INITIAL,
+                Optional.empty()));
     assertThat(store.isSynced).isTrue();
   }
 

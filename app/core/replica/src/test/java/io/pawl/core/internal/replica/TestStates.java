@@ -112,11 +112,12 @@ public final class TestStates {
     apply(
         applier,
         new KeyChange.Bootstrap(
-            new CreatedAt.Recorded(1),
+            new CreatedAt(1),
             newKey(kek, 1, Purpose.STORAGE),
             newKey(kek, 2, Purpose.RAFT),
             List.of(),
-            ClusterVersion.MINIMUM));
+            ClusterVersion.MINIMUM,
+            Optional.empty()));
     return applier;
   }
 

@@ -62,8 +62,7 @@ final class RestoreLimitsTest {
     public StoredResult decide(CommandTransaction tx) {
       for (int node = 1; node <= COUNT; node++) {
         Registration writer =
-            new Registration(
-                key, new NodeId(node), new LocalEpoch(0), new Incarnation.Present(1, 1));
+            new Registration(key, new NodeId(node), new LocalEpoch(0), new Incarnation(1, 1));
         new Register(writer).decide(tx).toResult().orThrow();
       }
       return tx.done();

@@ -39,7 +39,6 @@ import io.pawl.domain.keyring.KekChange;
 import io.pawl.domain.keyring.KekChange.Rewrap;
 import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.keyring.KeyChange.Bootstrap;
-import io.pawl.domain.keyring.KeyChange.Rotate;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.log.StoredResult;
@@ -140,7 +139,8 @@ class StoredResultTest {
                   key(STORAGE),
                   key(RAFT),
                   List.of(registration(NEXT, 1)),
-                  ClusterVersion.INITIAL));
+                  ClusterVersion.INITIAL,
+                  Optional.empty()));
       case "SLOT_TAKEN" ->
           bootstrapped(
               "0016 000000000001abcd 0000000000000007 0000000000000004"
@@ -167,15 +167,6 @@ class StoredResultTest {
           bootstrapped("002b 0000000000000008", rotation(Purpose.STORAGE, RAFT));
       case "KEY_BYTES_IN_USE" ->
           empty("002c 0000000000000009 0000000000000007", bootstrap(withStorageBytes(NEXT)));
-      case "ROTATION_UNSUPPORTED" ->
-          bootstrapped(
-              "002d 0000000000000005 0000000000000008",
-              new Rotate(
-                  TIME,
-                  Rotate.Kind.ENABLE_RAFT_ENVELOPE,
-                  Purpose.RAFT,
-                  withoutBytes(RAFT),
-                  registration(RAFT, 1)));
       case "KEY_RING_FULL" ->
           sample(withFullRing(), "002e 0000000000001000", rotation(Purpose.RAFT, new DekId(5000)));
       case "KEY_RING_CHANGED" ->
@@ -373,14 +364,12 @@ class StoredResultTest {
   private static Command register(long node, int epoch, long incarnation) {
     return new Register(
         new Registration(
-            STORAGE,
-            new NodeId(node),
-            new LocalEpoch(epoch),
-            new Incarnation.Present(0, incarnation)));
+            STORAGE, new NodeId(node), new LocalEpoch(epoch), new Incarnation(0, incarnation)));
   }
 
   private static Command bootstrap(WrappedKey raft) {
-    return new Bootstrap(TIME, key(STORAGE), raft, List.of(), ClusterVersion.INITIAL);
+    return new Bootstrap(
+        TIME, key(STORAGE), raft, List.of(), ClusterVersion.INITIAL, Optional.empty());
   }
 
   private static Command[] generations(int count) {

@@ -34,6 +34,7 @@ import io.pawl.secrets.server.http.InMemoryRestore;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -206,9 +207,7 @@ class TransitRestoreTest {
         new Registration(
             id, NodeId.of(new NodeName("n1")), new LocalEpoch(0), entropy.incarnation());
     api.commit(
-        List.of(
-            new Rotate(
-                new CreatedAt.Recorded(1), Rotate.Kind.ROTATE, Purpose.STORAGE, key, proposer)));
+        List.of(new Rotate(new CreatedAt(1), Purpose.STORAGE, key, proposer, Optional.empty())));
   }
 
   private Reply register(DekId key, int epoch) {

@@ -196,7 +196,12 @@ public final class InMemoryApi {
     commit(
         List.of(
             new KeyChange.Bootstrap(
-                keys.createdAt(), keys.storage(), keys.raft(), keys.cohort(), version)));
+                keys.createdAt(),
+                keys.storage(),
+                keys.raft(),
+                keys.cohort(),
+                version,
+                Optional.empty())));
     nodes.forEach(this::adoptKeys);
   }
 

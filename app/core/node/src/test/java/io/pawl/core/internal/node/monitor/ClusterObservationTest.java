@@ -63,7 +63,7 @@ final class ClusterObservationTest {
 
   private static RingKey key(int id, Purpose purpose, long revision) {
     return new RingKey(
-        new WrappedKey(new DekId(id), wrapped(id)), purpose, new CreatedAt.Recorded(1), revision);
+        new WrappedKey(new DekId(id), wrapped(id)), purpose, new CreatedAt(1), revision);
   }
 
   private static WrappedDek wrapped(int seed) {

@@ -63,6 +63,6 @@ final class ReadinessTest {
                 member.ring().activeStorage(),
                 NodeId.of(writer),
                 new LocalEpoch(epoch),
-                new Incarnation.Present(1, 1))));
+                new Incarnation(1, 1))));
   }
 }

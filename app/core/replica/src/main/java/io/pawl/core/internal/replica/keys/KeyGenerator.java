@@ -70,8 +70,7 @@ public record KeyGenerator(
     // This epoch is never used: the member registers the next one when it first encrypts.
     Registration proposer =
         new Registration(key.id(), NodeId.of(self), new LocalEpoch(0), entropy.incarnation());
-    return new Rotate(
-        now(), Rotate.Kind.ROTATE, purpose, key, proposer, ring.flatMap(KeyRing::currentKek));
+    return new Rotate(now(), purpose, key, proposer, ring.flatMap(KeyRing::currentKek));
   }
 
   /** Wraps every key with this node's new KEK. */
@@ -132,7 +131,7 @@ public record KeyGenerator(
     return new DekId(id);
   }
 
-  private CreatedAt.Recorded now() {
-    return new CreatedAt.Recorded(unixMillis.getAsLong());
+  private CreatedAt now() {
+    return new CreatedAt(unixMillis.getAsLong());
   }
 }

@@ -2,7 +2,6 @@
 package io.pawl.core.internal.replica.keys;
 
 import io.pawl.core.internal.replica.jobs.Job;
-import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
@@ -30,12 +29,14 @@ public record RingRotation(KeyGenerator generator) implements Job {
     // The raft key comes first: once its epochs have run out, no other command can be logged.
     return KeyTable.ring(state).stream()
         .flatMap(ring -> Stream.of(ring.active(Purpose.RAFT), ring.active(Purpose.STORAGE)))
-        .filter(key -> isDue(key.id(), now - createdAt(key), KeyTable.rotationPeriod(state), state))
+        .filter(
+            key ->
+                isDue(
+                    key.id(),
+                    now - key.createdAt().unixMillis(),
+                    KeyTable.rotationPeriod(state),
+                    state))
         .map(key -> rotate(key, state));
-  }
-
-  private static long createdAt(RingKey key) {
-    return key.createdAt() instanceof CreatedAt.Recorded time ? time.unixMillis() : 0;
   }
 
   /** Times are in milliseconds, and a period of 0 means that there is no schedule. */

@@ -17,6 +17,7 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Upgrade;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,8 @@ final class UpgradesTest {
   void bootstrapAtTheOldVersionAndInstallTheNewRelease() {
     KeyChange.Bootstrap keys = member.replica.generator().bootstrap(member.state());
     member.commit(
-        new KeyChange.Bootstrap(keys.createdAt(), keys.storage(), keys.raft(), keys.cohort(), OLD));
+        new KeyChange.Bootstrap(
+            keys.createdAt(), keys.storage(), keys.raft(), keys.cohort(), OLD, Optional.empty()));
     member.peers.all.forEach(peer -> peer.supported = NEW);
   }
 

@@ -50,7 +50,7 @@ import org.junit.jupiter.api.Test;
 
 final class RaftCipherTest {
   private static final ClusterId CLUSTER = new ClusterId(1, 2);
-  private static final CreatedAt NOW = new CreatedAt.Recorded(1);
+  private static final CreatedAt NOW = new CreatedAt(1);
   private static final byte[] CONTEXT = {1, 2, 3};
 
   private final Entropy entropy = new SystemEntropy();
@@ -58,7 +58,8 @@ final class RaftCipherTest {
   private final WrappedKey storage = newKey(kek, 1, Purpose.STORAGE);
   private final WrappedKey raft = newKey(kek, 2, Purpose.RAFT);
   private final KeyChange.Bootstrap bootstrap =
-      new KeyChange.Bootstrap(NOW, storage, raft, List.of(), ClusterVersion.INITIAL);
+      new KeyChange.Bootstrap(
+          NOW, storage, raft, List.of(), ClusterVersion.INITIAL, Optional.empty());
   private final KeyRing ring =
       KeyRing.initial(
           new RingKey(storage, Purpose.STORAGE, NOW, 1), new RingKey(raft, Purpose.RAFT, NOW, 1));
@@ -75,7 +76,7 @@ final class RaftCipherTest {
             List.of(
                 register(storage),
                 rotate(storage, Purpose.STORAGE),
-                new KekChange.Rewrap(new CreatedAt.Recorded(1), List.of(storage, raft))))
+                new KekChange.Rewrap(new CreatedAt(1), List.of(storage, raft))))
         .noneMatch(command -> cipher.isPrerequisite(proposal(command)));
   }
 
@@ -108,7 +109,12 @@ final class RaftCipherTest {
     RaftCipher restarted = new RaftCipher(CATALOG, keys(kek), Optional::empty, id -> false);
     restarted.offer(
         new KeyChange.Bootstrap(
-            NOW, storage, newKey(kek, 3, Purpose.RAFT), List.of(), ClusterVersion.INITIAL));
+            NOW,
+            storage,
+            newKey(kek, 3, Purpose.RAFT),
+            List.of(),
+            ClusterVersion.INITIAL,
+            Optional.empty()));
     assertThat(restarted.canLead()).isFalse();
 
     restarted.open(mac, CONTEXT);
@@ -139,7 +145,12 @@ final class RaftCipherTest {
     RaftCipher rebuilt = cipher(keys(kek), ring);
     rebuilt.offer(
         new KeyChange.Bootstrap(
-            NOW, storage, newKey(kek, 3, Purpose.RAFT), List.of(), ClusterVersion.INITIAL));
+            NOW,
+            storage,
+            newKey(kek, 3, Purpose.RAFT),
+            List.of(),
+            ClusterVersion.INITIAL,
+            Optional.empty()));
 
     byte[] mac = rebuilt.macConfiguration(CONTEXT);
 
@@ -172,7 +183,12 @@ final class RaftCipherTest {
     RaftCipher wiped = new RaftCipher(CATALOG, keys(kek), Optional::empty, id -> false);
     wiped.offer(
         new KeyChange.Bootstrap(
-            NOW, storage, newKey(kek, 3, Purpose.RAFT), List.of(), ClusterVersion.INITIAL));
+            NOW,
+            storage,
+            newKey(kek, 3, Purpose.RAFT),
+            List.of(),
+            ClusterVersion.INITIAL,
+            Optional.empty()));
     byte[] mac = wiped.macConfiguration(CONTEXT);
 
     assertFault(() -> cipher(keys(kek), ring).open(mac, CONTEXT), CoreError.INTEGRITY);
@@ -275,8 +291,7 @@ final class RaftCipherTest {
   }
 
   private static Registration writer(WrappedKey key) {
-    return new Registration(
-        key.id(), new NodeId(1), new LocalEpoch(0), new Incarnation.Present(1, 2));
+    return new Registration(key.id(), new NodeId(1), new LocalEpoch(0), new Incarnation(1, 2));
   }
 
   private static Command register(WrappedKey key) {
@@ -284,7 +299,7 @@ final class RaftCipherTest {
   }
 
   private static KeyChange.Rotate rotate(WrappedKey key, Purpose purpose) {
-    return new KeyChange.Rotate(NOW, KeyChange.Rotate.Kind.ROTATE, purpose, key, writer(key));
+    return new KeyChange.Rotate(NOW, purpose, key, writer(key), Optional.empty());
   }
 
   private static Proposal proposal(Command command) {

@@ -96,6 +96,6 @@ final class RingRotationTest {
     member.commit(
         new Register(
             new Registration(
-                key, new NodeId(7), new LocalEpoch(epoch), new Incarnation.Present(1, epoch))));
+                key, new NodeId(7), new LocalEpoch(epoch), new Incarnation(1, epoch))));
   }
 }

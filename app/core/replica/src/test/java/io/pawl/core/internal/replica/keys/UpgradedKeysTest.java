@@ -36,11 +36,12 @@ final class UpgradedKeysTest {
   void bootstrapAtVersion5() {
     member.commit(
         new KeyChange.Bootstrap(
-            new CreatedAt.Recorded(1),
+            new CreatedAt(1),
             TestStates.newKey(OLD, 1, Purpose.STORAGE),
             TestStates.newKey(OLD, 2, Purpose.RAFT),
             List.of(),
-            ClusterVersion.V5));
+            ClusterVersion.V5,
+            Optional.empty()));
     member.restart(new KekReplacement(NEW, OLD));
     member.peers.all.forEach(peer -> peer.keks = List.of(NEW, OLD));
   }
@@ -85,7 +86,7 @@ final class UpgradedKeysTest {
     WrappedKey underNew = TestStates.newKey(NEW, model.key().id().value(), Purpose.STORAGE);
     member.commit(
         new KeyChange.Rotate(
-            model.createdAt(), model.kind(), model.purpose(), underNew, model.proposer()));
+            model.createdAt(), model.purpose(), underNew, model.proposer(), Optional.empty()));
 
     upgrade();
     assertThat(member.ring().kek()).isEmpty();

@@ -85,8 +85,7 @@ final class WriterSessionsTest {
     NodeId self = NodeId.of(new NodeName("n1"));
     member.commit(
         new Register(
-            new Registration(
-                key, self, new LocalEpoch(LocalEpoch.MAX), new Incarnation.Present(1, 1))));
+            new Registration(key, self, new LocalEpoch(LocalEpoch.MAX), new Incarnation(1, 1))));
 
     assertThatThrownBy(sessions.sealer(key)::join).hasMessageContaining("EPOCH_EXHAUSTED");
   }

@@ -96,7 +96,7 @@ final class SnapshotFileTest {
     Kek next = new InMemoryKek(2);
     Command rewrap =
         new KekChange.Rewrap(
-            new CreatedAt.Recorded(2),
+            new CreatedAt(2),
             List.of(
                 TestStates.newKey(next, 1, Purpose.STORAGE),
                 TestStates.newKey(next, 2, Purpose.RAFT)));

@@ -261,7 +261,7 @@ final class RewritableStoreTest {
   }
 
   private static RingKey key(int id, Purpose purpose, Kek kek) {
-    return new RingKey(TestStates.newKey(kek, id, purpose), purpose, CreatedAt.UNRECORDED, 1);
+    return new RingKey(TestStates.newKey(kek, id, purpose), purpose, new CreatedAt(1), 1);
   }
 
   private void put(String key, Optional<String> row) {

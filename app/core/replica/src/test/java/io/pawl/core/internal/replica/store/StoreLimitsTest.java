@@ -182,10 +182,11 @@ final class StoreLimitsTest {
 
   private static KeyChange.Bootstrap newKeys() {
     return new KeyChange.Bootstrap(
-        new CreatedAt.Recorded(2),
+        new CreatedAt(2),
         newKey(KEK, 3, Purpose.STORAGE),
         newKey(KEK, 4, Purpose.RAFT),
         List.of(),
-        ClusterVersion.INITIAL);
+        ClusterVersion.INITIAL,
+        Optional.empty());
   }
 }

@@ -26,13 +26,14 @@ import io.pawl.domain.writer.NodeId;
 import io.pawl.domain.writer.Registration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Tuple;
 
 /** Generates registrations and changes to the key ring. */
 final class KeyCommands {
-  private static final CreatedAt.Recorded NOW = new CreatedAt.Recorded(5);
+  private static final CreatedAt NOW = new CreatedAt(5);
 
   /** The active storage key, or an unknown key before the bootstrap. */
   static final Template<DekId> ACTIVE_KEY =
@@ -73,35 +74,25 @@ final class KeyCommands {
   }
 
   static Arbitrary<Template<Command>> registrations(Arbitrary<Template<DekId>> keyIds) {
-    Arbitrary<Incarnation> incarnations =
-        frequencyOf(Tuple.of(3, incarnations()), Tuple.of(1, Arbitraries.just(Incarnation.ABSENT)));
-    return registrations(keyIds, incarnations)
-        .map(registration -> model -> new Register(registration.resolve(model)));
+    return writers(keyIds).map(registration -> model -> new Register(registration.resolve(model)));
   }
 
   /** The registration of a node that has not registered before. */
   static Register registration(DekId key, Model model) {
     NodeId node = new NodeId(0x100L + model.history().size());
-    return new Register(
-        new Registration(key, node, new LocalEpoch(0), new Incarnation.Present(1, 1)));
+    return new Register(new Registration(key, node, new LocalEpoch(0), new Incarnation(1, 1)));
   }
 
   static Arbitrary<Template<Command>> bootstraps() {
-    return times()
-        .flatMap(
-            time ->
-                combine(
-                        defects(),
-                        Arbitraries.of(false, true),
-                        newWriters(time).list().ofMaxSize(2),
-                        Arbitraries.of(ClusterVersion.MINIMUM, ClusterVersion.SUPPORTED))
-                    .as(
-                        (defect, inStorage, cohort, version) ->
-                            bootstrap(time, defect, inStorage, cohort, version)));
+    return combine(
+            defects(),
+            Arbitraries.of(false, true),
+            newWriters().list().ofMaxSize(2),
+            Arbitraries.of(ClusterVersion.MINIMUM, ClusterVersion.SUPPORTED))
+        .as(KeyCommands::bootstrap);
   }
 
   private static Template<Command> bootstrap(
-      CreatedAt time,
       Defect defect,
       boolean inStorage,
       List<Template<Registration>> cohort,
@@ -110,39 +101,40 @@ final class KeyCommands {
       WrappedKey storage = newKey(model, 1);
       WrappedKey raft = newKey(model, 2);
       return new Bootstrap(
-          time,
+          NOW,
           inStorage ? defect.applyTo(storage, raft) : storage,
           inStorage ? raft : defect.applyTo(raft, storage),
           Template.resolveAll(cohort, model),
-          version);
+          version,
+          Optional.empty());
     };
   }
 
   /** The first keys of a cluster, which may be initialized from a backup. */
   static Bootstrap validBootstrap(Model model) {
     return new Bootstrap(
-        NOW, newKey(model, 1), newKey(model, 2), List.of(), ClusterVersion.INITIAL);
+        NOW,
+        newKey(model, 1),
+        newKey(model, 2),
+        List.of(),
+        ClusterVersion.INITIAL,
+        Optional.empty());
   }
 
   static Arbitrary<Template<Command>> rotations() {
-    return times()
-        .flatMap(
-            time ->
-                combine(Arbitraries.of(Purpose.class), defects(), newWriters(time))
-                    .as((purpose, defect, proposer) -> rotation(time, purpose, defect, proposer)));
+    // A rotation cannot be built without the key's bytes.
+    return combine(
+            Arbitraries.of(Purpose.class),
+            defects().filter(it -> it != Defect.NO_BYTES),
+            newWriters())
+        .as(KeyCommands::rotation);
   }
 
   private static Template<Command> rotation(
-      CreatedAt time, Purpose purpose, Defect defect, Template<Registration> proposer) {
-    // Only the two unsupported kinds can carry a key without bytes.
-    Rotate.Kind unsupported =
-        purpose == Purpose.STORAGE
-            ? Rotate.Kind.ENABLE_STORAGE_ENVELOPE
-            : Rotate.Kind.ENABLE_RAFT_ENVELOPE;
-    Rotate.Kind kind = defect == Defect.NO_BYTES ? unsupported : Rotate.Kind.ROTATE;
+      Purpose purpose, Defect defect, Template<Registration> proposer) {
     return model -> {
       WrappedKey key = defect.applyTo(newKey(model, 1), existingKey(model, 1));
-      return new Rotate(time, kind, purpose, key, proposer.resolve(model), model.keys.currentKek());
+      return new Rotate(NOW, purpose, key, proposer.resolve(model), model.keys.currentKek());
     };
   }
 
@@ -151,8 +143,7 @@ final class KeyCommands {
     return model -> {
       WrappedKey key = wrap(id.resolve(model), model);
       Registration proposer = registration(key.id(), model).registration();
-      return new Rotate(
-          NOW, Rotate.Kind.ROTATE, Purpose.STORAGE, key, proposer, model.keys.currentKek());
+      return new Rotate(NOW, Purpose.STORAGE, key, proposer, model.keys.currentKek());
     };
   }
 
@@ -189,27 +180,20 @@ final class KeyCommands {
   /** Replaces and retires the raft key, and then tries to use its id again. */
   static List<Template<Command>> retirement() {
     Template<Command> rotation =
-        rotation(NOW, Purpose.RAFT, Defect.NONE, model -> firstWriter(newKey(model, 1)));
+        rotation(Purpose.RAFT, Defect.NONE, model -> firstWriter(newKey(model, 1)));
     Template<Command> retirement =
         model -> new KeyChange.Retire(model.keys.oldRaftKey().orElse(newKey(model, 1).id()));
     Template<Command> registration = model -> new Register(firstWriter(existingKey(model, 0)));
     Template<Command> reuse =
         model -> {
           WrappedKey key = wrap(existingKey(model, 0).id(), model);
-          return new Rotate(
-              NOW,
-              Rotate.Kind.ROTATE,
-              Purpose.RAFT,
-              key,
-              firstWriter(key),
-              model.keys.currentKek());
+          return new Rotate(NOW, Purpose.RAFT, key, firstWriter(key), model.keys.currentKek());
         };
     return List.of(rotation, retirement, registration, reuse);
   }
 
   private static Registration firstWriter(WrappedKey key) {
-    return new Registration(
-        key.id(), new NodeId(1), new LocalEpoch(0), new Incarnation.Present(1, 1));
+    return new Registration(key.id(), new NodeId(1), new LocalEpoch(0), new Incarnation(1, 1));
   }
 
   static Arbitrary<Template<Command>> rewraps() {
@@ -253,32 +237,25 @@ final class KeyCommands {
         Tuple.of(1, Defect.NO_BYTES));
   }
 
-  /** Version 1 of the log format has neither timestamps nor incarnations. */
-  private static Arbitrary<CreatedAt> times() {
-    return frequency(Tuple.of(4, NOW), Tuple.of(1, CreatedAt.UNRECORDED));
-  }
-
   /** Writers that usually register under the first key that their command adds. */
-  private static Arbitrary<Template<Registration>> newWriters(CreatedAt time) {
+  private static Arbitrary<Template<Registration>> newWriters() {
     Arbitrary<Template<DekId>> keyIds =
         frequency(Tuple.of(6, 1), Tuple.of(1, 2), Tuple.of(1, 3))
             .map(ordinal -> model -> newKey(model, ordinal).id());
-    return registrations(
-        keyIds, time.equals(NOW) ? incarnations() : Arbitraries.just(Incarnation.ABSENT));
+    return writers(keyIds);
   }
 
   /**
    * Few nodes and epochs, so that registrations conflict. The last node collides with the first.
    */
-  private static Arbitrary<Template<Registration>> registrations(
-      Arbitrary<Template<DekId>> keyIds, Arbitrary<Incarnation> incarnations) {
+  private static Arbitrary<Template<Registration>> writers(Arbitrary<Template<DekId>> keyIds) {
     Arbitrary<NodeId> nodes =
         frequency(Tuple.of(6, 0x1_0001L), Tuple.of(1, 0x1_ffffL), Tuple.of(1, 0xffffL << 48 | 1))
             .map(NodeId::new);
     Arbitrary<LocalEpoch> epochs =
         frequency(Tuple.of(3, 0), Tuple.of(6, 1), Tuple.of(3, 2), Tuple.of(1, 0xffff))
             .map(LocalEpoch::new);
-    return combine(keyIds, nodes, epochs, incarnations)
+    return combine(keyIds, nodes, epochs, incarnations())
         .as(
             (key, node, epoch, incarnation) ->
                 model -> new Registration(key.resolve(model), node, epoch, incarnation));
@@ -286,9 +263,9 @@ final class KeyCommands {
 
   private static Arbitrary<Incarnation> incarnations() {
     return frequency(
-        Tuple.of(4, new Incarnation.Present(1, 1)),
-        Tuple.of(1, new Incarnation.Present(1, 2)),
-        Tuple.of(1, new Incarnation.Present(2, 1)));
+        Tuple.of(4, new Incarnation(1, 1)),
+        Tuple.of(1, new Incarnation(1, 2)),
+        Tuple.of(1, new Incarnation(2, 1)));
   }
 
   /** A key that is or was in the ring, or an arbitrary key before the bootstrap. */

@@ -207,13 +207,7 @@ final class KeysModel {
 
   void rotate(Rotate command, long revision) throws Rejection {
     WrappedKey key = command.key();
-    long subtag =
-        switch (command.kind()) {
-          case ROTATE -> 1;
-          case ENABLE_STORAGE_ENVELOPE -> 4;
-          case ENABLE_RAFT_ENVELOPE -> 5;
-        };
-    require(subtag == 1, CoreRefusal.ROTATION_UNSUPPORTED, subtag, key.id().value());
+
     require(!keys.isEmpty(), CoreRefusal.NOT_BOOTSTRAPPED);
     require(command.kek().equals(currentKek()), CoreRefusal.KEK_CHANGED);
     requireDistinct(key, ring());

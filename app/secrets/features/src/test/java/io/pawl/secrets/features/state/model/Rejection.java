@@ -55,7 +55,6 @@ final class Rejection extends Exception {
       case "NOT_BOOTSTRAPPED" -> CoreError.NOT_BOOTSTRAPPED;
       case "KEY_EMPTY" -> CoreError.KEY_SIZE;
       case "KEY_ID_IN_USE", "KEY_BYTES_IN_USE", "REWRAP_DUPLICATE" -> CoreError.KEY_CONFLICT;
-      case "ROTATION_UNSUPPORTED" -> CoreError.ENTRY_SUBTAG_UNKNOWN;
       case "KEY_RING_FULL" -> CoreError.KEY_RING_FULL;
       case "KEY_RING_CHANGED" -> CoreError.KEY_RING_CHANGED;
       case "TOKEN_INVALID" -> AccessError.TOKEN_UNKNOWN;

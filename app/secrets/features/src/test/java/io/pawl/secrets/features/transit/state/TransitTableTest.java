@@ -72,7 +72,12 @@ class TransitTableTest {
     DekId id = new DekId(storageKey);
     KeyChange.Bootstrap keys =
         new KeyChange.Bootstrap(
-            TIME, key(id), key(new DekId(storageKey + 1)), List.of(), ClusterVersion.INITIAL);
+            TIME,
+            key(id),
+            key(new DekId(storageKey + 1)),
+            List.of(),
+            ClusterVersion.INITIAL,
+            Optional.empty());
     state.restore(keys, new ClusterId(1, storageKey), false);
     return id;
   }

@@ -8,7 +8,6 @@ import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.keys.KeyLifecycle;
 import io.pawl.core.internal.replica.keys.Rekey;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.log.Result.Done;
@@ -92,7 +91,7 @@ public record KeyRoutes(KeyService keys, WriterService writers) {
             new NodeName(call.wildcard()),
             dek,
             new LocalEpoch(epoch.epoch()),
-            Incarnation.Present.parse(epoch.incarnation()))
+            Incarnation.parse(epoch.incarnation()))
         .map(done -> registered(dek, done));
   }
 
@@ -131,9 +130,7 @@ public record KeyRoutes(KeyService keys, WriterService writers) {
         key.id().value(),
         Json.name(key.purpose()),
         Json.name(usage.state()),
-        key.createdAt() instanceof CreatedAt.Recorded recorded
-            ? Optional.of(Instant.ofEpochMilli(recorded.unixMillis()))
-            : Optional.empty(),
+        Optional.of(Instant.ofEpochMilli(key.createdAt().unixMillis())),
         key.revision(),
         usage.ciphertexts(),
         Math.toIntExact(usage.writers().writers()),
@@ -150,7 +147,7 @@ public record KeyRoutes(KeyService keys, WriterService writers) {
         row.firstEpoch().value(),
         row.lastEpoch().value(),
         Optional.of(row.incarnation())
-            .filter(Incarnation.Present.class::isInstance)
+            .filter(Incarnation.class::isInstance)
             .map(Incarnation::toString));
   }
 }

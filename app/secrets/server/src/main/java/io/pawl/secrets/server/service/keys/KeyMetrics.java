@@ -3,7 +3,6 @@ package io.pawl.secrets.server.service.keys;
 
 import com.google.common.base.Ascii;
 import io.pawl.core.internal.replica.keys.WriterSessions;
-import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
@@ -65,14 +64,13 @@ public record KeyMetrics(State state, WriterSessions sessions) {
             "The fewest epochs that any writer has left under an active key.",
             labels,
             WriterTable.summary(state, key.id()).epochsLeft()));
-    if (key.createdAt() instanceof CreatedAt.Recorded created) {
-      samples.add(
-          new Gauge(
-              "pawl_key_creation_timestamp_seconds",
-              "When an active key was generated.",
-              labels,
-              created.unixMillis() / MILLIS_PER_SECOND));
-    }
+
+    samples.add(
+        new Gauge(
+            "pawl_key_creation_timestamp_seconds",
+            "When an active key was generated.",
+            labels,
+            key.createdAt().unixMillis() / MILLIS_PER_SECOND));
     return samples;
   }
 

@@ -29,7 +29,7 @@ public final class WriterService {
   }
 
   public Operation<Done> register(
-      NodeName writer, DekId key, LocalEpoch epoch, Incarnation.Present incarnation) {
+      NodeName writer, DekId key, LocalEpoch epoch, Incarnation incarnation) {
     Command command = new Register(new Registration(key, NodeId.of(writer), epoch, incarnation));
     // The registration scopes the idempotency key. Otherwise a reused key could replay the
     // acceptance of a different registration, and grant nonces that are already in use.
