@@ -4,6 +4,7 @@ package io.pawl.app;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Suppliers;
+import io.pawl.core.internal.node.capacity.ShortagePolicy;
 import io.pawl.core.internal.node.frontend.Frontend;
 import io.pawl.core.internal.node.monitor.Readiness;
 import io.pawl.core.internal.node.repair.Scrubber;
@@ -31,6 +32,7 @@ import io.pawl.secrets.server.pipeline.Authenticator;
 import io.pawl.secrets.server.pipeline.Context;
 import io.pawl.secrets.server.pipeline.Environment;
 import io.pawl.secrets.server.pipeline.Pipeline;
+import io.pawl.secrets.server.service.cluster.ClientShortagePolicy;
 import io.pawl.secrets.server.service.cluster.InitService;
 import io.pawl.secrets.server.service.cluster.PeerService;
 import io.pawl.secrets.server.service.cluster.StandbyService;
@@ -175,6 +177,11 @@ final class SecretStoreFrontend implements Frontend {
   @Override
   public Optional<String> problem() {
     return environment.auditLog().problem().map(fault -> fault.sentinel().description());
+  }
+
+  @Override
+  public ShortagePolicy newShortagePolicy() {
+    return new ClientShortagePolicy();
   }
 
   @Override

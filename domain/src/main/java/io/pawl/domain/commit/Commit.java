@@ -8,10 +8,7 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.machine.EnvelopeCarrier;
-import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
-import io.pawl.domain.machine.Weighted;
 import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.ByteReader;
@@ -34,8 +31,7 @@ import java.util.List;
  * @param applyWeight the size of the stored rows that applying this commit loads. It limits how
  *     many commits share a log entry
  */
-public record Commit(List<Read> reads, List<Write> writes, int applyWeight)
-    implements Command, Prioritized, Weighted, EnvelopeCarrier {
+public record Commit(List<Read> reads, List<Write> writes, int applyWeight) implements Command {
   static final int OPCODE = 0x20;
 
   public Commit {

@@ -5,7 +5,6 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.machine.EnvelopeCarrier;
 import io.pawl.domain.reencryption.EnvelopeOwner;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.ByteReader;
@@ -25,7 +24,7 @@ import java.util.Optional;
  * 21 reseal     version u8 = 2 | changes, each: read | write
  * </pre>
  */
-record Reseal(List<Change> changes) implements Command, EnvelopeCarrier {
+record Reseal(List<Change> changes) implements Command {
   static final int OPCODE = 0x21;
 
   record Change(Read old, Write next) {}

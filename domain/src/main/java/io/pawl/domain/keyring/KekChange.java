@@ -18,14 +18,13 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.machine.RestoreSurvivor;
 import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.List;
 import java.util.Optional;
 
 /** The steps of replacing the KEK (ADR 0108). {@link KeyChangeCodec} describes the encoding. */
-public sealed interface KekChange extends Command, RestoreSurvivor {
+public sealed interface KekChange extends Command {
 
   /**
    * Rewraps every key, and records the KEK that has done so. A cluster that has been upgraded

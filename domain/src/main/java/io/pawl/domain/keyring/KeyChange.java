@@ -17,9 +17,7 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
-import io.pawl.domain.machine.RestoreSurvivor;
 import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.wire.ByteWriter;
@@ -29,7 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Adds or removes keys of the key ring. {@link KeyChangeCodec} describes the encoding. */
-public sealed interface KeyChange extends Command, RestoreSurvivor {
+public sealed interface KeyChange extends Command {
   /** The raft key that this command would add, with 0 as a placeholder for its revision. */
   default Optional<RingKey> addedRaftKey() {
     return Optional.empty();
@@ -50,7 +48,7 @@ public sealed interface KeyChange extends Command, RestoreSurvivor {
       List<Registration> cohort,
       ClusterVersion clusterVersion,
       Optional<KekId> kek)
-      implements KeyChange, Prioritized {
+      implements KeyChange {
     static final int OPCODE = 0x04;
     static final int OPCODE_WITH_VERSION = 0x17;
 

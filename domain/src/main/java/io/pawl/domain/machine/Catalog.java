@@ -6,6 +6,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.RequestId;
+import io.pawl.domain.machine.Extension.Guard;
 import io.pawl.domain.refusal.RefusalCode;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.row.TableSpec;
@@ -29,15 +30,15 @@ public final class Catalog {
   private final Slices slices;
   private final Sentinels sentinels;
   private final Map<Integer, Function<ByteReader, Command>> commands = new LinkedHashMap<>();
-  private final Map<Integer, Function<ByteReader, Guard>> guards = new LinkedHashMap<>();
+
   private final NavigableMap<Bytes, TableSpec> tables = new TreeMap<>();
   private final Map<Integer, RefusalCode> refusals = new TreeMap<>();
 
   /**
    * Combines slices with the state machine's own.
    *
-   * @throws IllegalArgumentException if two claim the same opcode, guard, refusal code, sentinel
-   *     name or row
+   * @throws IllegalArgumentException if two claim the same opcode, refusal code, sentinel name or
+   *     row
    */
   public Catalog(List<Slice> contents) {
     List<Slice> all = Stream.concat(Stream.of(new MachineSlice()), contents.stream()).toList();
@@ -65,11 +66,6 @@ public final class Catalog {
     @Override
     public void command(int opcode, Function<ByteReader, Command> decoder) {
       claim("Opcode", commands, opcode, decoder);
-    }
-
-    @Override
-    public void guard(int kind, Function<ByteReader, Guard> decoder) {
-      claim("Guard", guards, kind, decoder);
     }
 
     @Override
@@ -133,27 +129,22 @@ public final class Catalog {
 
   /** The inverse of {@link Command#encode}. */
   public Decoded<Command> decodeCommand(Bytes command) {
-    return Decoded.parse(
-        command,
-        CoreError.ENTRY_MALFORMED,
-        in -> dispatch(in, "opcode", commands, CoreError.ENTRY_OPCODE_UNKNOWN));
+    return Decoded.parse(command, CoreError.ENTRY_MALFORMED, this::readCommand);
   }
 
   private Proposal readProposal(ByteReader in) {
     RequestId id = RequestId.read(in);
-    Guard guard = dispatch(in, "guard", guards, CoreError.ENTRY_MALFORMED);
+    int kind = in.u8("guard");
+    Guard guard =
+        kind == Guard.NO_GUARD ? Guard.NONE : Extension.of(slices).readGuard(kind, in, slices);
     return new Proposal(id, decodeCommand(in.blob("command")).orElseThrow(), guard);
   }
 
-  private static <T> T dispatch(
-      ByteReader in,
-      String field,
-      Map<Integer, Function<ByteReader, T>> decoders,
-      Sentinel unknown) {
-    int code = in.u8(field);
-    Function<ByteReader, T> decoder = decoders.get(code);
+  private Command readCommand(ByteReader in) {
+    int opcode = in.u8("opcode");
+    Function<ByteReader, Command> decoder = commands.get(opcode);
     if (decoder == null) {
-      throw unknown.fault("Unknown %s %02x.", field, code);
+      throw CoreError.ENTRY_OPCODE_UNKNOWN.fault("Unknown opcode %02x.", opcode);
     }
     return decoder.apply(in);
   }

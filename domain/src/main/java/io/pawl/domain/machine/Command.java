@@ -3,8 +3,10 @@ package io.pawl.domain.machine;
 
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import java.util.List;
 
 /**
  * A change to the replicated state, which travels through the log as bytes.
@@ -17,8 +19,8 @@ import io.pawl.domain.wire.Bytes;
  */
 public interface Command {
   /**
-   * Applies this command or refuses it. The {@link StateMachine} calls this once per request, and
-   * discards the writes of a refused command.
+   * Applies this command or refuses it. The {@link StateMachine} discards the writes of a refused
+   * command. It may decide a request several times, but keeps the writes of at most one decision.
    *
    * <p>A refusal is stored, and all members must store the same one. Once a command has been
    * released, the order of its checks therefore must not change.
@@ -47,5 +49,23 @@ public interface Command {
    */
   default ClusterVersion since() {
     return ClusterVersion.MINIMUM;
+  }
+
+  /** Decides whether a leader admits this command during a shortage, but never its outcome. */
+  default Priority priority() {
+    return Priority.ROUTINE;
+  }
+
+  /**
+   * Estimates the memory that applying this command needs beyond its encoded size, in bytes. All
+   * changes of a log entry are held in memory at once, so this limits how many commands share one.
+   */
+  default int applyWeight() {
+    return 0;
+  }
+
+  /** The ciphertexts in this command, in which tools search for repeated nonces. */
+  default List<BoundEnvelope> envelopes() {
+    return List.of();
   }
 }

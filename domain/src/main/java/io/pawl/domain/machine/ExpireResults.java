@@ -22,8 +22,7 @@ import java.util.Optional;
  *     log entry must already have stopped accepting those ids. Otherwise, such a result could be
  *     stored in the same entry as this command, where the removal's scan would miss it
  */
-public record ExpireResults(long refuseBefore, long removeBefore)
-    implements Command, Weighted, Prioritized, RestoreSurvivor {
+public record ExpireResults(long refuseBefore, long removeBefore) implements Command {
   static final int OPCODE = 0x1f;
 
   /**

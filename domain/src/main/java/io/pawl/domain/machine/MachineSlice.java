@@ -13,7 +13,7 @@ final class MachineSlice implements Slice {
     schema.command(Noop.OPCODE, Noop::read);
     schema.command(Upgrade.OPCODE, Upgrade::read);
     schema.command(ExpireResults.OPCODE, ExpireResults::read);
-    schema.guard(Guard.None.KIND, in -> Guard.NONE);
+
     schema.refusals(CoreRefusal.values());
     schema.tables(
         TableSpec.Content.CLUSTER,

@@ -12,7 +12,7 @@ import io.pawl.domain.wire.ByteWriter;
  * 09 noop      version u8 = 2
  * </pre>
  */
-public record Noop() implements Command, Prioritized, RestoreSurvivor {
+public record Noop() implements Command {
   static final int OPCODE = 0x09;
 
   @Override

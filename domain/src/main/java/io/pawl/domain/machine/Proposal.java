@@ -2,6 +2,7 @@
 package io.pawl.domain.machine;
 
 import io.pawl.domain.log.RequestId;
+import io.pawl.domain.machine.Extension.Guard;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;

@@ -18,9 +18,6 @@ public interface Schema {
    */
   void command(int opcode, Function<ByteReader, Command> decoder);
 
-  /** Declares a guard, by its first byte. */
-  void guard(int kind, Function<ByteReader, Guard> decoder);
-
   /** Declares tables that the slice writes. */
   void tables(List<TableSpec> declared);
 

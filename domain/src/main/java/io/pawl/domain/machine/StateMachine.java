@@ -14,7 +14,6 @@ import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
@@ -94,25 +93,17 @@ public final class StateMachine {
   }
 
   /**
-   * Returns the result of a proposal that must not be decided now, or empty if it can be. The
-   * reasons are, in this order:
-   *
-   * <ol>
-   *   <li>Its {@link Guard}, a precondition that the proposer has attached, no longer holds. Only
-   *       the secret store uses guards, to check that a request is still authorized.
-   *   <li>Its command is newer than the cluster version, so some member may not support it.
-   *   <li>An earlier attempt was decided, and that result is returned again.
-   *   <li>A {@link Gate} has paused such commands for a while.
-   * </ol>
+   * Returns the result of a proposal that must not be decided now, or empty if it can be. Either
+   * the catalog's {@link Extension} holds it back, or its command is newer than the cluster
+   * version, or an earlier attempt was decided.
    *
    * <p>Nothing is stored in these cases, so a refused proposal can be retried under the same id.
    */
   public static Optional<Result> resultWithoutDeciding(State state, Proposal proposal) {
-    return proposal.guard().holdsIn(state)
-        ? refusalIfTooNew(state, proposal.command())
-            .or(() -> earlierResult(state, proposal.id()))
-            .or(() -> heldBack(state, proposal.command()))
-        : Optional.of(new Refused(CoreError.AUTHORIZATION_STALE, ""));
+    return Extension.of(state.slices())
+        .intercept(state, proposal.id(), proposal.command(), proposal.guard())
+        .or(() -> refusalIfTooNew(state, proposal.command()))
+        .or(() -> earlierResult(state, proposal.id()));
   }
 
   /** Refuses a command that is newer than the cluster version. */
@@ -148,13 +139,6 @@ public final class StateMachine {
               "Results from revision %s are no longer retained.".formatted(id.seenRevision())));
     }
     return ResultTable.get(state, id);
-  }
-
-  private static Optional<Result> heldBack(State state, Command command) {
-    return state.slices().implementing(Gate.class).stream()
-        .flatMap(gate -> gate.refusal(state, command).stream())
-        .findFirst()
-        .map(Refusal::toResult);
   }
 
   /** Runs a new proposal's command, and adds its writes and its result to the pending writes. */
@@ -270,19 +254,14 @@ public final class StateMachine {
    * jumps ahead and new keys become active. The writes may be too many for one commit.
    *
    * @param adapt activates the new keys, and makes any other changes that must precede serving
-   * @param keepCredentials whether the backup's credentials stay valid, although some may have been
-   *     revoked since it was taken. Only the secret store has tables of credentials
    * @see Slice#restore
    */
-  public void restore(Consumer<CommandTransaction> adapt, boolean keepCredentials) {
+  public void restore(Consumer<CommandTransaction> adapt) {
     long revision = state.revision() + CommandTransaction.REVISIONS_SKIPPED_BY_RESTORE;
     CommandTransaction tx =
         new CommandTransaction(pending, state.slices(), revision, any -> Optional.empty());
     slices().forEach(slice -> slice.convertBackup(tx));
     adapt.accept(tx);
-    state.slices().tables().stream()
-        .filter(table -> table.content() == TableSpec.Content.CREDENTIALS && !keepCredentials)
-        .forEach(table -> tx.removeCommitted(table.prefix()));
     slices().forEach(slice -> slice.restore(tx));
     checkState(tx.refusal().isEmpty(), "A restore cannot be refused.");
     tx.put(State.REVISION, Rows.u64(revision));

@@ -17,8 +17,7 @@ import java.util.List;
  * @param members the ids of the members that support the target. The state does not know the
  *     membership, so it is the leader that checks them, before it appends the command
  */
-public record Upgrade(ClusterVersion target, List<String> members)
-    implements Command, RestoreSurvivor {
+public record Upgrade(ClusterVersion target, List<String> members) implements Command {
   static final int OPCODE = 0x16;
 
   public Upgrade {

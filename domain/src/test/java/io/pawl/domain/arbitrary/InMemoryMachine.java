@@ -11,6 +11,7 @@ import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
@@ -26,6 +27,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 
 /** The real state machine on a sorted map, with direct access to the rows. */
 public class InMemoryMachine implements OrderedBytes {
@@ -95,9 +97,17 @@ public class InMemoryMachine implements OrderedBytes {
     rows.put(key, row);
   }
 
-  public void restore(Bootstrap keys, ClusterId origin, boolean keepCredentials) {
+  public void restore(Bootstrap keys, ClusterId origin) {
+    restore(keys, origin, tx -> {});
+  }
+
+  public void restore(Bootstrap keys, ClusterId origin, Consumer<CommandTransaction> amendments) {
     StateMachine machine = new StateMachine(view());
-    machine.restore(tx -> RestoredKeys.activate(tx, keys, origin), keepCredentials);
+    machine.restore(
+        tx -> {
+          RestoredKeys.activate(tx, keys, origin);
+          amendments.accept(tx);
+        });
     commit(machine.pendingWrites());
   }
 

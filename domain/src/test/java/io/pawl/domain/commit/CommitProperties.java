@@ -200,8 +200,7 @@ class CommitProperties {
           expected.remove(key);
         }
         case ROTATE -> rotate();
-        case RESTORE ->
-            machine.restore(newKeys(), SealFixtures.CLUSTER, /* keepCredentials= */ false);
+        case RESTORE -> machine.restore(newKeys(), SealFixtures.CLUSTER);
         case SCAN -> scanned.addAll(0, outdated());
         case RESEAL -> pick(scanned, step).ifPresent(it -> inFlight.add(0, reseal(it)));
         case DELIVER -> pick(inFlight, step).ifPresent(this::execute);

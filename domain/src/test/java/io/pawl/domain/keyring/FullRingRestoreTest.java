@@ -95,7 +95,7 @@ class FullRingRestoreTest {
   }
 
   private void restore(long firstId) {
-    machine.restore(bootstrap(new DekId(firstId), new DekId(firstId + 1)), ORIGIN, true);
+    machine.restore(bootstrap(new DekId(firstId), new DekId(firstId + 1)), ORIGIN);
   }
 
   /** The retired keys among those of the original ring. */

@@ -8,7 +8,6 @@ import static io.pawl.domain.arbitrary.KeyFixtures.bootstrap;
 import static io.pawl.domain.arbitrary.KeyFixtures.key;
 import static io.pawl.domain.arbitrary.KeyFixtures.registration;
 import static io.pawl.domain.arbitrary.KeyFixtures.rotation;
-import static io.pawl.domain.machine.Prioritized.priorityOf;
 import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -156,8 +155,8 @@ class KeyChangeTest {
     ClusterId second = new ClusterId(3, 4);
     machine.execute(bootstrap(STORAGE, RAFT));
 
-    machine.restore(bootstrap(NEXT, new DekId(10)), first, true);
-    machine.restore(bootstrap(new DekId(11), new DekId(12)), second, true);
+    machine.restore(bootstrap(NEXT, new DekId(10)), first);
+    machine.restore(bootstrap(new DekId(11), new DekId(12)), second);
 
     assertThat(KeyTable.ring(machine.view()).orElseThrow().keys())
         .extracting(key -> key.origin().orElse(null))
@@ -211,8 +210,8 @@ class KeyChangeTest {
 
   @Test
   void only_the_bootstrap_bypasses_a_full_queue() {
-    assertThat(priorityOf(bootstrap(STORAGE, RAFT)).bypassesFullQueue()).isTrue();
-    assertThat(priorityOf(rotation(Purpose.RAFT, NEXT)).bypassesFullQueue()).isFalse();
+    assertThat(bootstrap(STORAGE, RAFT).priority().bypassesFullQueue()).isTrue();
+    assertThat(rotation(Purpose.RAFT, NEXT).priority().bypassesFullQueue()).isFalse();
   }
 
   private static void assertSizes(int min, int max, IntFunction<Command> constructor) {

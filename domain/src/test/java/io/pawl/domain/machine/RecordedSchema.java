@@ -25,9 +25,6 @@ public record RecordedSchema(
   }
 
   @Override
-  public void guard(int kind, Function<ByteReader, Guard> decoder) {}
-
-  @Override
   public void tables(List<TableSpec> declared) {
     tables.addAll(declared);
   }

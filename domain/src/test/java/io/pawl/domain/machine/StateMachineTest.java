@@ -18,12 +18,16 @@ import io.pawl.domain.keyring.KeyChange.AutoRotate;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.RequestId;
+import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.machine.Extension.Guard;
 import io.pawl.domain.registry.Register;
+import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -33,6 +37,7 @@ import org.junit.jupiter.api.Test;
 /** What the state machine does around every command, whichever slice defines it. */
 class StateMachineTest {
   private static final Command NOOP = new Noop();
+  private static final Result STALE = new Result.Refused(CoreError.AUTHORIZATION_STALE, "");
 
   private final InMemoryMachine machine = InMemoryMachine.withRegistry();
 
@@ -46,13 +51,34 @@ class StateMachineTest {
   }
 
   @Test
-  void a_proposal_whose_guard_fails_can_be_retried_under_the_same_id() {
+  void a_proposal_that_the_extension_intercepts_can_be_retried_under_the_same_id() {
+    InMemoryMachine extended = InMemoryMachine.withRegistry(new ChecksRevisions());
     Proposal guarded = new Proposal(new RequestId(0, 0, 0), NOOP, new AtRevision(1));
 
-    assertRefused(guarded, CoreError.AUTHORIZATION_STALE);
-    machine.execute(NOOP);
+    assertThat(extended.apply(List.of(guarded))).containsExactly(STALE);
+    extended.execute(NOOP);
 
-    assertThat(machine.apply(List.of(guarded))).containsExactly(new Done(2, 0));
+    assertThat(extended.apply(List.of(guarded))).containsExactly(new Done(2, 0));
+  }
+
+  @Test
+  void only_the_extension_can_decode_a_guard() {
+    Proposal guarded = new Proposal(new RequestId(0, 0, 0), NOOP, new AtRevision(1));
+    Bytes entry = Proposal.encode(List.of(guarded));
+
+    assertThat(new Catalog(List.of(new ChecksRevisions())).decodeEntry(entry).orElseThrow())
+        .containsExactly(guarded);
+    assertThatThrownBy(new Catalog(List.of()).decodeEntry(entry)::orElseThrow)
+        .hasMessageStartingWith("ENTRY_MALFORMED: Unknown guard 01.");
+  }
+
+  @Test
+  void without_an_extension_nothing_pauses_and_every_row_is_backed_up() {
+    Extension none = Extension.of(machine.view().slices());
+
+    assertThat(none.pausesJobs(machine.view())).isFalse();
+    assertThat(none.outage(machine.view())).isEmpty();
+    assertThat(none.belongsInBackup(State.REVISION, Bytes.EMPTY)).isTrue();
   }
 
   @Test
@@ -192,7 +218,7 @@ class StateMachineTest {
     backup.putCounter(credential, 1);
     StateMachine restored = new StateMachine(backup.view());
 
-    restored.restore(tx -> {}, false);
+    restored.restore(tx -> {});
 
     assertThat(restored.state().get(credential)).isEmpty();
     assertThat(restored.state().revision()).isEqualTo(backup.view().revision() + (1L << 32));
@@ -218,14 +244,27 @@ class StateMachineTest {
   }
 
   private record AtRevision(long revision) implements Guard {
-    @Override
-    public boolean holdsIn(State state) {
-      return state.revision() == revision;
-    }
 
     @Override
     public ByteWriter writeTo(ByteWriter out) {
       return out.u8(1).u64(revision);
+    }
+  }
+
+  private static final class ChecksRevisions implements Slice, Extension {
+    @Override
+    public void declare(Schema schema) {}
+
+    @Override
+    public Optional<Result> intercept(State state, RequestId id, Command command, Guard guard) {
+      return guard instanceof AtRevision at && at.revision() != state.revision()
+          ? Optional.of(STALE)
+          : Optional.empty();
+    }
+
+    @Override
+    public Guard readGuard(int kind, ByteReader in, Slices slices) {
+      return new AtRevision(in.u64("revision"));
     }
   }
 }

@@ -136,7 +136,7 @@ class RegistryProperties {
     void restore(ClusterId origin) {
       DekId storage = new DekId(nextUnusedKey++);
       DekId raft = new DekId(nextUnusedKey++);
-      machine.restore(bootstrap(storage, raft), origin, /* keepCredentials= */ false);
+      machine.restore(bootstrap(storage, raft), origin);
       model.start(storage, raft);
     }
 

@@ -8,9 +8,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
-import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.machine.Weighted;
 import io.pawl.ports.log.ReplicatedLog;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -94,7 +92,7 @@ final class ProposalBatcher {
     Pending added =
         new Pending(
             bytes,
-            bytes.size() + Weighted.weightOf(proposal.command()),
+            bytes.size() + proposal.command().applyWeight(),
             System.nanoTime() + timeoutNanos,
             new CompletableFuture<>());
     synchronized (this) {
@@ -103,7 +101,7 @@ final class ProposalBatcher {
               || queuedBytes + bytes.size() > capacityBytes;
       // Revocations and essential commands bypass a full queue. Revocations are small, and the
       // members limit how many each principal has in flight.
-      if (isFull && !Prioritized.priorityOf(proposal.command()).bypassesFullQueue()) {
+      if (isFull && !proposal.command().priority().bypassesFullQueue()) {
         return refused(LogError.OVERLOADED, "The proposal queue is full.");
       }
       queue.add(added);

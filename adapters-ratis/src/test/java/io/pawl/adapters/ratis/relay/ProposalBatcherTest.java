@@ -13,10 +13,8 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Noop;
-import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.machine.Weighted;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -169,8 +167,7 @@ final class ProposalBatcherTest {
   }
 
   /** Decodes as a no-op. */
-  private record Stub(Priority priority, int applyWeight)
-      implements Command, Prioritized, Weighted {
+  private record Stub(Priority priority, int applyWeight) implements Command {
     @Override
     public StoredResult decide(CommandTransaction tx) {
       return tx.done();

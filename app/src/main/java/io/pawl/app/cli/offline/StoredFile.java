@@ -9,7 +9,6 @@ import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
-import io.pawl.domain.machine.EnvelopeCarrier;
 import io.pawl.domain.reencryption.EnvelopeOwner;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Envelope;
@@ -120,9 +119,7 @@ final class StoredFile {
         OfflineKeys.CATALOG
             .decodeEntry(opener.get().apply(entry))
             .orElseThrow()
-            .forEach(
-                it ->
-                    parts.accept(Part.of(location, it, EnvelopeCarrier.envelopesIn(it.command()))));
+            .forEach(it -> parts.accept(Part.of(location, it, it.command().envelopes())));
       }
     }
 

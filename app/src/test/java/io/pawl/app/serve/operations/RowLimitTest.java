@@ -13,6 +13,7 @@ import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.ports.peers.RowCount;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.api.ValueApi;
+import io.pawl.secrets.server.service.cluster.ClientShortagePolicy;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -92,7 +93,7 @@ final class RowLimitTest {
   @Test
   void logins_stop_at_the_end_of_the_headroom_and_a_full_backup_still_restores() {
     Map<String, String> credential = credential();
-    while (rows().hasRoomForCredentials()) {
+    while (ClientShortagePolicy.hasRoomForCredentials(rows())) {
       post(LOGIN, credential);
     }
     Deadline.await(

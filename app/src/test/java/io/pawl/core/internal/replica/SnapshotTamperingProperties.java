@@ -125,11 +125,7 @@ class SnapshotTamperingProperties {
         List.of(
             () -> applier.readSnapshot(file),
             () ->
-                applier.restore(
-                    file,
-                    true,
-                    restored -> List.of(),
-                    Optional.<KeyChange.Bootstrap>empty()::orElseThrow),
+                applier.restore(file, tx -> {}, Optional.<KeyChange.Bootstrap>empty()::orElseThrow),
             () -> BackupCheck.of(file, KEK, (step, bytes) -> {}));
 
     for (ThrowingCallable reader : readers) {

@@ -24,6 +24,7 @@ import io.pawl.ports.log.Applier;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
 import io.pawl.ports.testkit.LossyStore;
 import io.pawl.secrets.features.state.model.SystemUnderTest;
+import io.pawl.secrets.server.state.access.AccessSlice;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -94,7 +95,8 @@ final class TestReplica implements SystemUnderTest {
     ClusterId origin = cluster;
     cluster = new ClusterId(origin.high(), origin.low() + 1);
     applier = new StoreApplier(Features.CATALOG, cluster, new CachedStore(store), FAKE_KEYS);
-    applier.restore(snapshot.orElseThrow(), keepTokens, restored -> List.of(), () -> keys);
+    applier.restore(
+        snapshot.orElseThrow(), keepTokens ? tx -> {} : AccessSlice::removeCredentials, () -> keys);
     lastIndex = 1;
     takeSnapshot();
     return origin;

@@ -12,7 +12,6 @@ import io.pawl.domain.log.AppliedEntry;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.EnvelopeCarrier;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
@@ -94,8 +93,7 @@ final class Invariants {
                 write ->
                     write.getValue().stream()
                         .flatMap(row -> envelopesIn(state, write.getKey(), row)));
-    return Stream.concat(EnvelopeCarrier.envelopesIn(command).stream(), stored)
-        .map(BoundEnvelope::envelope);
+    return Stream.concat(command.envelopes().stream(), stored).map(BoundEnvelope::envelope);
   }
 
   private static Stream<BoundEnvelope> envelopesIn(State state, Bytes key, Bytes row) {

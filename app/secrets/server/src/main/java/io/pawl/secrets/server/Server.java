@@ -54,6 +54,7 @@ import io.pawl.secrets.server.service.restore.RestoreService;
 import io.pawl.secrets.server.spi.Feature;
 import io.pawl.secrets.server.spi.Host;
 import io.pawl.secrets.server.state.access.AccessSlice;
+import io.pawl.secrets.server.state.access.SecretStoreExtension;
 import io.pawl.secrets.server.state.mount.Mountable;
 import io.pawl.secrets.server.state.restore.RestoreSlice;
 import io.pawl.secrets.server.state.restore.SecretStoreBackups;
@@ -94,6 +95,7 @@ public final class Server implements Host, AutoCloseable {
                 new RegistrySlice(),
                 new KeyRingSlice(),
                 new AccessSlice(),
+                new SecretStoreExtension(),
                 new SecretStoreBackups(),
                 new RestoreSlice()));
     features.forEach(feature -> slices.add(feature.slice()));

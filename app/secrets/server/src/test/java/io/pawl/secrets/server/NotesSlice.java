@@ -6,7 +6,6 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
@@ -55,7 +54,7 @@ public final class NotesSlice implements Slice, Mountable {
   }
 
   /** Removes a note, if it exists. */
-  public record Purge(String name) implements Command, Prioritized {
+  public record Purge(String name) implements Command {
     static final int OPCODE = 0xf1;
 
     @Override

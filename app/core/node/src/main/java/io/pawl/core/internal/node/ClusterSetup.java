@@ -14,7 +14,7 @@ import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.refusal.Advice;
 import io.pawl.domain.wire.Bytes;
@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * Turns the requests that start a new cluster into events. It consults the peers on the caller's
@@ -39,8 +38,8 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements Initia
   }
 
   @Override
-  public ClusterId restore(boolean keepCredentials, Function<State, List<Command>> amendments) {
-    return initialize(Optional.of(new Platform.Backup(keepCredentials, amendments)));
+  public ClusterId restore(Consumer<CommandTransaction> amendments) {
+    return initialize(Optional.of(new Platform.Backup(amendments)));
   }
 
   private ClusterId initialize(Optional<Platform.Backup> backup) {

@@ -34,7 +34,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -92,10 +91,7 @@ record FirstMembers(NodeStorage storage) {
     Extent extent = writeBackup(stopped, mode == RecoveryMode.FORCED, authorization);
     ClusterId cluster = mode.successorOf(stopped.clusterId(), name(), random());
     MemberIdentity first =
-        fromBackup(
-            cluster,
-            storage.directory().source(),
-            new Platform.Backup(/* keepCredentials= */ true, state -> List.of()));
+        fromBackup(cluster, storage.directory().source(), Platform.Backup.UNCHANGED);
     return new Platform.Rebuilt(first, extent.applied(), extent.isComplete());
   }
 
@@ -138,9 +134,9 @@ record FirstMembers(NodeStorage storage) {
   }
 
   /**
-   * Turns a backup into the first snapshot of a new cluster. The conversion may drop the backup's
-   * credentials, so it uses a scratch store. If those rows had ever been in the member's own store,
-   * someone with access to the disk could put them back.
+   * Turns a backup into the first snapshot of a new cluster. The amendments may remove rows, so it
+   * uses a scratch store. If those rows had ever been in the member's own store, someone with
+   * access to the disk could put them back.
    */
   private void convertBackup(ClusterId cluster, Path backup, Platform.Backup options) {
     MemberIdentity scratch = storage.directory().allocateMember(NO_CLUSTER, false);
@@ -150,7 +146,6 @@ record FirstMembers(NodeStorage storage) {
       StoreApplier applier = new StoreApplier(storage.catalog(), cluster, store, keys::find);
       applier.restore(
           backup,
-          options.keepCredentials(),
           options.amendments(),
           () ->
               storage

@@ -16,7 +16,6 @@ import io.pawl.ports.support.SystemEntropy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,8 +42,8 @@ public record NewDatabase(Build build, NodeSettings settings) {
 
   public DatabaseId restore(Path backup) {
     Path file = readableFile(backup);
-    var options = new Platform.Backup(/* keepCredentials= */ false, state -> List.of());
-    return write(storage -> new FirstMembers(storage).fromBackup(file, options));
+
+    return write(storage -> new FirstMembers(storage).fromBackup(file, Platform.Backup.UNCHANGED));
   }
 
   /** Resolves links, because backups are opened without following them. */

@@ -29,7 +29,7 @@ import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.keyring.KeyTable;
-import io.pawl.domain.machine.Restorer;
+import io.pawl.domain.machine.Extension;
 import io.pawl.domain.machine.State;
 import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.Member;
@@ -107,7 +107,8 @@ final class RunningMember implements AutoCloseable {
             self.node(),
             Suppliers.memoizeWithExpiration(
                 node.settings()::diskSpace, DISK_CHECK_INTERVAL.toMillis(), MILLISECONDS),
-            this::rows);
+            this::rows,
+            frontend.newShortagePolicy());
     monitored = new MonitoredStore(store, failure::complete, node.scheduler()::nanos);
     replica = closeables.add(Replica.open(settings, new CachedStore(monitored), this::startLog));
     log = replica.log();
@@ -326,11 +327,11 @@ final class RunningMember implements AutoCloseable {
     @Override
     public Optional<ClusterId> catchUp() {
       State state = replica.storedState();
-      Restorer restorer = Restorer.of(state);
+
       boolean isServing =
           log.readBarrier().join()
               && KeyTable.ring(state).isPresent()
-              && restorer.outage(state).isEmpty();
+              && Extension.of(state.slices()).outage(state).isEmpty();
       return isServing ? Optional.of(identity.clusterId()) : Optional.empty();
     }
 

@@ -18,8 +18,8 @@ import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Catalog;
-import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Restorer;
+import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Extension;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.row.OrderedBytes;
@@ -38,7 +38,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -216,7 +215,7 @@ public final class StoreApplier implements Applier {
    * leave less than this disk space free.
    */
   public void writeBackup(Path file, long freeBytes) {
-    BiPredicate<Bytes, Bytes> filter = Restorer.of(stored)::belongsInBackup;
+    BiPredicate<Bytes, Bytes> filter = Extension.of(stored.slices())::belongsInBackup;
     BiPredicate<Bytes, Bytes> isIncluded =
         filter.and(
             (key, row) -> catalog.slices().tableOf(key).map(TableSpec::isBackedUp).orElse(true));
@@ -259,15 +258,11 @@ public final class StoreApplier implements Applier {
    * version. This is not atomic, so the store must be discarded after a failure or a crash.
    *
    * @param keys generates the new active keys, whose ids must differ from those in the backup
-   * @param amendments derives commands from the backup. They are part of the restore, and must not
-   *     be refused
+   * @param amendments makes any other changes that must precede serving
    * @see StateMachine#restore
    */
   public void restore(
-      Path backup,
-      boolean keepCredentials,
-      Function<State, List<Command>> amendments,
-      Supplier<KeyChange.Bootstrap> keys) {
+      Path backup, Consumer<CommandTransaction> amendments, Supplier<KeyChange.Bootstrap> keys) {
     SnapshotFile snapshot = SnapshotFile.verify(backup, snapshotKeys).requireSupported();
     snapshot.forEachRow((key, row) -> catalog.slices().requireTableOf(key));
     install(snapshot);
@@ -277,10 +272,9 @@ public final class StoreApplier implements Applier {
         tx -> {
           tx.raiseClusterVersion(ClusterVersion.MINIMUM);
           RestoredKeys.activate(tx, newKeys, snapshot.cluster());
-          amendments.apply(tx).forEach(command -> command.decide(tx).toResult().orThrow());
-        },
-        keepCredentials);
-    // Commit in batches, because a restore can remove more credentials than fit in one commit.
+          amendments.accept(tx);
+        });
+    // Commit in batches, because a restore can remove more rows than fit in one commit.
     BatchWriter writer = new BatchWriter(store);
     machine.pendingWrites().forEach(writer::put);
     writer.commit();

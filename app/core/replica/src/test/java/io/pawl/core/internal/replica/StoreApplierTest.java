@@ -156,8 +156,7 @@ final class StoreApplierTest {
         () ->
             applier.restore(
                 snapshot,
-                true,
-                restored -> List.of(),
+                tx -> {},
                 () -> {
                   throw new AssertionError("No keys are needed.");
                 }));
@@ -308,8 +307,7 @@ final class StoreApplierTest {
 
     applier.restore(
         snapshot,
-        true,
-        restored -> List.of(),
+        tx -> {},
         () ->
             new KeyChange.Bootstrap(
                 new CreatedAt(2),

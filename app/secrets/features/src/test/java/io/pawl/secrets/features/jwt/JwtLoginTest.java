@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.features.jwt;
 
-import static io.pawl.domain.machine.Prioritized.priorityOf;
 import static io.pawl.secrets.features.TestFeatures.JWT;
 import static io.pawl.secrets.features.TestFeatures.KV;
 import static io.pawl.secrets.features.TestFeatures.LOGIN;
@@ -90,7 +89,7 @@ class JwtLoginTest {
   void a_full_store_admits_a_login() {
     login(ISSUER.sign(CLAIMS)).expect(200);
 
-    assertThat(priorityOf(requireNonNull(Iterables.getLast(api.proposals())).command()))
+    assertThat(requireNonNull(Iterables.getLast(api.proposals())).command().priority())
         .isEqualTo(Priority.CREDENTIAL);
   }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.features.kubernetes;
 
-import static io.pawl.domain.machine.Prioritized.priorityOf;
 import static io.pawl.secrets.features.TestFeatures.KUBERNETES;
 import static io.pawl.secrets.features.TestFeatures.KV;
 import static io.pawl.secrets.features.TestFeatures.LOGIN;
@@ -111,7 +110,7 @@ class KubernetesLoginTest {
   void a_full_store_admits_a_login() {
     login().expect(200);
 
-    assertThat(priorityOf(requireNonNull(Iterables.getLast(api.proposals())).command()))
+    assertThat(requireNonNull(Iterables.getLast(api.proposals())).command().priority())
         .isEqualTo(Priority.CREDENTIAL);
   }
 

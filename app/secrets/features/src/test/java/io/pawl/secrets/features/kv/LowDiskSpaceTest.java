@@ -26,6 +26,7 @@ import io.pawl.secrets.features.kv.state.ValueName;
 import io.pawl.secrets.features.kv.state.Write;
 import io.pawl.secrets.features.oidc.state.FlowChange;
 import io.pawl.secrets.server.ScriptedFollower;
+import io.pawl.secrets.server.service.cluster.ClientShortagePolicy;
 import io.pawl.secrets.server.state.mount.ValueSettings;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,7 +42,7 @@ final class LowDiskSpaceTest {
   private final ValueWrites writes = cluster.member.server.require(ValueWrites.class);
   private DiskSpace space = LOW;
   private final CapacityCheck capacity =
-      new CapacityCheck("n1", () -> space, () -> new RowCount(0, 1, 0));
+      new CapacityCheck("n1", () -> space, () -> new RowCount(0, 1, 0), new ClientShortagePolicy());
   private long requests;
 
   /** Fills the history, so that another put would evict a version. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.features.oidc;
 
-import static io.pawl.domain.machine.Prioritized.priorityOf;
 import static io.pawl.secrets.features.TestFeatures.GROUPS;
 import static io.pawl.secrets.features.TestFeatures.JWT;
 import static io.pawl.secrets.features.TestFeatures.KV;
@@ -120,7 +119,7 @@ class OidcLoginTest extends ProviderFixture {
         .allMatch(record -> record.principal().startsWith("auth/sso/sub:"))
         .allMatch(record -> record.displayName().equals(Optional.of("sso-dana")));
     assertThat(requestsTo("/userinfo")).isZero();
-    assertThat(priorityOf(requireNonNull(Iterables.getLast(api.proposals())).command()))
+    assertThat(requireNonNull(Iterables.getLast(api.proposals())).command().priority())
         .as("a full store admits the login")
         .isEqualTo(Priority.CREDENTIAL);
   }

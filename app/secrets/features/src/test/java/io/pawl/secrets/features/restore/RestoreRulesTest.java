@@ -15,7 +15,6 @@ import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.EnvelopeCarrier;
 import io.pawl.domain.machine.ExpireResults;
 import io.pawl.domain.machine.Noop;
 import io.pawl.domain.machine.Proposal;
@@ -206,7 +205,7 @@ final class RestoreRulesTest {
     assertThat(api.proposals())
         .map(Proposal::command)
         .filteredOn(RestoreChange.Stage.class::isInstance)
-        .flatMap(EnvelopeCarrier::envelopesIn)
+        .flatMap(Command::envelopes)
         .hasSize(1);
   }
 
@@ -245,7 +244,7 @@ final class RestoreRulesTest {
     DekId ringKey = KeyTable.activeStorageKey(frozen).orElseThrow();
     DekId otherKey = new DekId(ringKey.value() ^ 0x100);
     Predicate<Command> isHeldBack =
-        command -> new RestoreSlice().refusal(frozen, command).isPresent();
+        command -> RestoreSlice.refusalDuringRestore(frozen, command).isPresent();
 
     assertThat(
             List.of(

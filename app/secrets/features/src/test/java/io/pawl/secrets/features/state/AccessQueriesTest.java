@@ -9,11 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Guard;
 import io.pawl.domain.machine.Priority;
-import io.pawl.domain.machine.Revocation;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Weighted;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.approle.state.AppRoleBinding;
 import io.pawl.secrets.features.approle.state.SecretId;
@@ -24,6 +21,7 @@ import io.pawl.secrets.features.login.state.LoginTable;
 import io.pawl.secrets.features.login.state.Role;
 import io.pawl.secrets.features.login.state.TokenSettings;
 import io.pawl.secrets.server.state.Annotations;
+import io.pawl.secrets.server.state.Revocation;
 import io.pawl.secrets.server.state.Sweepable;
 import io.pawl.secrets.server.state.TestState;
 import io.pawl.secrets.server.state.access.AccessGuard;
@@ -99,7 +97,8 @@ class AccessQueriesTest {
     assertThat(PolicyTable.get(recorded, POLICY)).isPresent();
     assertThat(LoginTable.role(recorded, MOUNT.id(), WEB)).isPresent();
     assertThat(SecretIdTable.find(recorded, MOUNT.id(), WEB, SECRET_ID)).isPresent();
-    Guard guard = new AccessGuard(premises, Optional.of(new AccessGuard.Bearer(TOKEN.digest(), 0)));
+    AccessGuard guard =
+        new AccessGuard(premises, Optional.of(new AccessGuard.Bearer(TOKEN.digest(), 0)));
 
     state.execute(new PolicyChange.Put(Policy.DEFAULT)).orThrow();
     assertThat(guard.holdsIn(view)).as("after an unrelated change").isTrue();
@@ -113,7 +112,7 @@ class AccessQueriesTest {
   void credentials_are_swept_once_they_have_expired() {
     assertThat(sweeps(9)).isEmpty();
     assertThat(sweeps(10)).singleElement().isInstanceOf(SecretIdChange.Sweep.class);
-    assertThat(sweeps(20)).hasSize(2).allMatch(sweep -> Weighted.weightOf(sweep) == 1 << 10);
+    assertThat(sweeps(20)).hasSize(2).allMatch(sweep -> sweep.applyWeight() == 1 << 10);
 
     sweeps(20).forEach(state::execute);
 

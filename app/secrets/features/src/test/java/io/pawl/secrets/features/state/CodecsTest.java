@@ -11,7 +11,7 @@ import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Guard;
+import io.pawl.domain.machine.Extension.Guard;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;

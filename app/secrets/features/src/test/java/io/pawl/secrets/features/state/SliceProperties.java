@@ -9,7 +9,6 @@ import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.EnvelopeCarrier;
 import io.pawl.domain.reencryption.EnvelopeOwner;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Envelope;
@@ -32,10 +31,7 @@ class SliceProperties {
   @Property
   void every_stored_envelope_was_declared_by_a_command(@ForAll @Size(30) List<Command> commands) {
     assertThat(envelopesIn(stateAfter(commands)))
-        .isSubsetOf(
-            commands.stream()
-                .flatMap(command -> EnvelopeCarrier.envelopesIn(command).stream())
-                .toList());
+        .isSubsetOf(commands.stream().flatMap(command -> command.envelopes().stream()).toList());
   }
 
   @Property

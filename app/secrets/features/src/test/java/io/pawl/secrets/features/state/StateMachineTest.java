@@ -6,7 +6,6 @@ import static io.pawl.secrets.features.kv.ValueFixtures.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Weighted;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.kv.state.ValueChange;
 import io.pawl.secrets.features.kv.state.ValueChange.Condition;
@@ -68,7 +67,7 @@ class StateMachineTest {
                 new Write(0, puts),
                 new Write(0, List.of(new ValueChange.Undo(new ValueName("a"), Condition.NONE))),
                 new TokenChange.Sweep(0, Collections.nCopies(500, Token.digestOf("")))))
-        .allMatch(command -> Weighted.weightOf(command) >= 500 << 10);
+        .allMatch(command -> command.applyWeight() >= 500 << 10);
     assertThat(new Write(0, puts.subList(0, 1)).applyWeight()).isEqualTo(1 << 10);
   }
 }

@@ -270,8 +270,7 @@ class StoredResultTest {
     State state = sample.state().view();
     Command command = sample.commands().get(last);
     StoredResult refusal =
-        new RestoreSlice()
-            .refusal(state, command)
+        RestoreSlice.refusalDuringRestore(state, command)
             .map(StoredResult.class::cast)
             .orElseGet(() -> StateMachine.dryRun(state, command).result());
 

@@ -4,7 +4,7 @@ package io.pawl.secrets.server.pipeline;
 import io.pawl.core.internal.replica.clock.ClockReading;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
-import io.pawl.domain.machine.Guard;
+import io.pawl.domain.machine.Extension.Guard;
 import io.pawl.domain.machine.State;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.server.state.access.AccessGuard;

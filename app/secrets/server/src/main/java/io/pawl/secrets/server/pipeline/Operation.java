@@ -9,7 +9,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Guard;
+import io.pawl.domain.machine.Extension.Guard;
 import io.pawl.secrets.server.pipeline.OperationSpec.Trait;
 import io.pawl.secrets.server.state.policy.Permission;
 import java.util.EnumSet;

@@ -13,7 +13,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.log.Result;
-import io.pawl.domain.machine.Guard;
+import io.pawl.domain.machine.Extension.Guard;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.error.AccessError;

@@ -2,7 +2,6 @@
 package io.pawl.secrets.server.pipeline;
 
 import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.machine.Weighted;
 
 /** Where the requests of a member take turns at the blocking pool and at the log. */
 record Queues(FairQueue blocking, FairQueue proposals) {
@@ -21,6 +20,6 @@ record Queues(FairQueue blocking, FairQueue proposals) {
 
   /** Estimates a proposal's memory from the request's length, because it is not encoded yet. */
   static long weight(Request request, Proposal proposal) {
-    return Math.max(MIN_PROPOSAL_BYTES, request.length() + Weighted.weightOf(proposal.command()));
+    return Math.max(MIN_PROPOSAL_BYTES, request.length() + proposal.command().applyWeight());
   }
 }

@@ -2,7 +2,6 @@
 package io.pawl.core.internal.node.capacity;
 
 import io.pawl.domain.fault.StoreError;
-import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.refusal.Advice;
 import io.pawl.ports.peers.DiskSpace;
@@ -13,53 +12,60 @@ import java.util.Optional;
 /**
  * A member's lack of disk space or memory for more data.
  *
+ * @param reason whole sentences
  * @param lowestAdmitted the lowest priority that there is still room for
+ * @param rows present if memory is short
+ * @param revision what the member had applied when it measured this
  */
-public record Shortage(StoreError error, String reason, Priority lowestAdmitted) {
+public record Shortage(
+    StoreError error,
+    String reason,
+    Priority lowestAdmitted,
+    Optional<RowCount> rows,
+    long revision) {
 
   public static Optional<Shortage> of(MemberStatus status) {
-    return of(status.member().node(), status.disk(), status.rows());
+    return of(status.member().node(), status.disk(), status.rows(), status.revision());
   }
 
-  static Optional<Shortage> of(String node, DiskSpace disk, Optional<RowCount> rows) {
+  static Optional<Shortage> of(
+      String node, DiskSpace disk, Optional<RowCount> rows, long revision) {
     return disk.isBelowReserve()
-        ? Optional.of(ofDiskSpace(node, disk))
-        : rows.filter(it -> !it.hasRoomForWrites()).map(it -> ofMemory(node, it));
+        ? Optional.of(ofDiskSpace(node, disk, revision))
+        : rows.filter(it -> !it.hasRoomForWrites()).map(it -> ofMemory(node, it, revision));
   }
 
-  private static Shortage ofDiskSpace(String node, DiskSpace disk) {
+  private static Shortage ofDiskSpace(String node, DiskSpace disk, long revision) {
     return new Shortage(
         StoreError.DISK_SPACE_LOW,
-        "%s has %s bytes of free disk space and reserves %s"
+        "%s has %s bytes of free disk space and reserves %s."
             .formatted(node, disk.free(), disk.reserve()),
-        disk.isBelowFloor() ? Priority.REVOCATION : Priority.PURGE);
+        disk.isBelowFloor() ? Priority.REVOCATION : Priority.PURGE,
+        Optional.empty(),
+        revision);
   }
 
   /**
    * Describes a lack of memory. The message omits the numbers, because a {@link RowCount} is
    * weighted by key length, and would not match the application's own count of its rows.
    */
-  private static Shortage ofMemory(String node, RowCount rows) {
-    String reason = node + " has as many rows as its heap allows";
-    if (rows.count() < rows.limit()) {
-      reason += ", counting the records of recent writes";
-    }
-    return rows.hasRoomForCredentials()
-        ? new Shortage(StoreError.ROW_LIMIT_REACHED, reason, Priority.CREDENTIAL)
-        : new Shortage(
-            StoreError.ROW_LIMIT_REACHED, reason + ", and no headroom left", Priority.RESTORE);
+  private static Shortage ofMemory(String node, RowCount rows, long revision) {
+    String counted = rows.count() < rows.limit() ? ", counting the records of recent writes" : "";
+    return new Shortage(
+        StoreError.ROW_LIMIT_REACHED,
+        "%s has as many rows as its heap allows%s.".formatted(node, counted),
+        Priority.CREDENTIAL,
+        Optional.of(rows),
+        revision);
   }
 
-  boolean admits(Priority priority) {
+  public boolean admits(Priority priority) {
     return priority.compareTo(lowestAdmitted) >= 0;
   }
 
-  String describe() {
+  /** Returns this shortage with a reason that also says what is still possible. */
+  Shortage explained() {
     Advice stillPossible = admits(Priority.PURGE) ? Advice.READ_OR_REMOVE : Advice.ONLY_READ;
-    return reason + ". " + stillPossible.text();
-  }
-
-  Refused refusal() {
-    return new Refused(error, describe());
+    return new Shortage(error, reason + " " + stillPossible.text(), lowestAdmitted, rows, revision);
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.frontend;
 
+import io.pawl.core.internal.node.capacity.ShortagePolicy;
 import io.pawl.core.internal.node.monitor.Readiness;
 import io.pawl.core.internal.node.repair.Scrubber;
 import io.pawl.core.internal.node.settings.NodeSettings;
@@ -20,9 +21,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves a node's HTTP address. The default one responds only to other members. An application that
- * replaces it must serve their requests too, and is trusted with operations that are unsafe on
- * their own.
+ * Serves a node's HTTP address. The default one responds only to other members. The secret store
+ * replaces it, and must then serve their requests too. An application cannot, because a frontend is
+ * trusted with operations that are unsafe on their own.
  *
  * <p>A node runs one member at a time, and starts another after each repair. It closes its frontend
  * after the last has stopped.
@@ -100,6 +101,11 @@ public interface Frontend extends AutoCloseable {
    */
   default Optional<String> problem() {
     return Optional.empty();
+  }
+
+  /** Returns the policy for a member that is starting. */
+  default ShortagePolicy newShortagePolicy() {
+    return ShortagePolicy.BY_PRIORITY;
   }
 
   default void onScrub(Scrubber.Outcome outcome) {}

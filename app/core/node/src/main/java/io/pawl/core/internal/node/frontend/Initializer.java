@@ -2,14 +2,12 @@
 package io.pawl.core.internal.node.frontend;
 
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.peers.Promise;
-import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** Makes this node the first member of a new cluster. Its methods block. */
 public interface Initializer {
@@ -25,11 +23,9 @@ public interface Initializer {
   /**
    * Starts a cluster from the backup that was received.
    *
-   * @param keepCredentials whether to restore the tables that hold credentials
-   * @param amendments given the backup's state, returns the commands to apply before the cluster
-   *     serves requests
+   * @param amendments changes the backup's state before the cluster serves requests
    */
-  ClusterId restore(boolean keepCredentials, Function<State, List<Command>> amendments);
+  ClusterId restore(Consumer<CommandTransaction> amendments);
 
   /**
    * Starts a cluster from this node's own data, unless its cluster can still elect a leader.

@@ -3,7 +3,7 @@ package io.pawl.core.internal.node.lifecycle;
 
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.LogPosition;
-import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
 import io.pawl.ports.log.LogSummary;
 import io.pawl.ports.log.Member;
@@ -11,7 +11,6 @@ import io.pawl.ports.peers.Promise;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.slf4j.event.Level;
 
 /**
@@ -23,10 +22,12 @@ public interface Platform {
   /**
    * How to restore the backup that was uploaded.
    *
-   * @param amendments given the backup's state, returns the commands to apply before the cluster
-   *     serves requests, such as denials
+   * @param amendments changes the backup's state before the cluster serves requests, such as
+   *     denials
    */
-  record Backup(boolean keepCredentials, Function<State, List<Command>> amendments) {}
+  record Backup(Consumer<CommandTransaction> amendments) {
+    public static final Backup UNCHANGED = new Backup(tx -> {});
+  }
 
   /** Creates the files of a member that will join a cluster. */
   MemberIdentity allocate(ClusterId cluster);

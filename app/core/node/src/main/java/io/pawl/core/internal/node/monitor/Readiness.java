@@ -6,7 +6,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.keyring.KeyTable;
-import io.pawl.domain.machine.Restorer;
+import io.pawl.domain.machine.Extension;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.refusal.Advice;
 import io.pawl.ports.log.ReplicatedLog;
@@ -52,7 +52,7 @@ public record Readiness(
     List<String> problems = new ArrayList<>();
     certificateProblem.get().ifPresent(problems::add);
     status.notReadyReason().ifPresent(problems::add);
-    Restorer.of(state).outage(state).ifPresent(outage -> problems.add(outage.detail()));
+    Extension.of(state.slices()).outage(state).ifPresent(outage -> problems.add(outage.detail()));
     otherProblem.get().ifPresent(problems::add);
     if (status.leader().isEmpty()) {
       problems.add("No leader is known. " + Advice.LIST_MEMBERS.text());

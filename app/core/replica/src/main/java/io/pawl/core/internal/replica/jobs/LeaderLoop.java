@@ -9,7 +9,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind.Retry;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Restorer;
+import io.pawl.domain.machine.Extension;
 import io.pawl.domain.machine.State;
 import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
@@ -89,7 +89,8 @@ public final class LeaderLoop {
   }
 
   private boolean mayRun() {
-    return !job.pauses() || (clock.problem().isEmpty() && !Restorer.of(state).isUnderWay(state));
+    return !job.pauses()
+        || (clock.problem().isEmpty() && !Extension.of(state.slices()).pausesJobs(state));
   }
 
   private CompletableFuture<Void> postpone(Throwable failure) {

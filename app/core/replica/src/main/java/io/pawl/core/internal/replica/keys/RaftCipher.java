@@ -14,7 +14,7 @@ import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Guard;
+import io.pawl.domain.machine.Extension.Guard;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.Register;

@@ -35,7 +35,8 @@ import java.util.Optional;
  *
  * @param kek the KEK that has wrapped the key, if the ring names it
  */
-record SnapshotHeader(ClusterId cluster, DekId key, WrappedDek wrapped, Optional<KekId> kek) {
+public record SnapshotHeader(
+    ClusterId cluster, DekId key, WrappedDek wrapped, Optional<KekId> kek) {
   static final Bytes MAGIC = Bytes.utf8("PAWLSNP1");
 
   private static final int WITHOUT_KEK = 2;
@@ -55,7 +56,7 @@ record SnapshotHeader(ClusterId cluster, DekId key, WrappedDek wrapped, Optional
   }
 
   /** Decodes the header from the first bytes of the file with this name. */
-  static SnapshotHeader decode(String file, Bytes start) {
+  public static SnapshotHeader decode(String file, Bytes start) {
     return Decoded.parse(start, LogError.SNAPSHOT_MALFORMED, SnapshotHeader::parse)
         .orElse(
             malformed -> {
@@ -82,7 +83,7 @@ record SnapshotHeader(ClusterId cluster, DekId key, WrappedDek wrapped, Optional
     return header;
   }
 
-  Bytes encode() {
+  public Bytes encode() {
     ByteWriter out = new ByteWriter().bytes(MAGIC).u8(kek.isPresent() ? WITH_KEK : WITHOUT_KEK);
     cluster.writeTo(out).u32(key.value()).blob(wrapped.bytes());
     kek.ifPresent(id -> id.writeTo(out));
@@ -90,7 +91,7 @@ record SnapshotHeader(ClusterId cluster, DekId key, WrappedDek wrapped, Optional
   }
 
   /** Returns the cipher for the rest of the file. */
-  StreamingCipher cipher(String file, KeyUnwrapper keys) {
+  public StreamingCipher cipher(String file, KeyUnwrapper keys) {
     try (SecretBytes secret =
         keys.unwrap(new KeyBinding(cluster, key, Purpose.RAFT), wrapped)
             .orElseThrow(

@@ -9,7 +9,7 @@ import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.clock.ClockComparison;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.machine.Restorer;
+import io.pawl.domain.machine.Extension;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
@@ -112,12 +112,12 @@ final class LeaderLoopTest {
     member.advance(task.interval());
   }
 
-  private final class Restores implements Slice, Restorer {
+  private final class Restores implements Slice, Extension {
     @Override
     public void declare(Schema schema) {}
 
     @Override
-    public boolean isUnderWay(State state) {
+    public boolean pausesJobs(State state) {
       return isRestoring;
     }
   }

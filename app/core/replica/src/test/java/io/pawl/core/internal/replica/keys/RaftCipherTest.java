@@ -22,9 +22,8 @@ import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Guard;
+import io.pawl.domain.machine.Extension.Guard;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.Keystore;
@@ -317,10 +316,6 @@ final class RaftCipherTest {
   }
 
   private record ClientGuard() implements Guard {
-    @Override
-    public boolean holdsIn(State state) {
-      return true;
-    }
 
     @Override
     public ByteWriter writeTo(ByteWriter out) {

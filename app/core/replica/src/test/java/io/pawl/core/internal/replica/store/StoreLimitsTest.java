@@ -154,8 +154,7 @@ final class StoreLimitsTest {
     StrictStore target = new StrictStore();
 
     new StoreApplier(catalog, CLUSTER, target, KEK::unwrap)
-        .restore(
-            backup, /* keepCredentials= */ false, restored -> List.of(), StoreLimitsTest::newKeys);
+        .restore(backup, tx -> {}, StoreLimitsTest::newKeys);
 
     assertThat(TestStates.rows(target).keySet()).noneMatch(key -> key.startsWith(prefix));
     assertThat(target.largestCommit).isLessThan(credentials);
@@ -174,8 +173,7 @@ final class StoreLimitsTest {
     WriterRegistryStore target = TestStates.open(new InMemoryStore(), KEK);
 
     new StoreApplier(catalog, CLUSTER, target, KEK::unwrap)
-        .restore(
-            backup, /* keepCredentials= */ false, restored -> List.of(), StoreLimitsTest::newKeys);
+        .restore(backup, tx -> {}, StoreLimitsTest::newKeys);
 
     assertThat(target.get(OVERLONG)).contains(OVERLONG);
   }

@@ -9,11 +9,8 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
-import io.pawl.domain.machine.Revocation;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Weighted;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -21,6 +18,7 @@ import io.pawl.secrets.features.approle.state.SecretId.StorageKey;
 import io.pawl.secrets.features.login.state.LoginCodec;
 import io.pawl.secrets.features.login.state.LoginTable;
 import io.pawl.secrets.features.login.state.RoleName;
+import io.pawl.secrets.server.state.Revocation;
 import io.pawl.secrets.server.state.token.Token;
 import io.pawl.secrets.server.state.token.TokenChange;
 import io.pawl.secrets.server.state.token.TokenCodec;
@@ -32,7 +30,7 @@ import java.util.Optional;
  * A change to the secret IDs of AppRole roles. Only the log can decide which logins get the last
  * uses of one.
  */
-public sealed interface SecretIdChange extends Command, Weighted {
+public sealed interface SecretIdChange extends Command {
   int OPCODE = 0x11;
 
   /** A change to a secret ID rewrites its row and its index entries. */
@@ -44,8 +42,7 @@ public sealed interface SecretIdChange extends Command, Weighted {
   }
 
   /** Adds a secret ID to a role. */
-  record Create(long mountId, RoleName role, SecretId secretId)
-      implements SecretIdChange, Prioritized {
+  record Create(long mountId, RoleName role, SecretId secretId) implements SecretIdChange {
 
     @Override
     public StoredResult decide(CommandTransaction tx) {
@@ -80,7 +77,7 @@ public sealed interface SecretIdChange extends Command, Weighted {
    * Takes one use of a secret ID and adds a token, or does neither. The secret ID must belong to
    * the token's role, and be valid at the time of the token's creation.
    */
-  record Redeem(Bytes digest, Token token) implements SecretIdChange, Prioritized {
+  record Redeem(Bytes digest, Token token) implements SecretIdChange {
     public Redeem {
       Token.requireDigest(digest);
       checkArgument(token.spec().login().isPresent(), "The token must name a role.");
@@ -147,7 +144,7 @@ public sealed interface SecretIdChange extends Command, Weighted {
   }
 
   /** Removes those of the secret IDs that have expired or lost their role. */
-  record Sweep(long at, List<StorageKey> keys) implements SecretIdChange, Prioritized, Weighted {
+  record Sweep(long at, List<StorageKey> keys) implements SecretIdChange {
     public static final int MAX_KEYS = 500;
 
     public Sweep {

@@ -7,10 +7,7 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.machine.EnvelopeCarrier;
-import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
-import io.pawl.domain.machine.Weighted;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
@@ -25,8 +22,7 @@ import java.util.List;
  * @param at the serving member's clock, in Unix milliseconds
  * @param defaults the settings of the values' mount. The proposal's guard keeps them current
  */
-public record Write(long at, ValueSettings defaults, List<ValueChange> changes)
-    implements Command, EnvelopeCarrier, Weighted, Prioritized {
+public record Write(long at, ValueSettings defaults, List<ValueChange> changes) implements Command {
   public static final int MAX_CHANGES = 1000;
 
   static final int OPCODE = 0x01;

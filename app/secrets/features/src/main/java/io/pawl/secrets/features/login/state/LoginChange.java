@@ -9,8 +9,6 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.machine.EnvelopeCarrier;
-import io.pawl.domain.machine.Revocation;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.seal.BoundEnvelope;
@@ -20,6 +18,7 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.kv.state.ValueChange;
 import io.pawl.secrets.features.kv.state.ValueTable;
 import io.pawl.secrets.features.kv.state.Write;
+import io.pawl.secrets.server.state.Revocation;
 import io.pawl.secrets.server.state.Rules;
 import java.util.List;
 import java.util.Optional;
@@ -98,7 +97,7 @@ public sealed interface LoginChange extends Command {
    * @param byDelegate whether to mark the method as {@linkplain LoginTable#isDelegated delegated}
    */
   record Configure(long mountId, LoginConfig config, Optional<Bytes> secret, boolean byDelegate)
-      implements LoginChange, EnvelopeCarrier {
+      implements LoginChange {
     public Configure(long mountId, LoginConfig config, Optional<Bytes> secret) {
       this(mountId, config, secret, /* byDelegate= */ false);
     }

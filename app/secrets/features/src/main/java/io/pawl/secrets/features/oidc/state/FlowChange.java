@@ -9,10 +9,8 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Weighted;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.secrets.server.state.token.Token;
@@ -35,7 +33,7 @@ public sealed interface FlowChange extends Command {
   int OPCODE = 0x19;
 
   /** Records a flow and adds its token, or does neither. */
-  record Complete(FlowId flow, Token token) implements FlowChange, Prioritized, Weighted {
+  record Complete(FlowId flow, Token token) implements FlowChange {
     @Override
     public StoredResult decide(CommandTransaction tx) {
       if (FlowTable.contains(tx, flow)) {
@@ -65,7 +63,7 @@ public sealed interface FlowChange extends Command {
   }
 
   /** Forgets flows that members no longer accept. */
-  record Sweep(List<FlowId> flows) implements FlowChange, Prioritized {
+  record Sweep(List<FlowId> flows) implements FlowChange {
     private static final int MAX_FLOWS = 500;
 
     /** Longer than the members' clocks can differ and a callback can take. */

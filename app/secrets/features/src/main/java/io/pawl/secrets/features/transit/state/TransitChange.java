@@ -10,8 +10,6 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.machine.EnvelopeCarrier;
-import io.pawl.domain.machine.Weighted;
 import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.ByteReader;
@@ -34,7 +32,7 @@ public sealed interface TransitChange extends Command {
 
   /** Creates a key with its first version. If the key exists, nothing changes. */
   record Create(TransitName name, long autoRotatePeriod, KeyMaterial material)
-      implements TransitChange, EnvelopeCarrier {
+      implements TransitChange {
     public Create {
       TransitKey.checkRotatePeriod(autoRotatePeriod);
     }
@@ -64,7 +62,7 @@ public sealed interface TransitChange extends Command {
    *     members which notice the same need for a rotation cause only one
    */
   record Rotate(TransitName name, Optional<DekId> replacing, KeyMaterial material)
-      implements TransitChange, EnvelopeCarrier {
+      implements TransitChange {
 
     @Override
     public StoredResult decide(CommandTransaction tx) {
@@ -92,7 +90,7 @@ public sealed interface TransitChange extends Command {
   }
 
   /** Changes the settings, and destroys the versions below a raised minimum available version. */
-  record Configure(TransitName name, TransitKey.Update update) implements TransitChange, Weighted {
+  record Configure(TransitName name, TransitKey.Update update) implements TransitChange {
 
     @Override
     public StoredResult decide(CommandTransaction tx) {
@@ -129,7 +127,7 @@ public sealed interface TransitChange extends Command {
   }
 
   /** Destroys a key with all its versions, if its settings allow that. */
-  record Delete(TransitName name) implements TransitChange, Weighted {
+  record Delete(TransitName name) implements TransitChange {
 
     @Override
     public StoredResult decide(CommandTransaction tx) {
@@ -156,8 +154,7 @@ public sealed interface TransitChange extends Command {
   }
 
   /** Replaces the envelope of a version, provided that it still exists with the material's id. */
-  record Reencrypt(TransitName name, long number, KeyMaterial material)
-      implements TransitChange, EnvelopeCarrier {
+  record Reencrypt(TransitName name, long number, KeyMaterial material) implements TransitChange {
 
     @Override
     public StoredResult decide(CommandTransaction tx) {

@@ -13,6 +13,7 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.secrets.server.state.TestState;
+import io.pawl.secrets.server.state.access.AccessSlice;
 import java.util.List;
 
 /** The state machine alone, on a sorted map. */
@@ -39,7 +40,7 @@ public final class InMemorySystem implements SystemUnderTest {
   @Override
   public ClusterId restoreFromBackup(KeyChange.Bootstrap keys, boolean keepTokens) {
     ClusterId origin = new ClusterId(1, 2);
-    state.restore(keys, origin, keepTokens);
+    state.restore(keys, origin, keepTokens ? tx -> {} : AccessSlice::removeCredentials);
     return origin;
   }
 

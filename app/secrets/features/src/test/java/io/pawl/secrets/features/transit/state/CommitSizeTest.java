@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.machine.Weighted;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +20,6 @@ final class CommitSizeTest {
                 new TransitChange.Delete(name),
                 new TransitChange.Configure(name, TransitKey.Update.trimTo(2))))
         .map(change -> new Proposal(new RequestId(0, 0, 0), change))
-        .allMatch(proposal -> Weighted.weightOf(proposal.command()) >= 1 << 20);
+        .allMatch(proposal -> proposal.command().applyWeight() >= 1 << 20);
   }
 }

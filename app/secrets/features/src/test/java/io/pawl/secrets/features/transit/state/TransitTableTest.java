@@ -78,7 +78,7 @@ class TransitTableTest {
             List.of(),
             ClusterVersion.INITIAL,
             Optional.empty());
-    state.restore(keys, new ClusterId(1, storageKey), false);
+    state.restore(keys, new ClusterId(1, storageKey));
     return id;
   }
 

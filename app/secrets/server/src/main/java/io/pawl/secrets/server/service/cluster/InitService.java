@@ -6,10 +6,12 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.core.internal.node.frontend.Initializer;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.machine.Command;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.pipeline.Context;
 import io.pawl.secrets.server.pipeline.Operation;
 import io.pawl.secrets.server.service.access.AccessService;
+import io.pawl.secrets.server.state.access.AccessSlice;
 import io.pawl.secrets.server.state.policy.Permission;
 import io.pawl.secrets.server.state.policy.Principal;
 import java.util.List;
@@ -76,10 +78,14 @@ public final class InitService {
       Context.Local context, boolean keepTokens, List<String> denied, List<String> deniedNew) {
     requireUploader(context.principal());
     return node.restore(
-        keepTokens,
         backup -> {
           context.authorize(backup);
-          return AccessService.denialsIn(backup, denied, deniedNew, context);
+          for (Command denial : AccessService.denialsIn(backup, denied, deniedNew, context)) {
+            denial.decide(backup).toResult().orThrow();
+          }
+          if (!keepTokens) {
+            AccessSlice.removeCredentials(backup);
+          }
         });
   }
 

@@ -13,12 +13,12 @@ import io.pawl.domain.key.RingKey;
 import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Restorer;
 import io.pawl.domain.machine.State;
 import io.pawl.secrets.api.error.AdminError;
 import io.pawl.secrets.server.pipeline.Operation;
 import io.pawl.secrets.server.state.mount.MountTable;
 import io.pawl.secrets.server.state.policy.Permission;
+import io.pawl.secrets.server.state.restore.RestoreTable;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -95,7 +95,7 @@ public record KeyService(KeyLifecycle keys, Retirement retirement, Erasure erasu
               if (isRemoving) {
                 throw AdminError.REMOVAL_IN_PROGRESS.fault("");
               }
-              if (Restorer.of(state).isUnderWay(state)) {
+              if (RestoreTable.current(state).isPresent()) {
                 throw AdminError.RESTORE_IN_PROGRESS.fault("");
               }
               return rekey.begin(request);

@@ -20,6 +20,7 @@ import io.pawl.secrets.api.ClusterApi.RestoreStatus.Outcome;
 import io.pawl.secrets.api.error.AdminError;
 import io.pawl.secrets.server.pipeline.Context;
 import io.pawl.secrets.server.pipeline.Operation;
+import io.pawl.secrets.server.service.cluster.ClientShortagePolicy;
 import io.pawl.secrets.server.state.policy.Permission;
 import io.pawl.secrets.server.state.restore.Restore;
 import io.pawl.secrets.server.state.restore.RestoreChange;
@@ -90,7 +91,7 @@ public final class RestoreService implements AutoCloseable {
     long maxTotal =
         members.stream()
             .flatMap(member -> member.rows().stream())
-            .mapToLong(RowCount::maxTotalAfterRestore)
+            .mapToLong(ClientShortagePolicy::maxTotalAfterRestore)
             .min()
             .orElse(Long.MAX_VALUE);
     return () ->

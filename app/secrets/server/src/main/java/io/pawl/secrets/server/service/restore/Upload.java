@@ -4,7 +4,6 @@ package io.pawl.secrets.server.service.restore;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
-import io.pawl.core.internal.replica.snapshot.BackupReader;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.StoreError;

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.state.access;
 
-import io.pawl.domain.machine.Guard;
-import io.pawl.domain.machine.Schema;
+import io.pawl.domain.machine.Extension.Guard;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.ByteReader;
@@ -26,14 +25,13 @@ import java.util.Optional;
  * </pre>
  */
 public record AccessGuard(List<Premise> premises, Optional<Bearer> bearer) implements Guard {
-  private static final int KIND = 3;
+  static final int KIND = 3;
   private static final long RESERVED = -1;
 
   public AccessGuard {
     premises = List.copyOf(premises);
   }
 
-  @Override
   public boolean holdsIn(State state) {
     return RestoreTable.outage(state).isEmpty()
         && bearer.stream().allMatch(token -> token.isValidIn(state))
@@ -47,11 +45,7 @@ public record AccessGuard(List<Premise> premises, Optional<Bearer> bearer) imple
     return out.optional(bearer, token -> out.bytes(token.digest()).u64(token.at()));
   }
 
-  static void declare(Schema schema) {
-    schema.guard(KIND, in -> read(in, schema.slices()));
-  }
-
-  private static AccessGuard read(ByteReader in, Slices slices) {
+  static AccessGuard read(ByteReader in, Slices slices) {
     in.require(in.u64("reserved") == RESERVED, "The guard's reserved field has been used.");
     return new AccessGuard(
         in.list(in.u16("count"), each -> Premise.read(each, slices)),

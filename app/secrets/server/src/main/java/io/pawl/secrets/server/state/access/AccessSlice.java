@@ -63,7 +63,7 @@ public final class AccessSlice implements Slice, Rules.Owner, Sweepable, Restora
         in -> new MountChange.Remove(requireCurrentFormat(in).string("path")));
     schema.command(
         MountChange.Sweep.OPCODE, in -> MountChange.Sweep.read(requireCurrentFormat(in), all));
-    AccessGuard.declare(schema);
+
     schema.tables(TableSpec.Content.CREDENTIALS, TokenTable.tables());
     schema.tables(PersonTable.tables());
     schema.tables(PolicyTable.tables());
@@ -71,6 +71,15 @@ public final class AccessSlice implements Slice, Rules.Owner, Sweepable, Restora
     schema.tables(TableSpec.Content.CLUSTER, List.of(TableSpec.ofNumbers(Rules.VERSION)));
     schema.refusals(AccessRefusal.values());
     checkMountTypes(all);
+  }
+
+  /**
+   * Removes the credentials in a backup, some of which may have been revoked since it was taken.
+   */
+  public static void removeCredentials(CommandTransaction backup) {
+    backup.slices().tables().stream()
+        .filter(table -> table.content() == TableSpec.Content.CREDENTIALS)
+        .forEach(table -> backup.removeCommitted(table.prefix()));
   }
 
   private static void checkMountTypes(Slices all) {

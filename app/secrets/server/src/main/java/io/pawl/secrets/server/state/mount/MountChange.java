@@ -8,16 +8,14 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
-import io.pawl.domain.machine.Revocation;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Weighted;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.AccessRefusal;
+import io.pawl.secrets.server.state.Revocation;
 import io.pawl.secrets.server.state.Rules;
 import java.util.List;
 import java.util.Optional;
@@ -114,7 +112,7 @@ public sealed interface MountChange extends Command {
    *
    * @param keys of its rows; empty once none are left, which ends the sweep
    */
-  record Sweep(long mount, List<Bytes> keys) implements MountChange, Prioritized, Weighted {
+  record Sweep(long mount, List<Bytes> keys) implements MountChange {
     public static final int OPCODE = 0x0f;
 
     public static final int MAX_KEYS = 100;

@@ -8,13 +8,12 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
-import io.pawl.domain.machine.RestoreSurvivor;
-import io.pawl.domain.machine.Revocation;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.secrets.server.state.AccessRefusal;
+import io.pawl.secrets.server.state.RestoreSurvivor;
+import io.pawl.secrets.server.state.Revocation;
 import io.pawl.secrets.server.state.Rules;
 
 /**
@@ -29,7 +28,7 @@ import io.pawl.secrets.server.state.Rules;
 public sealed interface PolicyChange extends Command {
 
   /** Creates or replaces a policy, for every token and certificate that names it. */
-  record Put(Policy policy) implements PolicyChange, Prioritized, RestoreSurvivor {
+  record Put(Policy policy) implements PolicyChange, RestoreSurvivor {
     public static final int OPCODE = 0x0a;
 
     @Override

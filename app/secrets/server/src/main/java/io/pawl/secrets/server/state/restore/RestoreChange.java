@@ -11,12 +11,8 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.machine.EnvelopeCarrier;
-import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
-import io.pawl.domain.machine.RestoreSurvivor;
 import io.pawl.domain.machine.Slices;
-import io.pawl.domain.machine.Weighted;
 import io.pawl.domain.reencryption.EnvelopeOwner;
 import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.row.Rows;
@@ -24,6 +20,7 @@ import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
+import io.pawl.secrets.server.state.RestoreSurvivor;
 import io.pawl.secrets.server.state.restore.Restore.Phase;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +40,7 @@ import java.util.function.Function;
  *           merge 4   id u64 | id u64 of each kept mount; from cluster version 4
  * </pre>
  */
-public sealed interface RestoreChange extends Command, Prioritized, RestoreSurvivor {
+public sealed interface RestoreChange extends Command, RestoreSurvivor {
   int OPCODE = 0x1b;
 
   @Override
@@ -83,7 +80,7 @@ public sealed interface RestoreChange extends Command, Prioritized, RestoreSurvi
       Optional<Long> backupRevision,
       List<Row> rows,
       List<BoundEnvelope> envelopes)
-      implements RestoreChange, EnvelopeCarrier {
+      implements RestoreChange {
     /** No cluster gets this far, and revisions that start here cannot overflow. */
     private static final long MAX_REVISION = 1L << 53;
 
@@ -164,7 +161,7 @@ public sealed interface RestoreChange extends Command, Prioritized, RestoreSurvi
   }
 
   /** Moves a restore toward its end. */
-  record Step(long id, Action action) implements RestoreChange, Prioritized, Weighted {
+  record Step(long id, Action action) implements RestoreChange {
     @Override
     public StoredResult decide(CommandTransaction tx) {
       return switch (action) {

@@ -1,32 +1,38 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.state.restore;
 
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.keyring.KekChange;
+import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.log.Refusal;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.machine.Gate;
-import io.pawl.domain.machine.RestoreSurvivor;
-import io.pawl.domain.machine.Restorer;
+import io.pawl.domain.machine.ExpireResults;
+import io.pawl.domain.machine.Noop;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.reencryption.EnvelopeOwner;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.secrets.server.state.Rules;
+import io.pawl.secrets.server.state.RestoreSurvivor;
 import io.pawl.secrets.server.state.restore.Restore.Phase;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Restores a backup on a running cluster, and holds back the writes that a restore would lose. */
-public final class RestoreSlice implements Slice, Gate, Restorer, EnvelopeOwner {
+public final class RestoreSlice implements Slice, EnvelopeOwner {
+  /** The core's commands that change only tables which a restore keeps. */
+  private static final List<Class<? extends Command>> SURVIVING_CORE_COMMANDS =
+      List.of(Noop.class, Upgrade.class, ExpireResults.class, KeyChange.class, KekChange.class);
+
   @Override
   public void declare(Schema schema) {
     schema.command(RestoreChange.OPCODE, in -> RestoreChange.read(in, schema.slices()));
@@ -34,8 +40,8 @@ public final class RestoreSlice implements Slice, Gate, Restorer, EnvelopeOwner 
     schema.refusals(RestoreRefusal.values());
   }
 
-  @Override
-  public Optional<Refusal> refusal(State state, Command command) {
+  /** Returns a refusal if a restore is in progress that would lose the writes of this command. */
+  public static Optional<Refusal> refusalDuringRestore(State state, Command command) {
     return RestoreTable.current(state)
         .filter(restore -> !admits(restore.phase(), command, state))
         .map(restore -> Refusal.of(RestoreRefusal.RESTORE_UNDER_WAY, restore.id()));
@@ -46,6 +52,7 @@ public final class RestoreSlice implements Slice, Gate, Restorer, EnvelopeOwner 
     return !(command instanceof RestoreChange.Begin)
         && (!stopsWrites
             || RestoreSurvivor.survives(command)
+            || SURVIVING_CORE_COMMANDS.stream().anyMatch(type -> type.isInstance(command))
             || registersUnderRingKey(command, state));
   }
 
@@ -82,25 +89,4 @@ public final class RestoreSlice implements Slice, Gate, Restorer, EnvelopeOwner 
 
   @Override
   public void envelopeRestored(CommandTransaction tx, DekId key) {}
-
-  @Override
-  public boolean isUnderWay(State state) {
-    return RestoreTable.current(state).isPresent();
-  }
-
-  @Override
-  public Optional<Fault> outage(State state) {
-    return RestoreTable.outage(state);
-  }
-
-  /** The last step of a restore changes the rules. */
-  @Override
-  public boolean mayHaveFinishedSince(long revision, State state) {
-    return revision < Rules.version(state);
-  }
-
-  @Override
-  public boolean belongsInBackup(Bytes key, Bytes row) {
-    return RestoreTable.belongsInBackup(key, row);
-  }
 }

@@ -8,7 +8,6 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.ByteReader;
@@ -39,7 +38,7 @@ public sealed interface PersonChange extends Command {
    *
    * @param people empty once none are left, which ends the adoption
    */
-  record Adopt(List<PersonRecord> people) implements PersonChange, Prioritized {
+  record Adopt(List<PersonRecord> people) implements PersonChange {
     private static final int BATCH_BYTES = 256 << 10;
 
     public Adopt {
@@ -90,7 +89,7 @@ public sealed interface PersonChange extends Command {
   }
 
   /** Forgets those of the people who are no operators, and have no token, grant or denial. */
-  record Evict(List<String> principals) implements PersonChange, Prioritized {
+  record Evict(List<String> principals) implements PersonChange {
     public static final int MAX_PEOPLE = 500;
 
     public Evict {

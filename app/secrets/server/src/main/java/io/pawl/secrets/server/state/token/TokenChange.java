@@ -9,20 +9,18 @@ import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.machine.Prioritized;
 import io.pawl.domain.machine.Priority;
-import io.pawl.domain.machine.Revocation;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.Weighted;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.AccessRefusal;
+import io.pawl.secrets.server.state.Revocation;
 import java.util.List;
 import java.util.Optional;
 
 /** A change to the tokens. A valid token is only ever removed by revoking it. */
-public sealed interface TokenChange extends Command, Weighted {
+public sealed interface TokenChange extends Command {
   int OPCODE = 0x08;
 
   /** A change to a token rewrites its row and its index entries. */
@@ -36,7 +34,7 @@ public sealed interface TokenChange extends Command, Weighted {
   /**
    * Adds a token, if its parent is valid at the time of its creation, and records a person's login.
    */
-  record Create(Token token) implements TokenChange, Prioritized {
+  record Create(Token token) implements TokenChange {
 
     @Override
     public StoredResult decide(CommandTransaction tx) {
@@ -79,7 +77,7 @@ public sealed interface TokenChange extends Command, Weighted {
    *
    * @param increment in milliseconds from {@code at}, or 0 for the token's own TTL
    */
-  record Renew(Bytes digest, long at, long increment) implements TokenChange, Prioritized {
+  record Renew(Bytes digest, long at, long increment) implements TokenChange {
     public Renew {
       Token.requireDigest(digest);
       requireTime(at);
@@ -112,7 +110,7 @@ public sealed interface TokenChange extends Command, Weighted {
   }
 
   /** Takes one of a token's limited uses. */
-  record Use(Bytes digest, long at) implements TokenChange, Prioritized {
+  record Use(Bytes digest, long at) implements TokenChange {
     public Use {
       Token.requireDigest(digest);
       requireTime(at);
@@ -173,7 +171,7 @@ public sealed interface TokenChange extends Command, Weighted {
    *
    * @param digests children before their parents
    */
-  record Sweep(long at, List<Bytes> digests) implements TokenChange, Prioritized, Weighted {
+  record Sweep(long at, List<Bytes> digests) implements TokenChange {
     public static final int MAX_TOKENS = 500;
 
     public Sweep {

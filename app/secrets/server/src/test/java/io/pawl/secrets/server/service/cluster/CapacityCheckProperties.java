@@ -7,7 +7,7 @@ import io.pawl.core.internal.node.capacity.CapacityCheck;
 import io.pawl.domain.log.RequestId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Guard;
+import io.pawl.domain.machine.Extension.Guard;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.RowCount;
@@ -93,7 +93,11 @@ final class CapacityCheckProperties {
   private static final class Leader {
     private final ScriptedFollower cluster = new ScriptedFollower(List.of(Notes.FEATURE));
     private final CapacityCheck reserve =
-        new CapacityCheck("n1", () -> new DiskSpace(50, 100), () -> new RowCount(0, 1, 0));
+        new CapacityCheck(
+            "n1",
+            () -> new DiskSpace(50, 100),
+            () -> new RowCount(0, 1, 0),
+            new ClientShortagePolicy());
     private final List<Proposal> entry = new ArrayList<>();
     private final List<Command> appended = new ArrayList<>();
 

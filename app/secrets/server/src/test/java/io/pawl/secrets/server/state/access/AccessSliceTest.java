@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.state.access;
 
-import static io.pawl.domain.machine.Prioritized.priorityOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -98,7 +97,7 @@ final class AccessSliceTest {
   }
 
   private static boolean isRevocation(Command command) {
-    return priorityOf(command).bypassesFullQueue();
+    return command.priority().bypassesFullQueue();
   }
 
   private static Catalog catalogWith(MountType... types) {

@@ -14,6 +14,7 @@ import io.pawl.domain.row.StatePage;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.Server;
 import io.pawl.secrets.server.state.TestState;
+import io.pawl.secrets.server.state.access.AccessSlice;
 import io.pawl.secrets.server.state.policy.Identity;
 import io.pawl.secrets.server.state.token.TokenChange.Create;
 import io.pawl.secrets.server.state.token.TokenChange.Revoke;
@@ -125,7 +126,10 @@ class TokenTableTest {
       state.execute(TestState.create(TestState.token(i, 10, Optional.empty())));
     }
 
-    state.restore(KeyFixtures.bootstrap(new DekId(9), new DekId(10)), new ClusterId(1, 2), false);
+    state.restore(
+        KeyFixtures.bootstrap(new DekId(9), new DekId(10)),
+        new ClusterId(1, 2),
+        AccessSlice::removeCredentials);
 
     assertThat(state.rows("!token")).isEmpty();
   }

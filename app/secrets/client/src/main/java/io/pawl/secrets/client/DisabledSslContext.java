@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.core.internal.protocol.tls;
+package io.pawl.secrets.client;
 
 import java.security.SecureRandom;
 import javax.net.ssl.KeyManager;
@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  * then, and the default one loads all public CAs, which would dominate the run time of a CLI
  * command.
  */
-public final class DisabledSslContext extends SSLContextSpi {
+final class DisabledSslContext extends SSLContextSpi {
   private DisabledSslContext() {}
 
-  public static SSLContext context() {
+  static SSLContext context() {
     return new SSLContext(new DisabledSslContext(), null, "none") {};
   }
 

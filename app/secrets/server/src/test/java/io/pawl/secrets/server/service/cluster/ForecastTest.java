@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.core.internal.node.capacity;
+package io.pawl.secrets.server.service.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.core.internal.node.capacity;
+package io.pawl.secrets.server.service.cluster;
 
 import com.google.common.collect.Iterables;
 import io.pawl.domain.fault.CoreError;

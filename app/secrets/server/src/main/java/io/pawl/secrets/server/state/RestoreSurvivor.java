@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.machine;
+package io.pawl.secrets.server.state;
+
+import io.pawl.domain.machine.Command;
 
 /**
- * A command whose effect survives when a backup is restored on a running cluster, such as a change
- * to the key ring. During a restore, a {@link Restorer} refuses the commands whose writes would be
- * lost, but can let these through.
+ * A command whose effect survives when a backup is restored on a running cluster, such as the
+ * denial of a principal. A restore holds back the commands whose writes would be lost, but lets
+ * these through.
  */
 public interface RestoreSurvivor extends Command {
   /** Override this if only some instances of the command survive. */

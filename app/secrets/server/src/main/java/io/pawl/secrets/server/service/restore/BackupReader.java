@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.core.internal.replica.snapshot;
+package io.pawl.secrets.server.service.restore;
 
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
+import io.pawl.core.internal.replica.snapshot.SnapshotFile;
+import io.pawl.core.internal.replica.snapshot.SnapshotHeader;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
@@ -24,7 +26,7 @@ import java.util.function.BiConsumer;
  * Reads a {@link SnapshotFile} that arrives in parts, without storing it. Every row that it yields
  * is authentic, but the rows are known to be complete only after the last part. Not thread-safe.
  */
-public final class BackupReader implements AutoCloseable {
+final class BackupReader implements AutoCloseable {
   private static final String NAME = "the backup";
   private static final Bytes END = Bytes.wrap(new byte[Integer.BYTES]);
 
@@ -46,15 +48,15 @@ public final class BackupReader implements AutoCloseable {
    * @param firstPart must contain the header, and is then also passed to {@link #read}
    * @throws Fault like {@link SnapshotFile#verify}
    */
-  public BackupReader(Bytes firstPart, UnwrappedKeys member) {
+  BackupReader(Bytes firstPart, UnwrappedKeys memberKeys) {
     SnapshotHeader header = SnapshotHeader.decode(NAME, firstPart);
-    decrypter = header.cipher(NAME, member.kek()::unwrap).new Decrypter();
+    decrypter = header.cipher(NAME, memberKeys.kek()::unwrap).new Decrypter();
     headerLength = header.encode().length();
-    keys = new UnwrappedKeys(member.kek(), new Keystore(header.cluster()));
+    keys = new UnwrappedKeys(memberKeys.kek(), new Keystore(header.cluster()));
   }
 
   /** Passes the rows that a part completes to the visitor, in order. */
-  public void read(Bytes part, boolean isLast, BiConsumer<Bytes, Bytes> visitor) {
+  void read(Bytes part, boolean isLast, BiConsumer<Bytes, Bytes> visitor) {
     ByteBuffer in;
     try {
       Bytes plaintext = decrypter.update(part.suffix(headerLength), isLast);
@@ -104,7 +106,7 @@ public final class BackupReader implements AutoCloseable {
    * it again. May block on the KEK: a key is unwrapped when it is first needed, because a ring may
    * hold thousands that encrypt nothing.
    */
-  public Bytes reseal(BoundEnvelope envelope, Sealer sealer) {
+  Bytes reseal(BoundEnvelope envelope, Sealer sealer) {
     ring.flatMap(it -> it.find(envelope.key())).ifPresent(keys::load);
     byte[] plaintext = {};
     try {
