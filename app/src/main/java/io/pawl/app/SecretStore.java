@@ -14,7 +14,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.wire.Sentinels;
 import io.pawl.ports.kek.Kek;
-import io.pawl.secrets.api.OperatorAdvice;
+import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.api.Problems;
 import io.pawl.secrets.server.audit.file.AuditDestination;
 import io.pawl.secrets.server.metrics.PrometheusMetrics;
@@ -46,6 +46,7 @@ public record SecretStore(KekLocation kek, Security security, @Nullable AuditDes
             new RatisEngine(),
             () -> metrics.meter(openKek()),
             frontend(metrics),
+            OperatorWording.INSTANCE,
             wallClock);
     return RunningNode.start(build, withTls(settings), onHalt);
   }
@@ -85,11 +86,6 @@ public record SecretStore(KekLocation kek, Security security, @Nullable AuditDes
       @Override
       public Sentinels sentinels() {
         return Problems.SENTINELS;
-      }
-
-      @Override
-      public String reword(String message) {
-        return OperatorAdvice.reword(message);
       }
     };
   }

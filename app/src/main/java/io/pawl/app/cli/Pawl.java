@@ -32,7 +32,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.secrets.api.OperatorAdvice;
+import io.pawl.secrets.api.OperatorWording;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -322,7 +322,7 @@ public final class Pawl extends PawlCommand {
   }
 
   private static int fail(Console console, Fault fault, boolean json) {
-    Fault failure = OperatorAdvice.reword(fault);
+    Fault failure = OperatorWording.INSTANCE.applyTo(fault);
     Sentinel sentinel = failure.sentinel();
     if (json) {
       JsonError fields =

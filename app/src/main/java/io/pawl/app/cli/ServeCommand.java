@@ -21,6 +21,7 @@ import io.pawl.core.internal.node.settings.NodeSettings.Limits;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.writer.NodeName;
+import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.server.audit.file.AuditDestination;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -274,13 +275,15 @@ final class ServeCommand extends PawlCommand {
   NodeSettings settings() {
     checkArgument(!scrubInterval.isZero(), "--scrub-interval must be at least 1s.");
     Address members = new Address(listen, requireNonNullElse(advertiseListen, listen));
+    Address clients =
+        advertiseHttp == null ? members.sibling(http) : new Address(http, advertiseHttp);
     return new NodeSettings(
         new NodeName(node),
         data,
         Optional.ofNullable(database),
         Engines.named(store),
-        members,
-        advertiseHttp == null ? members.sibling(http) : new Address(http, advertiseHttp),
+        members.requireReachable(OperatorWording.INSTANCE),
+        clients.requireReachable(OperatorWording.INSTANCE),
         join,
         /* tls= */ null,
         new Limits(snapshotEvery, reserve).scrubbingEvery(scrubInterval),

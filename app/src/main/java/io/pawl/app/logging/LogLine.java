@@ -6,13 +6,16 @@ import static java.time.ZoneOffset.UTC;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
+import ch.qos.logback.classic.spi.ThrowableProxy;
 import com.google.common.base.Ascii;
 import io.pawl.core.internal.protocol.json.Json;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.secrets.api.OperatorWording;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
-import java.util.function.UnaryOperator;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -32,8 +35,8 @@ record LogLine(Instant time, Level level, String source, String message) {
     message = Ascii.truncate(message, MAX_MESSAGE_LENGTH, "...");
   }
 
-  /** Formats an event with its causes, and passes the complete message through {@code wording}. */
-  static LogLine of(ILoggingEvent event, UnaryOperator<String> wording) {
+  /** Formats an event with its causes. */
+  static LogLine of(ILoggingEvent event) {
     StringBuilder message = new StringBuilder().append(event.getFormattedMessage());
     for (IThrowableProxy e = event.getThrowableProxy(); e != null; e = e.getCause()) {
       message.append(" | ").append(describe(e));
@@ -43,7 +46,7 @@ record LogLine(Instant time, Level level, String source, String message) {
         event.getInstant(),
         event.getLevel(),
         logger.substring(logger.lastIndexOf('.') + 1),
-        wording.apply(message.toString()));
+        message.toString());
   }
 
   private static String describe(IThrowableProxy exception) {
@@ -54,8 +57,14 @@ record LogLine(Instant time, Level level, String source, String message) {
                 it -> !it.getStackTraceElement().getClassName().equals(Sentinel.class.getName()))
             .findFirst();
     return exception.getClassName()
-        + (exception.getMessage() == null ? "" : ": " + exception.getMessage())
+        + messageOf(exception).map(": "::concat).orElse("")
         + origin.map(frame -> " " + frame).orElse("");
+  }
+
+  private static Optional<String> messageOf(IThrowableProxy exception) {
+    return exception instanceof ThrowableProxy local && local.getThrowable() instanceof Fault fault
+        ? Optional.of(OperatorWording.INSTANCE.messageOf(fault))
+        : Optional.ofNullable(exception.getMessage());
   }
 
   String timestamp() {

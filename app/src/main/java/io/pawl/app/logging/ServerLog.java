@@ -9,7 +9,6 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.secrets.api.OperatorAdvice;
 import io.pawl.secrets.server.audit.AuditMarkers;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -21,7 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.UnaryOperator;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
@@ -93,9 +91,7 @@ public final class ServerLog extends UnsynchronizedAppenderBase<ILoggingEvent> {
 
   @Override
   protected void append(ILoggingEvent event) {
-    // An audit record is evidence, so the names in it must stay exactly as a client sent them.
-    LogLine line =
-        LogLine.of(event, isAuditRecord(event) ? UnaryOperator.identity() : OperatorAdvice::reword);
+    LogLine line = LogLine.of(event);
     if ((isExemptFromLimit(event) || limiter.admit(line)) && !tryEnqueue(event, line)) {
       dropped.incrementAndGet();
     }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.ExitCode;
+import io.pawl.core.Wordings;
+import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Sentinels;
-import io.pawl.secrets.api.OperatorAdvice;
+import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.api.Problems;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,9 +44,12 @@ class ErrorReferenceTest {
   }
 
   private static String remedies(Sentinel error) {
-    String forOperators = OperatorAdvice.reword(error.remedy());
-    return forOperators.equals(error.remedy())
-        ? forOperators
-        : "**Secret store:** %s<br>**Application:** %s".formatted(forOperators, error.remedy());
+    return error.remedy()
+        + Advice.forError(error)
+            .map(
+                advice ->
+                    "<br>**Secret store:** %s<br>**Application:** %s"
+                        .formatted(OperatorWording.INSTANCE.of(advice), Wordings.JAVA.of(advice)))
+            .orElse("");
   }
 }

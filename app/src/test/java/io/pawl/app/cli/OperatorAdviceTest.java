@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.OptionHints;
-import io.pawl.domain.fault.LogError;
-import io.pawl.domain.refusal.Advice;
-import io.pawl.secrets.api.OperatorAdvice;
+import io.pawl.domain.fault.Advice;
+import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.api.Problems;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,25 +32,8 @@ final class OperatorAdviceTest {
 
   @Test
   void no_advice_names_a_java_method() {
-    assertThat(original()).anyMatch(JAVA_METHOD.asPredicate());
-    assertThat(original().map(OperatorAdvice::reword)).noneMatch(JAVA_METHOD.asPredicate());
-  }
 
-  /** A message is reworded again by each member that relays it, and by the client. */
-  @Test
-  void rewording_is_idempotent() {
-    assertThat(original().map(OperatorAdvice::reword))
-        .allSatisfy(advice -> assertThat(OperatorAdvice.reword(advice)).isEqualTo(advice));
-  }
-
-  @Test
-  void an_error_is_reworded_within_another_message() {
-    String message = "Not a member yet. " + LogError.NO_LEADER.fault("n1 is down.").getMessage();
-
-    assertThat(OperatorAdvice.reword(message))
-        .isEqualTo(
-            "Not a member yet. NO_LEADER: n1 is down. The request had no effect. Check with"
-                + " `pawl members list` that a majority is up, then retry.");
+    assertThat(advice()).noneMatch(JAVA_METHOD.asPredicate());
   }
 
   @Test
@@ -82,18 +64,17 @@ final class OperatorAdviceTest {
     assertThat(Output.of(serve.split(" ", -1)).err()).contains(advice);
   }
 
-  /** Returns every remedy and every piece of advice as it is declared. */
-  private static Stream<String> original() {
+  /** Returns every remedy and every piece of advice as an operator sees it. */
+  private static Stream<String> advice() {
     return Stream.concat(
         Problems.SENTINELS.with(CliError.values()).stream()
             .map(error -> OptionHints.append(error.remedy(), error)),
-        Stream.of(Advice.values()).map(Advice::text));
+        Stream.of(Advice.values()).map(OperatorWording.INSTANCE::of));
   }
 
   private static Stream<String> shown() throws IOException {
     return Stream.concat(
-        original().map(OperatorAdvice::reword),
-        Files.readAllLines(Path.of("deploy/monitoring/alerts.yml")).stream());
+        advice(), Files.readAllLines(Path.of("deploy/monitoring/alerts.yml")).stream());
   }
 
   private static boolean accepts(CommandSpec command, String mention) {

@@ -11,7 +11,6 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.refusal.Advice;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.server.audit.AuditMarkers;
 import java.io.ByteArrayOutputStream;
@@ -106,25 +105,12 @@ final class ServerLogTest {
   }
 
   @Test
-  void theAdviceOfTheCoreNamesCommandsInMessagesAndInCauses() {
+  void theAdviceOfTheCoreNamesCommandsInCauses() {
     start();
 
-    logger.warn(Advice.RESUME_ALONE.text(), CoreError.KEY_RING_FULL.fault(END));
+    logger.warn("Failed", CoreError.KEY_RING_FULL.fault(END));
 
-    assertThat(linesUpTo(END))
-        .singleElement()
-        .asString()
-        .contains("`pawl recover --yes`", "`pawl keys retire`");
-  }
-
-  @Test
-  void aNameInAnAuditRecordIsNeverReworded() {
-    start();
-    String name = Advice.RESUME_ALONE.text();
-
-    logger.info(AuditMarkers.CLIENT, "{} {}", name, END);
-
-    assertThat(linesUpTo(END)).singleElement().asString().contains(name);
+    assertThat(linesUpTo(END)).singleElement().asString().contains("`pawl keys retire`");
   }
 
   @Test

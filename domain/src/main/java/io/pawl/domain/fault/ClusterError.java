@@ -10,9 +10,9 @@ public enum ClusterError implements Sentinel {
   NOT_INITIALIZED(
       Kind.NOT_SERVING,
       "This node does not belong to a cluster yet.",
-      "If the node has had data, check the path and the volume of its data directory. A node with"
-          + " peers joins them by itself. Only to start a new, empty database, call"
-          + " `NodeBuilder.create` on one node."),
+      "If the node has had data, check the path and the volume of its data directory. A"
+          + " node with peers joins them by itself. Create a database only if there is none"
+          + " yet."),
   ALREADY_INITIALIZED(
       Kind.CONFLICT,
       "The cluster is already initialized.",
@@ -41,20 +41,20 @@ public enum ClusterError implements Sentinel {
   RECOVERY_UNSAFE(
       Kind.CONFLICT,
       "Recovering from this node could lose acknowledged writes.",
-      "Start every node that still has its data, and call `NodeBuilder.recover` on the one with"
-          + " the newest log. Forcing the recovery there accepts the loss of any writes that exist"
-          + " only on unreachable or damaged members."),
+      "Start every node that still has its data, and recover on the one with the newest"
+          + " log. Forcing the recovery there accepts the loss of any writes that exist only"
+          + " on unreachable or damaged members."),
   MEMBER_SUSPENDED(
       Kind.NOT_SERVING,
       "This member has stopped serving, because it is damaged, runs on a copied data directory, or"
           + " has left its cluster.",
-      "Send requests to another member. `Database.members` shows the state of each."),
+      "Send requests to another member."),
   REMOVAL_UNCONFIRMED(
       Kind.NOT_SERVING,
       "A node reports that this member was removed, but too few members confirm it.",
-      "Start the members that are down, and compare `Database.members` on both nodes. If"
-          + " this one was removed or replaced, stop it. Otherwise, the reporting node may have"
-          + " split off from the cluster."),
+      "Start the members that are down, and compare the lists of members on both nodes."
+          + " If this one was removed or replaced, stop it. Otherwise, the reporting node may"
+          + " have split off from the cluster."),
   CLOCK_UNTRUSTED(
       Kind.NOT_SERVING,
       "The member's clock may be wrong.",
@@ -63,7 +63,7 @@ public enum ClusterError implements Sentinel {
   UPGRADE_BLOCKED(
       Kind.CONFLICT,
       "Not every member is known to support the new cluster version, so it was not raised.",
-      "Upgrade, start or remove the listed members, then call `Database.upgrade` again."),
+      "Upgrade, start or remove the listed members, and then raise the version again."),
   MEMBER_LOST_DATA(
       Kind.CORRUPT,
       "This member's log lacks entries that it has acknowledged.",
@@ -81,7 +81,7 @@ public enum ClusterError implements Sentinel {
   KEY_IN_LOG(
       Kind.CONFLICT,
       "A member's log may still need the key.",
-      "Start or remove any member that `Database.members` shows as down, and retry."),
+      "Start or remove any member that is down, and retry."),
   MEMBERS_NOT_READY(
       Kind.CONFLICT,
       "A change to the keys needs every member, but one is down or lacks the new KEK. The request had no effect.",

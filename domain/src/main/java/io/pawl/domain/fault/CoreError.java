@@ -17,7 +17,7 @@ public enum CoreError implements Sentinel {
       Kind.CONFLICT,
       "The epoch is lower than the latest one that this node registered under this key.",
       "Register the next free epoch. This usually follows a disk restore."),
-  KEY_ID_RESERVED(Kind.CONFLICT, "Key id 0 is reserved.", "Use an id that `Keys.list` shows."),
+  KEY_ID_RESERVED(Kind.CONFLICT, "Key id 0 is reserved.", "Use the id of a key in the key ring."),
   NODE_ID_RESERVED(
       Kind.CONFLICT,
       "Node id 0 is reserved.",
@@ -74,9 +74,9 @@ public enum CoreError implements Sentinel {
   CLUSTER_TOO_OLD(
       Kind.CONFLICT,
       "The data is too old for this release of Pawl.",
-      "Run Pawl 4.0 on every node. Call `Database.upgrade`, and then `Database.compact`, before"
-          + " you install this release again. If the other members already run this release,"
-          + " start this node with an empty data directory instead."),
+      "If the other members already run this release, start this node with an empty"
+          + " data directory. Otherwise, run Pawl 4.0 on every node, raise the cluster version"
+          + " and compact the logs, and then install this release again."),
   TABLE_UNKNOWN(
       Kind.CONFLICT,
       "The data contains a table that this node does not support.",
@@ -105,7 +105,7 @@ public enum CoreError implements Sentinel {
   UPGRADE_REQUIRED(
       Kind.NOT_ADMITTED,
       "The feature is newer than the cluster version.",
-      "Install the new release on every member, then call `Database.upgrade`."),
+      "Install the new release on every member, and then raise the cluster version."),
   INTERNAL_ERROR(
       Kind.BUG,
       "Internal error.",
@@ -137,7 +137,7 @@ public enum CoreError implements Sentinel {
   KEY_UNKNOWN(
       Kind.CONFLICT,
       "The cluster has no key with this id.",
-      "Use an id that `Keys.list` shows. Data that another cluster encrypted must be"
+      "Use the id of a key in the key ring. Data that another cluster encrypted must be"
           + " decrypted there."),
   KEY_CONFLICT(
       Kind.CONFLICT,
@@ -147,20 +147,18 @@ public enum CoreError implements Sentinel {
       Kind.CONFLICT,
       "A key has the wrong size.",
       "Let the cluster generate its keys. A DEK is 32 bytes long, and a wrapped DEK 1 to 4096."),
-  KEY_ACTIVE(Kind.CONFLICT, "An active key cannot be retired.", "Retire it after the rotation."),
+  KEY_ACTIVE(Kind.CONFLICT, "An active key cannot be retired.", "Rotate the key first."),
   KEY_IN_USE(
       Kind.CONFLICT,
       "Stored data is still encrypted under the key.",
-      "Retry when `Keys.list` shows no rows under it. If the count stops falling,"
-          + " the leader's log messages say why."),
+      "Retry when the key has no ciphertexts left. If the count stops falling, the"
+          + " leader's log messages say why."),
   KEY_RING_FULL(
-      Kind.CONFLICT,
-      "The key ring has reached the maximum number of keys.",
-      "Retire old keys with `Keys.retire`."),
+      Kind.CONFLICT, "The key ring has reached the maximum number of keys.", "Retire old keys."),
   KEY_RING_CHANGED(
       Kind.CONFLICT,
       "A key was added or retired during the KEK replacement. The request had no effect.",
-      "Call `Keys.rewrap` again."),
+      "Rewrap the keys again."),
   KEY_RING_MALFORMED(
       Kind.CORRUPT,
       "The stored key ring is malformed.",
@@ -171,14 +169,11 @@ public enum CoreError implements Sentinel {
       "The stored key ring has an unsupported format version.",
       "Run the version of Pawl that wrote it, or a newer one."),
   ALREADY_BOOTSTRAPPED(
-      Kind.CONFLICT,
-      "The cluster already has its initial keys.",
-      "No action is needed. To generate a new key, call `Keys.rotate`."),
+      Kind.CONFLICT, "The cluster already has its initial keys.", "No action is needed."),
   NOT_BOOTSTRAPPED(
       Kind.CONFLICT,
       "The cluster has no keys yet.",
-      "The first leader generates them. Check with `Database.members` that there is a"
-          + " leader, then retry."),
+      "The first leader generates them. Check that there is a leader, then retry."),
   WRITE_COUNT_EXHAUSTED(
       Kind.CONFLICT,
       "The epoch has run out of nonces.",

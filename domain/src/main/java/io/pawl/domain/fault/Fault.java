@@ -2,12 +2,12 @@
 package io.pawl.domain.fault;
 
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An exception with a {@link Sentinel}, for failures outside the caller's control, such as a full
- * disk or damaged data. A refused registration is a result, not an exception.
+ * disk or damaged data. Inside Pawl, a refused command is a result. It becomes a fault where it
+ * reaches a caller who expects a value.
  */
 public final class Fault extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -15,20 +15,27 @@ public final class Fault extends RuntimeException {
   private final Sentinel sentinel;
   private final String detail;
   private final String remedy;
+  private final @Nullable Advice advice;
 
   public Fault(Sentinel sentinel, String detail) {
-    this(sentinel, detail, sentinel.remedy(), /* cause= */ null);
+    this(sentinel, detail, sentinel.remedy(), /* advice= */ null, /* cause= */ null);
   }
 
   public Fault(Sentinel sentinel, String detail, Throwable cause) {
-    this(sentinel, detail, sentinel.remedy(), cause);
+    this(sentinel, detail, sentinel.remedy(), /* advice= */ null, cause);
   }
 
-  private Fault(Sentinel sentinel, String detail, String remedy, @Nullable Throwable cause) {
+  private Fault(
+      Sentinel sentinel,
+      String detail,
+      String remedy,
+      @Nullable Advice advice,
+      @Nullable Throwable cause) {
     super(sentinel + ": " + asSentence(sentinel, detail) + " " + remedy, cause);
     this.sentinel = sentinel;
     this.detail = detail;
     this.remedy = remedy;
+    this.advice = advice;
   }
 
   /**
@@ -59,18 +66,19 @@ public final class Fault extends RuntimeException {
     return detail;
   }
 
-  /** What to do next. This is the sentinel's remedy, unless the fault was {@link #reworded}. */
+  /** What to do next. This is the sentinel's remedy, and usually the method to call. */
   public String remedy() {
     return remedy;
   }
 
-  /**
-   * Returns a fault with the same sentinel and cause, whose detail and remedy have passed through
-   * {@code wording}. An application can use this to name its own commands in place of the Java
-   * methods that they call.
-   */
-  public Fault reworded(UnaryOperator<String> wording) {
-    Fault copy = new Fault(sentinel, wording.apply(detail), wording.apply(remedy), getCause());
+  /** The action that this fault recommends besides its sentinel's, until it has been worded. */
+  Optional<Advice> advice() {
+    return Optional.ofNullable(advice);
+  }
+
+  /** Returns a fault with the same sentinel, cause and stack trace. */
+  Fault copy(String detail, String remedy, @Nullable Advice advice) {
+    Fault copy = new Fault(sentinel, detail, remedy, advice, getCause());
     copy.setStackTrace(getStackTrace());
     for (Throwable suppressed : getSuppressed()) {
       copy.addSuppressed(suppressed);

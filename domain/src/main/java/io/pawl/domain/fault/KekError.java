@@ -4,9 +4,7 @@ package io.pawl.domain.fault;
 /** The errors of a key encryption key. */
 public enum KekError implements Sentinel {
   KEK_REQUIRED(
-      Kind.ENVIRONMENT,
-      "A key encryption key (KEK) is required.",
-      "Pass the cluster's KEK to `NodeBuilder.kek`."),
+      Kind.ENVIRONMENT, "A key encryption key (KEK) is required.", "Configure the cluster's KEK."),
   KEK_INSECURE(
       Kind.ENVIRONMENT,
       "Other users could read or replace the KEK or its PIN.",
@@ -16,7 +14,7 @@ public enum KekError implements Sentinel {
   KEK_MALFORMED(
       Kind.ENVIRONMENT,
       "The KEK is not exactly 32 raw bytes.",
-      "Use a file created by `KekSource.generate`, without a trailing newline."),
+      "Use a file of 32 random bytes, without a trailing newline."),
   KEK_EXISTS(
       Kind.CONFLICT,
       "The KEK file already exists.",
@@ -24,8 +22,8 @@ public enum KekError implements Sentinel {
   KEK_MISMATCH(
       Kind.DEPENDENCY_FAILED,
       "The KEK cannot unwrap this cluster's keys.",
-      "Use the KEK that wrapped the keys. While replacing a KEK, combine the new and the"
-          + " old one with `KekSource.replacing`."),
+      "Use the KEK that wrapped the keys. While replacing a KEK, configure both the new"
+          + " and the old one."),
   KEKS_SWAPPED(
       Kind.DEPENDENCY_FAILED,
       "The new and the old KEK do not fit the cluster's record of its KEKs, so they may be swapped.",

@@ -42,7 +42,12 @@ public enum Kind {
     /** After the cause has been removed, which may take an operator. */
     ONCE_RESOLVED,
     /** On another member. */
-    ELSEWHERE
+    ELSEWHERE;
+
+    /** Whether a retry can succeed without anybody's intervention. */
+    public boolean isAutomatic() {
+      return this != NEVER && this != ONCE_RESOLVED;
+    }
   }
 
   private final Retry retry;

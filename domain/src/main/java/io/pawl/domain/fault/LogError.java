@@ -8,8 +8,7 @@ public enum LogError implements Sentinel {
   NO_LEADER(
       Kind.NO_QUORUM,
       "No leader is reachable.",
-      "The request had no effect. Check with `Database.members` that a majority is up, then"
-          + " retry."),
+      "The request had no effect. Check that a majority is up, then retry."),
   LOG_FAILED(
       Kind.ENVIRONMENT,
       "The replicated log could not be read or written.",
@@ -17,8 +16,7 @@ public enum LogError implements Sentinel {
   LOG_NOT_PURGED(
       Kind.CONFLICT,
       "The member wrote a snapshot, but has not purged its log.",
-      "Wait until `Database.members` shows that the member has caught up, then retry. If"
-          + " that fails, restart the member."),
+      "Wait until the member has caught up, then retry. If that fails, restart the" + " member."),
   LOG_UNSUPPORTED(
       Kind.ENVIRONMENT,
       "The Raft library's release is unsupported.",
@@ -26,13 +24,13 @@ public enum LogError implements Sentinel {
   VOTE_LOST(
       Kind.CORRUPT,
       "This member has lost its Raft term and vote, so it could vote twice in an election.",
-      "The member rejoins its cluster automatically. If a majority is affected, call"
-          + " `NodeBuilder.recover`."),
+      "The member rejoins its cluster automatically. Recover the cluster only if a"
+          + " majority is affected."),
   LOG_DAMAGED(
       Kind.CORRUPT,
       "The Raft log is corrupt.",
-      "The member rejoins its cluster automatically. If it is the only member, restore a"
-          + " backup, or salvage what is readable with a forced `NodeBuilder.recover`."),
+      "The member rejoins its cluster automatically. If it is the only member, restore"
+          + " a backup, or salvage what is readable."),
   LOG_ENTRY_TOO_LARGE(
       Kind.CONFLICT,
       "The encrypted entry would exceed Ratis' size limit.",
@@ -46,9 +44,7 @@ public enum LogError implements Sentinel {
       "The log contains an entry that is neither encrypted nor authenticated.",
       "The member rejoins its cluster automatically. If it is the only member, restore a backup."),
   MEMBERS_CHANGING(
-      Kind.UNRESOLVED,
-      "A membership change is in progress.",
-      "Wait for it to finish. `Database.members` shows the result."),
+      Kind.UNRESOLVED, "A membership change is in progress.", "Wait for it to finish."),
   MEMBERS_MISSING(
       Kind.CONFLICT,
       "Too few members are reachable for a membership change, which could cost the cluster its"
@@ -57,9 +53,9 @@ public enum LogError implements Sentinel {
   MEMBER_REMOVED(
       Kind.CONFLICT,
       "This node has been removed from the cluster or replaced.",
-      "Check with `Database.members` that the removal was intended. If it was not, keep"
-          + " this data directory, which may be the only good copy. If it was, the node can rejoin"
-          + " with an empty one."),
+      "Check that the removal was intended. If it was not, keep this data directory,"
+          + " which may be the only good copy. If it was, the node can rejoin with an empty"
+          + " one."),
   NAME_IN_USE(
       Kind.CONFLICT,
       "A running member already has this name.",
@@ -78,7 +74,7 @@ public enum LogError implements Sentinel {
   SNAPSHOT_EMPTY(
       Kind.CONFLICT,
       "The member has not applied any entries, so there is nothing to snapshot.",
-      "Wait until `Database.members` shows a revision above 0, then retry."),
+      "Wait until the member has applied an entry, then retry."),
   STATE_MISMATCH(
       Kind.CONFLICT,
       "The data directory belongs to another node or cluster.",

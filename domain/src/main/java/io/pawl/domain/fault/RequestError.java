@@ -8,8 +8,7 @@ public enum RequestError implements Sentinel {
   TLS_REQUIRED(
       Kind.ENVIRONMENT,
       "Connections over a network require TLS on both sides.",
-      "Give every node a certificate with `NodeBuilder.tls`. For a test on loopback addresses, you"
-          + " can call `NodeBuilder.allowAnyLocalUserToReadKeysAndDeleteRows` instead."),
+      "Give every node a certificate."),
   CERTIFICATE_UNUSABLE(
       Kind.ENVIRONMENT,
       "A certificate, private key or CA file is unusable.",
@@ -26,11 +25,7 @@ public enum RequestError implements Sentinel {
       Kind.ENVIRONMENT,
       "A file or directory could not be read.",
       "Check the path, its permissions and the disk, then retry."),
-  NOT_PERMITTED(
-      Kind.FORBIDDEN,
-      "Permission denied.",
-      "Members accept requests only from each other. Pass `NodeBuilder.tls` a certificate"
-          + " from the members' CA, with the node's name as its common name.");
+  NOT_PERMITTED(Kind.FORBIDDEN, "Permission denied.", "Use a credential that has the permission.");
 
   private final Definition definition;
 

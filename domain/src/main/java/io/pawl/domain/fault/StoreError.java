@@ -6,8 +6,8 @@ public enum StoreError implements Sentinel {
   STORE_UNSUPPORTED(
       Kind.ENVIRONMENT,
       "The storage engine is unavailable, or cannot read files written by another version.",
-      "Select an available engine with `NodeBuilder.store`, which rebuilds the store, or"
-          + " run the version that wrote it."),
+      "Select an available engine, which rebuilds the store, or run the version that"
+          + " wrote it."),
   NATIVE_LIBRARY_UNAVAILABLE(
       Kind.ENVIRONMENT,
       "The storage engine cannot extract or load its native library.",
@@ -45,8 +45,8 @@ public enum StoreError implements Sentinel {
   DISK_SPACE_LOW(
       Kind.NO_SPACE,
       "A member is low on disk space.",
-      "Free up disk space on that member, or remove rows and then call `Database.compact`."
-          + " If the snapshot does not fit, remove more rows and try again."),
+      "Free up disk space on that member, or remove data and compact the log. If the"
+          + " snapshot does not fit, remove more data and try again."),
   ROW_LIMIT_REACHED(
       Kind.NO_SPACE,
       "A member's heap is too small for more rows.",

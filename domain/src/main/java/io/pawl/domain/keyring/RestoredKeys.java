@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.keyring;
 
+import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
@@ -10,7 +11,6 @@ import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.refusal.Advice;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -40,9 +40,9 @@ public final class RestoredKeys {
     int excess = Math.max(0, keys.size() - KeyRing.MAX_KEYS);
     List<RingKey> unused = unusedKeys(tx, inherited).limit(excess).toList();
     if (unused.size() < excess) {
-      throw CoreError.KEY_RING_FULL.fault(
-          "Every storage key still encrypts data, so a new cluster has no room for its own keys. "
-              + Advice.RESTORE_WITHOUT_NEW_KEYS.text());
+      throw Advice.RESTORE_WITHOUT_NEW_KEYS.attachTo(
+          CoreError.KEY_RING_FULL.fault(
+              "Every storage key still encrypts data, so a new cluster has no room for its own keys."));
     }
     for (RingKey retired : unused) {
       keys.remove(retired);

@@ -64,13 +64,9 @@ public enum CoreRefusal implements RefusalCode {
   KEY_NOT_IN_RING(
       code(130).withNumbers("key"), CoreError.KEY_UNKNOWN, "Key {key} is not in the key ring."),
   STORAGE_KEY_ACTIVE(
-      code(131).withNumbers("key"),
-      CoreError.KEY_ACTIVE,
-      "Key {key} is active. " + Advice.ROTATE_STORAGE_KEY.text()),
+      code(131).withNumbers("key"), CoreError.KEY_ACTIVE, "Key {key} is the active storage key."),
   RAFT_KEY_ACTIVE(
-      code(132).withNumbers("key"),
-      CoreError.KEY_ACTIVE,
-      "Key {key} is active. " + Advice.ROTATE_RAFT_KEY.text()),
+      code(132).withNumbers("key"), CoreError.KEY_ACTIVE, "Key {key} is the active Raft key."),
   KEY_HAS_CIPHERTEXTS(
       code(133).withNumbers("key", "count"),
       CoreError.KEY_IN_USE,

@@ -64,17 +64,22 @@ class SentinelTest {
   }
 
   @Test
-  void a_reworded_fault_keeps_its_sentinel_its_cause_and_its_stack_trace() {
-    Fault original = OtherError.OUT_OF_PAPER.fault(new Exception(), "No paper in tray %s.", 2);
+  void a_wording_adds_the_specific_advice_to_the_detail_and_the_usual_one_to_the_remedy() {
+    Wording wording = advice -> advice + ".";
+    Fault original = CoreError.KEY_RING_FULL.fault(new Exception(), "It has %s keys.", 2);
+    original.addSuppressed(new Exception());
 
-    Fault reworded = original.reworded(text -> text.replace("paper", "labels"));
+    Fault worded = wording.applyTo(Advice.REWRAP.attachTo(original));
 
-    assertThat(reworded)
-        .hasMessage("OUT_OF_PAPER: No labels in tray 2. Add labels.")
+    assertThat(worded)
+        .hasMessage("KEY_RING_FULL: It has 2 keys. REWRAP. Retire old keys. RETIRE_KEYS.")
         .hasCause(original.getCause());
-    assertThat(reworded.getStackTrace()).isEqualTo(original.getStackTrace());
-    assertThat(reworded.sentinel()).isEqualTo(OtherError.OUT_OF_PAPER);
-    assertThat(reworded.remedy()).isEqualTo("Add labels.");
+    assertThat(worded.getStackTrace()).isEqualTo(original.getStackTrace());
+    assertThat(worded.getSuppressed()).isEqualTo(original.getSuppressed());
+    assertThat(wording.applyTo(worded)).isSameAs(worded);
+    assertThat(wording.messageOf(Wording.withRemedy(original, "Wait."))).endsWith("keys. Wait.");
+    assertThat(Wording.NONE.applyTo(original)).isSameAs(original);
+    assertThat(wording.remedyOf(OtherError.OUT_OF_PAPER)).isEqualTo("Add paper.");
   }
 
   @Test

@@ -134,7 +134,7 @@ public final class KekSource {
    * @throws Fault if the KEK is missing, malformed or insecure
    */
   public String id() {
-    try (Kek kek = open()) {
+    try (Kek kek = JavaWording.call(this::open)) {
       return kek.id();
     }
   }

@@ -85,7 +85,7 @@ public final class Node implements AutoCloseable {
    * @throws Fault {@code NODE_NOT_READY} once the timeout has passed, with the reasons
    */
   public void awaitReady(Duration timeout) {
-    node.awaitReady(timeout);
+    JavaWording.run(() -> node.awaitReady(timeout));
   }
 
   /**
@@ -95,7 +95,7 @@ public final class Node implements AutoCloseable {
    */
   public Health health() {
     // Read the cause first, so that a node that has halted is never reported as ready.
-    Optional<Fault> haltCause = node.haltCause();
+    Optional<Fault> haltCause = node.haltCause().map(JavaWording.INSTANCE::applyTo);
     Vitals vitals = node.vitals();
     return new Health(vitals.problems(), vitals.writesRefused(), haltCause);
   }
@@ -124,7 +124,7 @@ public final class Node implements AutoCloseable {
    * @throws IllegalArgumentException if the file exists, or its directory does not
    */
   public void backUp(Path file) {
-    node.backUp(file);
+    JavaWording.run(() -> node.backUp(file));
   }
 
   /** Like {@link #close}, but first keeps serving while unready, so that load balancers notice. */

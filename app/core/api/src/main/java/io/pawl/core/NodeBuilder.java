@@ -322,6 +322,7 @@ public final class NodeBuilder {
         log,
         required(kek, "kek")::open,
         PeerFrontend::new,
+        JavaWording.INSTANCE,
         InstantSource.system());
   }
 
@@ -341,12 +342,12 @@ public final class NodeBuilder {
             + " or io.pawl:pawl-adapters-mvstore.");
     NodeName self =
         network.isStandalone() ? requireNonNullElse(name, STANDALONE_NAME) : required(name, "name");
-    NetworkOptions.Network resolved = network.resolve();
+    NetworkOptions.Network resolved = JavaWording.call(network::resolve);
     return new NodeSettings(
         self,
         required(data, "data"),
         database,
-        engine.get(),
+        JavaWording.call(engine),
         resolved.raft(),
         resolved.http(),
         resolved.peers(),

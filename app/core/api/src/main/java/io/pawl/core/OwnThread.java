@@ -19,7 +19,7 @@ final class OwnThread {
 
   /** Waits for the task, and throws what it throws. The caller's interrupt flag is preserved. */
   static <T> T call(Supplier<T> task) {
-    FutureTask<T> result = new FutureTask<>(task::get);
+    FutureTask<T> result = new FutureTask<>(() -> JavaWording.call(task));
     Thread thread = new Thread(result, "pawl-builder");
     thread.start();
     Uninterruptibles.joinUninterruptibly(thread);

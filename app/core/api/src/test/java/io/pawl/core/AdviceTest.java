@@ -3,9 +3,7 @@ package io.pawl.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.core.internal.protocol.Problem;
-import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.refusal.Advice;
+import io.pawl.domain.fault.Advice;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -18,10 +16,7 @@ final class AdviceTest {
 
   @Test
   void every_method_that_advice_names_is_in_the_api() {
-    Stream<String> advice =
-        Stream.concat(
-            Problem.NODE_SENTINELS.stream().map(Sentinel::remedy),
-            Stream.of(Advice.values()).map(Advice::text));
+    Stream<String> advice = Stream.of(Advice.values()).map(JavaWording.INSTANCE::of);
     List<String> api =
         Stream.of(Node.class, NodeBuilder.class, KekSource.class, Database.class, Keys.class)
             .flatMap(AdviceTest::publicMethods)

@@ -8,6 +8,7 @@ import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.database.Calls;
 import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.fault.Wording;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -30,7 +31,8 @@ final class CallLimitTest {
               member.time,
               TestStates.ENTROPY,
               task -> functionThreads.execute(task),
-              callbacks::add));
+              callbacks::add,
+              Wording.NONE));
 
   private List<CompletableFuture<Void>> calls = List.of();
 

@@ -86,13 +86,11 @@ final class CoreVocabularyTest {
    * any other. They never get a message of the application API or of the simulation.
    */
   @Test
-  void only_remedies_and_advice_name_a_java_method() {
+  void only_the_api_names_a_java_method() {
     assertThat(
             find(
                 "`[A-Z]\\w+\\.[a-z]\\w*",
                 Source::messages,
-                "/domain/fault/",
-                "/Advice.java",
                 "app/core/api/",
                 "app/core/simulation/"))
         .isEmpty();

@@ -7,6 +7,7 @@ import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.database.Calls;
 import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.fault.Wording;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
@@ -26,7 +27,8 @@ final class FunctionThreadTest {
               member.time,
               TestStates.ENTROPY,
               functions::add,
-              Runnable::run));
+              Runnable::run,
+              Wording.NONE));
 
   @Test
   void the_read_barrier_hands_a_function_straight_to_its_thread() {

@@ -7,7 +7,6 @@ import com.google.common.base.CharMatcher;
 import com.google.common.net.HostAndPort;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.internal.kek.KekLocation;
-import io.pawl.secrets.api.OperatorAdvice;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -103,8 +102,7 @@ public abstract class PawlCommand {
     try {
       return parser.get();
     } catch (IllegalArgumentException e) {
-      String message = OperatorAdvice.reword(String.valueOf(e.getMessage()));
-      throw new ParameterException(spec.commandLine(), message, e);
+      throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
     }
   }
 

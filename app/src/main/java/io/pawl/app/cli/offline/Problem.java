@@ -5,7 +5,7 @@ import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.ExitCode;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.secrets.api.OperatorAdvice;
+import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.api.Problems;
 import java.util.List;
 
@@ -23,7 +23,7 @@ public record Problem(String sentinel, String detail) {
   /** Returns the full error message, including the sentinel's meaning and remedy. */
   @Override
   public String toString() {
-    return OperatorAdvice.reword(String.valueOf(new Fault(error(), detail).getMessage()));
+    return OperatorWording.INSTANCE.messageOf(new Fault(error(), detail));
   }
 
   private Sentinel error() {

@@ -10,6 +10,7 @@ import io.pawl.core.internal.replica.database.Calls;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.core.internal.replica.keys.StoreEraser;
 import io.pawl.domain.fault.StoreError;
+import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
@@ -97,7 +98,8 @@ final class SimulatedNode {
             system,
             system,
             system::executeEvenAfterExit,
-            system::executeEvenAfterExit);
+            system::executeEvenAfterExit,
+            Wording.NONE);
     database = newDatabase(calls);
 
     ClockMonitor clocks = new ClockMonitor(self, clock, system, replica.cluster());

@@ -100,7 +100,7 @@ final class CoreControlsTest {
             "The run whose value was returned"),
         argumentSet(
             "an unknown outcome is reported as a failure",
-            Patch.of("database/Call", "unsettled.isPresent() || mayHaveStepped", "false"),
+            Patch.of("Doubts", "proposal.isEmpty() && !membershipChange", "true"),
             "Committed despite a failure"),
         argumentSet(
             "a command reads the clock",

@@ -39,11 +39,11 @@ public final class Problems {
 
   /** Returns the fault that an error response describes. */
   public static Fault fromResponse(HttpResponse<byte[]> response) {
-    return OperatorAdvice.reword(Problem.faultOf(response, SENTINELS));
+    return OperatorWording.INSTANCE.applyTo(Problem.faultOf(response, SENTINELS));
   }
 
   /** Returns the fault that a problem document describes. */
   public static Fault fromDocument(Problem problem) {
-    return OperatorAdvice.reword(problem.toFault(SENTINELS));
+    return OperatorWording.INSTANCE.applyTo(problem.toFault(SENTINELS));
   }
 }

@@ -8,7 +8,7 @@ import com.google.common.base.Splitter;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
-import io.pawl.secrets.api.OperatorAdvice;
+import io.pawl.secrets.api.OperatorWording;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -127,7 +127,8 @@ public record ClientSettings(
 
   private static void checkTls(boolean condition, URI member, String problem) {
     if (!condition) {
-      throw OperatorAdvice.reword(RequestError.TLS_REQUIRED.fault("%s %s.", member, problem));
+      throw OperatorWording.INSTANCE.applyTo(
+          RequestError.TLS_REQUIRED.fault("%s %s.", member, problem));
     }
   }
 

@@ -7,6 +7,7 @@ import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.secrets.api.ClusterApi;
@@ -215,12 +216,12 @@ public final class ClusterAdmin {
       return response;
     } catch (Fault fault) {
       // The usual advice relies on an idempotency key, which this request does not have.
-      throw fault.reworded(
-          text ->
-              text.replace(
-                  CoreError.OUTCOME_UNKNOWN.remedy(),
-                  "The node may still be working. Check its log, and `pawl members list` on the"
-                      + " same node. Never retry on another, which could start a second cluster."));
+      throw fault.sentinel() == CoreError.OUTCOME_UNKNOWN
+          ? Wording.withRemedy(
+              fault,
+              "The node may still be working. Check its log, and `pawl members list` on the"
+                  + " same node. Never retry on another, which could start a second cluster.")
+          : fault;
     }
   }
 

@@ -6,7 +6,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
-import io.pawl.secrets.api.OperatorAdvice;
+import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.api.error.ApiError;
 import java.io.EOFException;
 import java.io.IOException;
@@ -32,7 +32,7 @@ final class Failures {
   /** Classifies a request that got no response. The member may still have received it. */
   static Fault of(URI member, IOException failure, boolean isRead) {
     if (wasClosedDuringHandshake(failure)) {
-      return OperatorAdvice.reword(
+      return OperatorWording.INSTANCE.applyTo(
           LogError.NO_LEADER.fault(
               failure,
               "%s closed the connection during the TLS handshake. The node may still be starting.",
@@ -55,10 +55,10 @@ final class Failures {
           failure);
     }
     if (failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException) {
-      return OperatorAdvice.reword(
+      return OperatorWording.INSTANCE.applyTo(
           LogError.NO_LEADER.fault(failure, "Cannot connect to %s.", member));
     }
-    return OperatorAdvice.reword(
+    return OperatorWording.INSTANCE.applyTo(
         new Fault(
             isRead ? LogError.NO_LEADER : CoreError.OUTCOME_UNKNOWN,
             "No response from %s: %s.".formatted(member, failure.getMessage()),

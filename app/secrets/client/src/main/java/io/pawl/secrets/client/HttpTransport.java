@@ -11,7 +11,7 @@ import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.secrets.api.Api;
-import io.pawl.secrets.api.OperatorAdvice;
+import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.api.Problems;
 import java.io.IOException;
 import java.net.URI;
@@ -242,7 +242,7 @@ final class HttpTransport implements AutoCloseable {
         failure =
             isSameCluster
                 ? Problems.fromResponse(response)
-                : OperatorAdvice.reword(
+                : OperatorWording.INSTANCE.applyTo(
                     LogError.NO_LEADER.fault("%s now belongs to a different cluster.", member));
         reported = Optional.of(failure);
         if (response.statusCode() == 429 && attempt + 1 >= endpoints.count()) {
@@ -252,7 +252,7 @@ final class HttpTransport implements AutoCloseable {
       } catch (IOException e) {
         failure =
             latestRevision.get() < 0 && Failures.serverRequiresTls(member, e)
-                ? OperatorAdvice.reword(
+                ? OperatorWording.INSTANCE.applyTo(
                     RequestError.TLS_REQUIRED.fault(e, "%s requires TLS.", member))
                 : Failures.of(member, e, isRead);
       }

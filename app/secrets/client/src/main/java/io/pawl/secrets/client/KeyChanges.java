@@ -11,7 +11,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.secrets.api.Api;
 import io.pawl.secrets.api.KeyApi;
-import io.pawl.secrets.api.OperatorAdvice;
+import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.api.error.AdminError;
 import java.time.Duration;
 import java.util.List;
@@ -78,7 +78,7 @@ record KeyChanges(HttpTransport transport) {
     }
     KeyApi.RekeyProgress after = post(KeyApi.RekeyProgress.class, "rekey?since=" + before.since());
     if (after.isReencrypting() && after.equals(before)) {
-      throw OperatorAdvice.reword(
+      throw OperatorWording.INSTANCE.applyTo(
           CoreError.KEY_IN_USE.fault(
               "Re-encryption has stopped with %s ciphertexts left.", after.remaining()));
     }
@@ -112,9 +112,6 @@ record KeyChanges(HttpTransport transport) {
   }
 
   private static boolean isTransient(Sentinel error, Set<Sentinel> obstacles) {
-    return switch (error.kind().retry()) {
-      case IMMEDIATELY, SHORTLY, WITH_BACKOFF, ELSEWHERE -> true;
-      case NEVER, ONCE_RESOLVED -> obstacles.contains(error);
-    };
+    return error.kind().retry().isAutomatic() || obstacles.contains(error);
   }
 }

@@ -4,7 +4,7 @@ package io.pawl.secrets.client;
 import com.google.common.collect.ImmutableSortedMap;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
-import io.pawl.secrets.api.OperatorAdvice;
+import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.api.SecretPath;
 import io.pawl.secrets.api.ValueApi;
 import io.pawl.secrets.api.error.AccessError;
@@ -61,7 +61,7 @@ record KvMountTable(ImmutableSortedMap<String, String> versions) {
       Set<String> mounts = read(transport).versions().keySet();
       return path.mountAmong(mounts).isPresent()
           ? failure
-          : OperatorAdvice.reword(
+          : OperatorWording.INSTANCE.applyTo(
               new Fault(
                   failure.sentinel(),
                   failure.detail() + " " + path.missingMountHint(mounts),

@@ -8,7 +8,7 @@ import io.pawl.domain.fault.Kind;
 import io.pawl.secrets.api.Api;
 import io.pawl.secrets.api.ClusterApi;
 import io.pawl.secrets.api.ClusterApi.RestoreStatus;
-import io.pawl.secrets.api.OperatorAdvice;
+import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.api.Problems;
 import io.pawl.secrets.api.error.AdminError;
 import io.pawl.secrets.client.ClusterAdmin.RestoreOption;
@@ -152,7 +152,7 @@ record LiveRestore(HttpTransport transport, Set<RestoreOption> options, RestoreL
   /** Before the commit, a request whose outcome is unknown cannot have changed the data. */
   private static Fault nothingRestored(Fault cause) {
     boolean isUnknown = cause.sentinel() == CoreError.OUTCOME_UNKNOWN;
-    return OperatorAdvice.reword(
+    return OperatorWording.INSTANCE.applyTo(
         new Fault(
             isUnknown ? AdminError.RESTORE_INTERRUPTED : cause.sentinel(),
             "Nothing was restored. " + cause.detail(),

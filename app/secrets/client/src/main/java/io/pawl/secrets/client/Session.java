@@ -7,7 +7,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
-import io.pawl.secrets.api.OperatorAdvice;
+import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.api.Problems;
 import java.lang.System.Logger.Level;
 import java.net.http.HttpResponse;
@@ -89,7 +89,8 @@ final class Session implements AutoCloseable {
 
   private Lease awaitLogin() {
     if (!Uninterruptibles.tryLockUninterruptibly(lock, timeout)) {
-      throw OperatorAdvice.reword(LogError.NO_LEADER.fault("The login did not complete in time."));
+      throw OperatorWording.INSTANCE.applyTo(
+          LogError.NO_LEADER.fault("The login did not complete in time."));
     }
     try {
       Lease lease = current.get();

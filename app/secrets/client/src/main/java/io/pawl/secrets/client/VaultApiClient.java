@@ -11,7 +11,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.secrets.api.OperatorAdvice;
+import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.api.Problems;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -182,7 +182,7 @@ public final class VaultApiClient {
   /** Describes an error from Vault or a proxy. Omits the query, which may contain a credential. */
   private static Fault foreignError(HttpResponse<byte[]> response) {
     Body body = hasType(response, "application/json") ? bodyOf(response) : Body.EMPTY;
-    return OperatorAdvice.reword(
+    return OperatorWording.INSTANCE.applyTo(
         new Fault(
             sentinelOf(response.statusCode()),
             "%s returned HTTP %s: %s"

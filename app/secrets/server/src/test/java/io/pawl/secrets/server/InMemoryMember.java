@@ -31,6 +31,7 @@ import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.system.Entropy;
 import io.pawl.ports.system.Scheduler;
 import io.pawl.ports.testkit.InMemoryKek;
+import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.server.audit.AuditRecord;
 import io.pawl.secrets.server.metrics.Metrics;
 import io.pawl.secrets.server.pipeline.Authenticator;
@@ -138,7 +139,7 @@ public final class InMemoryMember {
     LocalNode localNode = new LocalNode(unavailable(Standby.class), initializer);
     Server.Platform platform =
         new Server.Platform(
-            new Readiness(replica, Optional::empty, Optional::empty),
+            new Readiness(replica, Optional::empty, Optional::empty, OperatorWording.INSTANCE),
             unavailable(BackupService.Spool.class),
             new InitService(initializer),
             localNode);

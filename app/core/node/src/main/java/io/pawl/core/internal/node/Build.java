@@ -6,6 +6,7 @@ import io.pawl.core.internal.node.directory.StoredIdentity;
 import io.pawl.core.internal.node.frontend.Frontend;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.protocol.json.Json;
+import io.pawl.domain.fault.Wording;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.log.LogEngine;
@@ -20,6 +21,7 @@ import java.util.function.Supplier;
  * @param catalog the commands and tables of its state machine
  * @param kek opens the key encryption key. The node closes the result
  * @param frontend serves the node's HTTP address
+ * @param wording names the methods or commands in the node's advice
  */
 public record Build(
     String release,
@@ -27,6 +29,7 @@ public record Build(
     LogEngine log,
     Supplier<? extends Kek> kek,
     Frontend.Factory frontend,
+    Wording wording,
     InstantSource wallClock) {
 
   /** Checks that the libraries can run, before any file is created. */

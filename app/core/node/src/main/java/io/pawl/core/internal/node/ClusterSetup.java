@@ -11,12 +11,12 @@ import io.pawl.core.internal.node.lifecycle.RecoveryMode;
 import io.pawl.core.internal.node.lifecycle.Survey;
 import io.pawl.core.internal.node.peers.PeerFailure;
 import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.refusal.Advice;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.peers.MemberStatus;
@@ -86,7 +86,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements Initia
     if (!objections.isEmpty()) {
       throw ClusterError.NODE_NOT_READY.fault(
           "No cluster was created. %s %s",
-          String.join(" ", objections), Advice.START_EVERY_PEER.text());
+          String.join(" ", objections), node.wording().of(Advice.START_EVERY_PEER));
     }
   }
 

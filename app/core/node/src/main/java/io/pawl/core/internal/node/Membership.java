@@ -10,11 +10,11 @@ import io.pawl.core.internal.node.lifecycle.NodeState;
 import io.pawl.core.internal.node.lifecycle.Survey;
 import io.pawl.core.internal.node.lifecycle.Suspension;
 import io.pawl.core.internal.node.peers.PeerFailure;
+import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.refusal.Advice;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.peers.MemberStatus;
@@ -159,15 +159,15 @@ final class Membership implements AutoCloseable {
       List<MemberStatus> responses, Advice withoutPeers, Advice ifAllAreEmpty) {
     List<String> others = node.settings().otherNodes();
     if (others.isEmpty()) {
-      return withoutPeers.text();
+      return node.wording().of(withoutPeers);
     }
     Map<String, PeerFailure> failures = new TreeMap<>();
     others.forEach(peer -> node.peers().lastFailure(peer).ifPresent(it -> failures.put(peer, it)));
     if (others.stream().map(failures::get).allMatch(PeerFailure.NO_CLUSTER::equals)) {
-      return ifAllAreEmpty.text();
+      return node.wording().of(ifAllAreEmpty);
     }
     ExpectedDatabase expected = supervisor.lifecycle().settings().database();
-    String advice = Advice.CHECK_PEERS.text();
+    String advice = node.wording().of(Advice.CHECK_PEERS);
     for (MemberStatus peer : responses) {
       String address = peer.member().clientAddress();
       if (!expected.accepts(peer.cluster())) {

@@ -3,7 +3,6 @@ package io.pawl.core.internal.node;
 
 import io.pawl.core.internal.node.backup.ScheduledBackups;
 import io.pawl.core.internal.node.directory.DataDirectory;
-import io.pawl.core.internal.node.frontend.Frontend;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.lifecycle.Suspension;
 import io.pawl.core.internal.node.peers.PeerClient;
@@ -11,7 +10,9 @@ import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.protocol.tls.MemberCredentials;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.clock.TrustedClock;
+import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Wording;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.machine.Catalog;
@@ -55,6 +56,10 @@ record NodeResources(
     return build.catalog();
   }
 
+  Wording wording() {
+    return build.wording();
+  }
+
   Replica.Ports ports() {
     return new Replica.Ports(kek, peers, entropy, scheduler, clock);
   }
@@ -88,7 +93,7 @@ record NodeResources(
         /* writesRefused= */ Optional.empty(),
         /* keyRingWarning= */ Optional.empty(),
         directory.version().get(),
-        Optional.of(member.reason()));
+        Optional.of(member.explain(wording())));
   }
 
   /** Returns the status that this node reports for a member, running or suspended. */
@@ -103,7 +108,7 @@ record NodeResources(
       ClusterVersion clusterVersion,
       Optional<String> notReadyReason) {
     Optional<String> clockProblem = clock.problem().map(Fault::detail);
-    Frontend.Factory frontend = build.frontend();
+
     return new MemberStatus(
         settings.self(member.id()),
         member.clusterId(),
@@ -114,18 +119,20 @@ record NodeResources(
         new MemberStatus.Versions(build.release(), ClusterVersion.SUPPORTED, clusterVersion),
         kek.kind(),
         kek.all().stream().map(Kek::id).toList(),
-        shutdownNotice.get().or(() -> notReadyReason).or(() -> clockProblem).map(frontend::reword),
+        shutdownNotice.get().or(() -> notReadyReason).or(() -> clockProblem),
         Optional.ofNullable(memberCredentials)
             .map(
                 it ->
-                    new MemberStatus.Certificate(it.expiry(), it.warning().map(frontend::reword))),
+                    new MemberStatus.Certificate(
+                        it.expiry(),
+                        it.warning().map(text -> wording().append(text, Advice.CHECK_MEMBERS_CA)))),
         Optional.of(
             new MemberStatus.Clock(
                 Instant.ofEpochMilli(scheduler.millis()), clockProblem.isEmpty())),
         settings.diskSpace(),
         rows,
-        writesRefused.map(frontend::reword),
-        keyRingWarning.map(frontend::reword),
+        writesRefused,
+        keyRingWarning,
         member.origin(),
         backups.map(ScheduledBackups::status));
   }

@@ -108,7 +108,8 @@ final class RunningMember implements AutoCloseable {
             Suppliers.memoizeWithExpiration(
                 node.settings()::diskSpace, DISK_CHECK_INTERVAL.toMillis(), MILLISECONDS),
             this::rows,
-            frontend.newShortagePolicy());
+            frontend.newShortagePolicy(),
+            node.wording());
     monitored = new MonitoredStore(store, failure::complete, node.scheduler()::nanos);
     replica = closeables.add(Replica.open(settings, new CachedStore(monitored), this::startLog));
     log = replica.log();
@@ -116,7 +117,10 @@ final class RunningMember implements AutoCloseable {
 
     Readiness readiness =
         new Readiness(
-            replica, node::certificateProblem, () -> frontend.problem().or(this::unconfirmed));
+            replica,
+            node::certificateProblem,
+            () -> frontend.problem().or(this::unconfirmed),
+            node.wording());
     monitor =
         new MemberMonitor(
             readiness,
@@ -231,7 +235,11 @@ final class RunningMember implements AutoCloseable {
     ReplicatedLog.Status progress = log.status();
     Optional<String> leader = log.leader().map(Member::node);
     Optional<String> removal =
-        lifecycle.get().unconfirmedRemoval().filter(any -> leader.isEmpty()).map(Fault::getMessage);
+        lifecycle
+            .get()
+            .unconfirmedRemoval()
+            .filter(any -> leader.isEmpty())
+            .map(node.wording()::messageOf);
     Optional<String> joining =
         progress.role() == MemberRole.JOINING
             ? Optional.of("Not a member yet. " + lifecycle.get().joinProgress())
@@ -248,7 +256,7 @@ final class RunningMember implements AutoCloseable {
         replica
             .keys()
             .problem()
-            .map(Fault::getMessage)
+            .map(node.wording()::messageOf)
             .or(log::problem)
             .or(monitored::problem)
             .or(() -> removal)
@@ -265,7 +273,7 @@ final class RunningMember implements AutoCloseable {
     }
     return Optional.of(
         "The key ring holds %s of at most %s keys, and rotation stops when it is full. %s"
-            .formatted(size, KeyRing.MAX_KEYS, CoreError.KEY_RING_FULL.remedy()));
+            .formatted(size, KeyRing.MAX_KEYS, node.wording().remedyOf(CoreError.KEY_RING_FULL)));
   }
 
   /**

@@ -143,9 +143,11 @@ public final class RunningNode implements AutoCloseable {
 
     closeables.add(node.scheduler().repeat(supervisor::checkDirectory, DIRECTORY_CHECK_INTERVAL));
     membership.start();
-    closeables.add(new NodeObserver(supervisor::observe, supervisor::crash)).start();
+    closeables
+        .add(new NodeObserver(supervisor::observe, supervisor::crash, node.wording()))
+        .start();
     closeables.add(() -> withdraw(frontend));
-    supervisor.onHalt(reason -> halt(reason, onHalt));
+    supervisor.onHalt(reason -> halt(node.wording().applyTo(reason), onHalt));
   }
 
   /** Opens the directory after all other checks, so that invalid settings do not create one. */
@@ -228,7 +230,8 @@ public final class RunningNode implements AutoCloseable {
     Executor callbacks = closeables.add(new ApplicationThreads("pawl-callback", Calls.MAX_CALLS));
     Scheduler steps = closeables.add(new SystemScheduler(node.build().wallClock()));
     Calls started =
-        new Calls(() -> serving().replica(), steps, node.entropy(), functions, callbacks);
+        new Calls(
+            () -> serving().replica(), steps, node.entropy(), functions, callbacks, node.wording());
     closeables.add(() -> started.abort(supervisor.stopReason()));
     return started;
   }

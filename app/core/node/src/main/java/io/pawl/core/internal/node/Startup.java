@@ -6,10 +6,10 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.core.internal.node.lifecycle.NodeState;
 import io.pawl.core.internal.node.lifecycle.RecoveryMode;
 import io.pawl.core.internal.node.lifecycle.Suspension;
+import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.refusal.Advice;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -72,7 +72,7 @@ record Startup(NodeResources node, Supervisor supervisor, ClusterSetup setup) {
     if (isCopy && node.settings().database().isPresent()) {
       throw ClusterError.NODE_NOT_READY.fault(
           "%s was copied or moved, or has lost its identity. %s",
-          node.settings().data(), Advice.MOVE_OR_FORK.text());
+          node.settings().data(), node.wording().of(Advice.MOVE_OR_FORK));
     }
     LOG.warn(
         isCopy
@@ -85,7 +85,7 @@ record Startup(NodeResources node, Supervisor supervisor, ClusterSetup setup) {
   private Fault notStandalone(String owner) {
     return ClusterError.NODE_NOT_READY.fault(
         "%s belongs to %s, but this node is standalone. %s",
-        node.settings().data(), owner, Advice.CONFIGURE_PEERS.text());
+        node.settings().data(), owner, node.wording().of(Advice.CONFIGURE_PEERS));
   }
 
   /**
@@ -99,7 +99,7 @@ record Startup(NodeResources node, Supervisor supervisor, ClusterSetup setup) {
         ? ClusterError.NODE_NOT_READY.fault(
             "The new engine cannot build its store, because the log or the snapshot is damaged. First start this node with the engine %s, whose store may repair them.",
             engine.get())
-        : ClusterError.NODE_NOT_READY.fault(member.reason());
+        : ClusterError.NODE_NOT_READY.fault(member.explain(node.wording()));
   }
 
   /** Repeats a step until the node is ready. */

@@ -76,7 +76,8 @@ final class Supervisor implements Standby, AutoCloseable {
                     settings.listen().advertised().toString(),
                     new ExpectedDatabase(settings.database()),
                     !settings.otherNodes().isEmpty(),
-                    settings.limits().probation())),
+                    settings.limits().probation(),
+                    node.wording())),
             platform);
   }
 
@@ -183,7 +184,7 @@ final class Supervisor implements Standby, AutoCloseable {
         .orElseGet(
             () ->
                 new NodeObserver.Observation(
-                    List.of(String.valueOf(refusal().getMessage())), Optional.empty()));
+                    List.of(node.wording().messageOf(refusal())), Optional.empty()));
   }
 
   /** Observes the node now, and returns the problems in its {@link #vitals}. */
@@ -216,7 +217,7 @@ final class Supervisor implements Standby, AutoCloseable {
   private String whyNotServing() {
     Fault refusal = refusal();
     return haltCause()
-        .map(cause -> "This node has halted. " + cause.getMessage())
+        .map(cause -> "This node has halted. " + node.wording().messageOf(cause))
         .orElse(refusal.detail().isEmpty() ? refusal.sentinel().description() : refusal.detail());
   }
 

@@ -10,6 +10,7 @@ import io.pawl.core.internal.replica.database.Calls;
 import io.pawl.core.internal.replica.database.KeyCalls;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.core.internal.replica.keys.StoreEraser;
+import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
@@ -52,7 +53,8 @@ public final class ScriptedReplica {
           time,
           TestStates.ENTROPY,
           task -> time.schedule(Duration.ZERO, task),
-          task -> time.schedule(Duration.ZERO, task));
+          task -> time.schedule(Duration.ZERO, task),
+          Wording.NONE);
   public final KeyCalls keys = new KeyCalls(calls);
 
   private final Catalog catalog;

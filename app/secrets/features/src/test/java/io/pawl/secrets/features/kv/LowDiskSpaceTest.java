@@ -14,6 +14,7 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.RowCount;
+import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.features.approle.state.SecretIdChange;
 import io.pawl.secrets.features.kv.service.Edit;
 import io.pawl.secrets.features.kv.service.ValueWrites;
@@ -42,7 +43,12 @@ final class LowDiskSpaceTest {
   private final ValueWrites writes = cluster.member.server.require(ValueWrites.class);
   private DiskSpace space = LOW;
   private final CapacityCheck capacity =
-      new CapacityCheck("n1", () -> space, () -> new RowCount(0, 1, 0), new ClientShortagePolicy());
+      new CapacityCheck(
+          "n1",
+          () -> space,
+          () -> new RowCount(0, 1, 0),
+          new ClientShortagePolicy(),
+          OperatorWording.INSTANCE);
   private long requests;
 
   /** Fills the history, so that another put would evict a version. */

@@ -13,7 +13,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.Api;
-import io.pawl.secrets.api.OperatorAdvice;
+import io.pawl.secrets.api.OperatorWording;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -65,7 +65,7 @@ public record Response(
 
   /** A problem document (RFC 9457). */
   public static Response problem(Fault fault) {
-    Problem document = Problem.of(OperatorAdvice.reword(fault));
+    Problem document = Problem.of(OperatorWording.INSTANCE.applyTo(fault));
     int status = document.status();
     Response problem = json(status, document).with("content-type", Problem.MEDIA_TYPE);
     return status == 503 ? problem.with("retry-after", 1) : problem;

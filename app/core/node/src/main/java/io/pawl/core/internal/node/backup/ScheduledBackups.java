@@ -9,7 +9,6 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.refusal.Advice;
 import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.support.DurableFile;
@@ -252,7 +251,8 @@ public final class ScheduledBackups implements AutoCloseable {
             .equals(Files.getAttribute(schedule.directory(), "unix:dev"));
     if (isDataDisk
         && staged.toFile().getUsableSpace() - Files.size(staged) < source.marginBytes()) {
-      throw new IOException("The data disk is nearly full. " + Advice.KEEP_FEWER_BACKUPS.text());
+      throw new IOException(
+          "The data disk is nearly full. Delete old backups and keep fewer, or use another disk.");
     }
   }
 

@@ -3,6 +3,7 @@ package io.pawl.core.internal.node.capacity;
 
 import com.google.common.primitives.Longs;
 import io.pawl.domain.fault.LogError;
+import io.pawl.domain.fault.Wording;
 import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Refused;
@@ -47,6 +48,7 @@ public final class CapacityCheck {
   private final Supplier<DiskSpace> ownSpace;
   private final Supplier<RowCount> ownRows;
   private final ShortagePolicy policy;
+  private final Wording wording;
 
   /** The members that had a shortage when they last reported, by id. */
   private volatile Map<String, Reported> shortages = Map.of();
@@ -62,11 +64,13 @@ public final class CapacityCheck {
       String self,
       Supplier<DiskSpace> ownSpace,
       Supplier<RowCount> ownRows,
-      ShortagePolicy policy) {
+      ShortagePolicy policy,
+      Wording wording) {
     this.self = self;
     this.ownSpace = ownSpace;
     this.ownRows = ownRows;
     this.policy = policy;
+    this.wording = wording;
   }
 
   /** A twentieth of the disk, between 512 MiB and 4 GiB, but at most half of a small disk. */
@@ -117,7 +121,8 @@ public final class CapacityCheck {
   /** Why the cluster refuses writes, and what to do about it. This also works on a follower. */
   public Optional<String> writesRefused() {
     return worstShortage()
-        .map(it -> "Writes are refused: %s %s".formatted(it.reason(), it.error().remedy()));
+        .map(
+            it -> "Writes are refused: %s %s".formatted(it.reason(), wording.remedyOf(it.error())));
   }
 
   private Optional<Shortage> worstShortage() {
@@ -130,7 +135,7 @@ public final class CapacityCheck {
     return Stream.concat(own.stream(), shortages.values().stream().map(Reported::shortage))
         .map(policy::tighten)
         .max(Comparator.comparing(Shortage::lowestAdmitted))
-        .map(Shortage::explained);
+        .map(worst -> worst.explained(wording));
   }
 
   /**

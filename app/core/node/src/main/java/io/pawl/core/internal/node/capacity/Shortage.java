@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.capacity;
 
+import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.StoreError;
+import io.pawl.domain.fault.Wording;
 import io.pawl.domain.machine.Priority;
-import io.pawl.domain.refusal.Advice;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.RowCount;
@@ -64,8 +65,9 @@ public record Shortage(
   }
 
   /** Returns this shortage with a reason that also says what is still possible. */
-  Shortage explained() {
+  Shortage explained(Wording wording) {
     Advice stillPossible = admits(Priority.PURGE) ? Advice.READ_OR_REMOVE : Advice.ONLY_READ;
-    return new Shortage(error, reason + " " + stillPossible.text(), lowestAdmitted, rows, revision);
+    return new Shortage(
+        error, wording.append(reason, stillPossible), lowestAdmitted, rows, revision);
   }
 }

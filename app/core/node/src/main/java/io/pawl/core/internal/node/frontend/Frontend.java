@@ -9,7 +9,6 @@ import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.tls.MemberCredentials;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.core.internal.replica.Replica;
-import io.pawl.domain.refusal.Advice;
 import io.pawl.domain.wire.Sentinels;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.SystemScheduler;
@@ -51,14 +50,6 @@ public interface Frontend extends AutoCloseable {
     /** Every error with which this frontend, on another node, can respond to a member. */
     default Sentinels sentinels() {
       return Problem.NODE_SENTINELS;
-    }
-
-    /**
-     * Adapts the {@link Advice} in a message of this node's status to the frontend's users. Other
-     * members relay the status unchanged.
-     */
-    default String reword(String message) {
-      return message;
     }
   }
 

@@ -33,6 +33,7 @@ import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
+import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Promise;
@@ -64,7 +65,11 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
    * @param probation how long a member must stay healthy until its repairs are forgotten
    */
   public record Settings(
-      String listen, ExpectedDatabase database, boolean hasJoinAddresses, Duration probation) {}
+      String listen,
+      ExpectedDatabase database,
+      boolean hasJoinAddresses,
+      Duration probation,
+      Wording wording) {}
 
   /** The lifecycle after an event, and the transition that led there. */
   record Step(Lifecycle next, Transition transition) {}
@@ -345,7 +350,7 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
 
   /** Returns why the cluster has not confirmed the running member, or an empty string. */
   public String joinProgress() {
-    return new Wording(state, repairs).joinProgress();
+    return new StateDescription(state, repairs, settings.wording()).joinProgress();
   }
 
   /** Returns a peer's report that this member was removed, if too few members have confirmed it. */
@@ -357,7 +362,7 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
 
   /** Returns why this node does not serve requests. Unauthenticated clients can see this error. */
   public Fault refusal() {
-    return new Wording(state, repairs).refusal();
+    return new StateDescription(state, repairs, settings.wording()).refusal();
   }
 
   /** Returns the response to an {@link Event.Leave} that was not refused. */

@@ -2,10 +2,11 @@
 package io.pawl.core.internal.node.lifecycle;
 
 import io.pawl.core.internal.node.lifecycle.MemberIdentity.Fence;
+import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.refusal.Advice;
+import io.pawl.domain.fault.Wording;
 import io.pawl.ports.log.LogSummary;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.peers.MemberStatus.Origin;
@@ -18,11 +19,12 @@ import io.pawl.ports.peers.Promise;
  *
  * @param role one of the roles of a suspended member
  * @param reason why it is suspended, and what happens next. Unauthenticated clients can see it
+ * @param advice what an operator can do about it
  */
-public record Suspension(MemberIdentity identity, LogSummary log, MemberRole role, String reason) {
+public record Suspension(
+    MemberIdentity identity, LogSummary log, MemberRole role, String reason, Advice advice) {
   private static final String REJOINS =
-      " It rejoins as a new member once its cluster has a leader. "
-          + Advice.CONSIDER_RECOVERY.text();
+      " It rejoins as a new member once its cluster has a leader.";
 
   /** Suspends a member that was not running when its node opened the data directory. */
   static Suspension of(MemberIdentity self, LogSummary log, boolean hasJoinAddresses) {
@@ -34,7 +36,8 @@ public record Suspension(MemberIdentity identity, LogSummary log, MemberRole rol
     }
     if (self.predecessor().isPresent()) {
       String reason = "This member's data was copied or damaged.";
-      return new Suspension(member, log, MemberRole.REJOINING, reason + REJOINS);
+      return new Suspension(
+          member, log, MemberRole.REJOINING, reason + REJOINS, Advice.CONSIDER_RECOVERY);
     }
     if (member.bootstrapper()
         && log.isIntact()
@@ -42,9 +45,8 @@ public record Suspension(MemberIdentity identity, LogSummary log, MemberRole rol
         && log.last().index() <= 1) {
       String reason =
           "The data directory was copied or moved before its first start, so it cannot resume."
-              + " Start the original, or move this directory away and create the database here. "
-              + Advice.RESTORE_OR_SALVAGE.text();
-      return new Suspension(member, log, MemberRole.DAMAGED, reason);
+              + " Start the original, or move this directory away and create the database here.";
+      return new Suspension(member, log, MemberRole.DAMAGED, reason, Advice.RESTORE_OR_SALVAGE);
     }
     return log.isIntact()
         ? withCompleteLog(
@@ -66,10 +68,13 @@ public record Suspension(MemberIdentity identity, LogSummary log, MemberRole rol
     boolean hasPeers = log.members().isEmpty() ? hasJoinAddresses : log.members().size() > 1;
     String alone =
         " There is no other member to repair it from. If the disk failed only briefly, restart"
-            + " this node. "
-            + Advice.RESTORE_OR_SALVAGE.text();
+            + " this node.";
     return new Suspension(
-        member, log, MemberRole.DAMAGED, damage.description() + (hasPeers ? REJOINS : alone));
+        member,
+        log,
+        MemberRole.DAMAGED,
+        damage.description() + (hasPeers ? REJOINS : alone),
+        hasPeers ? Advice.CONSIDER_RECOVERY : Advice.RESTORE_OR_SALVAGE);
   }
 
   /** Suspends a member that has promised to leave its cluster. */
@@ -80,14 +85,20 @@ public record Suspension(MemberIdentity identity, LogSummary log, MemberRole rol
         log,
         fence.completeLog() && log.isIntact() ? MemberRole.FENCED : MemberRole.DAMAGED,
         ("This member has left its cluster, for a recovery on %s. It joins the recovered cluster"
-                + " unless that was forced. %s")
-            .formatted(String.join(" or ", fence.recoverers()), Advice.RECOVER_AGAIN.text()));
+                + " unless that was forced.")
+            .formatted(String.join(" or ", fence.recoverers())),
+        Advice.RECOVER_AGAIN);
   }
 
   /** Suspends a member whose votes cannot be trusted, but whose log can. */
   private static Suspension withCompleteLog(MemberIdentity member, LogSummary log, String cause) {
-    String next = log.members().size() == 1 ? " " + Advice.RESUME_ALONE.text() : REJOINS;
-    return new Suspension(member, log, MemberRole.COPIED, cause + next);
+    return log.members().size() == 1
+        ? new Suspension(member, log, MemberRole.COPIED, cause, Advice.RESUME_ALONE)
+        : new Suspension(member, log, MemberRole.COPIED, cause + REJOINS, Advice.CONSIDER_RECOVERY);
+  }
+
+  public String explain(Wording wording) {
+    return wording.append(reason, advice);
   }
 
   /** The end of this member's log, in the form that a cluster recovered from it would report. */

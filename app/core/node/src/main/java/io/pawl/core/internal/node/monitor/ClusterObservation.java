@@ -7,10 +7,11 @@ import static java.util.stream.Collectors.toMap;
 import com.google.common.collect.Streams;
 import com.google.errorprone.annotations.FormatMethod;
 import io.pawl.core.internal.protocol.json.Json;
+import io.pawl.domain.fault.Advice;
+import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.refusal.Advice;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.peers.MemberStatus;
@@ -48,14 +49,14 @@ public record ClusterObservation(
   }
 
   /** Describes what has changed, or the current state if this is the member's first observation. */
-  List<Change> changesSince(Optional<ClusterObservation> previous) {
+  List<Change> changesSince(Optional<ClusterObservation> previous, Wording wording) {
     Optional<ClusterObservation> before =
         previous.filter(it -> it.self.member().id().equals(self.member().id()));
     return Streams.concat(
             before.isEmpty() ? Stream.of(identity()) : Stream.empty(),
             membership(before.map(it -> it.members).orElse(List.of())),
             reachability(before.map(ClusterObservation::presence).orElse(Map.of())),
-            quorum(before.map(ClusterObservation::reachesQuorum).orElse(true)),
+            quorum(before.map(ClusterObservation::reachesQuorum).orElse(true), wording),
             leadership(before.map(it -> it.self)),
             before.stream().flatMap(it -> version(it.self.versions().cluster())),
             ring.stream().flatMap(keys -> keys(before.flatMap(it -> it.ring), keys)))
@@ -112,7 +113,7 @@ public record ClusterObservation(
     };
   }
 
-  private Stream<Change> quorum(boolean reachedQuorum) {
+  private Stream<Change> quorum(boolean reachedQuorum, Wording wording) {
     if (reachesQuorum() == reachedQuorum) {
       return Stream.empty();
     }
@@ -122,7 +123,7 @@ public record ClusterObservation(
             ? info("A quorum is reachable again: %s.", count)
             : warn(
                 "No quorum is reachable: only %s. Start the others. %s",
-                count, Advice.CONSIDER_RECOVERY.text()));
+                count, wording.of(Advice.CONSIDER_RECOVERY)));
   }
 
   private boolean reachesQuorum() {

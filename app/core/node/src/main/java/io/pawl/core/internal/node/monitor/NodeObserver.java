@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.monitor;
 
+import io.pawl.domain.fault.Wording;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,7 @@ public final class NodeObserver implements AutoCloseable {
 
   private final Supplier<Observation> node;
   private final Consumer<Error> onError;
+  private final Wording wording;
 
   /** A dedicated thread, because an observation can wait for a quorum or for the disk. */
   private final ScheduledExecutorService thread =
@@ -46,9 +48,10 @@ public final class NodeObserver implements AutoCloseable {
   /**
    * @param onError must halt the node
    */
-  public NodeObserver(Supplier<Observation> node, Consumer<Error> onError) {
+  public NodeObserver(Supplier<Observation> node, Consumer<Error> onError, Wording wording) {
     this.node = node;
     this.onError = onError;
+    this.wording = wording;
   }
 
   public void start() {
@@ -69,7 +72,8 @@ public final class NodeObserver implements AutoCloseable {
       return;
     }
     if (now.cluster().isPresent()) {
-      for (ClusterObservation.Change change : now.cluster().get().changesSince(lastCluster)) {
+      for (ClusterObservation.Change change :
+          now.cluster().get().changesSince(lastCluster, wording)) {
         LOG.atLevel(change.level()).log(change.message());
       }
       lastCluster = now.cluster();

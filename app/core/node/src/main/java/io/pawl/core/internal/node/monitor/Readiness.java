@@ -4,11 +4,12 @@ package io.pawl.core.internal.node.monitor;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.core.internal.replica.Replica;
+import io.pawl.domain.fault.Advice;
+import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.machine.Extension;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.refusal.Advice;
 import io.pawl.ports.log.ReplicatedLog;
 import io.pawl.ports.peers.MemberStatus;
 import java.util.ArrayList;
@@ -23,7 +24,8 @@ import java.util.function.Supplier;
 public record Readiness(
     Replica replica,
     Supplier<Optional<String>> certificateProblem,
-    Supplier<Optional<String>> otherProblem) {
+    Supplier<Optional<String>> otherProblem,
+    Wording wording) {
   /** How many committed entries a member may have left to apply, and still be ready. */
   private static final long MAX_LAG = 1000;
 
@@ -55,7 +57,7 @@ public record Readiness(
     Extension.of(state.slices()).outage(state).ifPresent(outage -> problems.add(outage.detail()));
     otherProblem.get().ifPresent(problems::add);
     if (status.leader().isEmpty()) {
-      problems.add("No leader is known. " + Advice.LIST_MEMBERS.text());
+      problems.add(wording.append("No leader is known.", Advice.LIST_MEMBERS));
     }
     if (status.notReadyReason().isEmpty()) {
       // Report these only if no other problem, such as loading a snapshot, may explain them.

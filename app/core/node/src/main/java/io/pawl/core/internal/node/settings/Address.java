@@ -5,7 +5,8 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
-import io.pawl.domain.refusal.Advice;
+import io.pawl.domain.fault.Advice;
+import io.pawl.domain.fault.Wording;
 import java.net.InetSocketAddress;
 
 /**
@@ -25,6 +26,15 @@ public record Address(HostAndPort bind, HostAndPort advertised) {
           HostAndPort.fromParts("127.0.0.1", 0), HostAndPort.fromParts("standalone.invalid", 0));
 
   public Address {
+    var unused = resolve(bind);
+  }
+
+  /**
+   * Returns this address, unless it advertises a wildcard.
+   *
+   * @throws IllegalArgumentException that says how to advertise another address
+   */
+  public Address requireReachable(Wording wording) {
     boolean isWildcard = resolve(bind).getAddress().isAnyLocalAddress();
     String host = advertised.getHost();
     checkArgument(
@@ -33,7 +43,8 @@ public record Address(HostAndPort bind, HostAndPort advertised) {
                 && InetAddresses.forString(host).isAnyLocalAddress()),
         "Cannot advertise the wildcard address %s. %s",
         advertised,
-        Advice.ADVERTISE_REACHABLE_ADDRESSES.text());
+        wording.of(Advice.ADVERTISE_REACHABLE_ADDRESSES));
+    return this;
   }
 
   /** Returns an address that is advertised as it is bound. */

@@ -10,6 +10,7 @@ import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.commit.SealedRows;
 import io.pawl.domain.commit.Write;
+import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.log.RequestId;
@@ -46,7 +47,7 @@ final class CapacityCheckTest {
   private DiskSpace space = AMPLE;
   private RowCount rows = FEW_ROWS;
   private final CapacityCheck capacity =
-      new CapacityCheck("n1", () -> space, () -> rows, ShortagePolicy.BY_PRIORITY);
+      new CapacityCheck("n1", () -> space, () -> rows, ShortagePolicy.BY_PRIORITY, Wording.NONE);
   private long requests;
 
   @BeforeEach

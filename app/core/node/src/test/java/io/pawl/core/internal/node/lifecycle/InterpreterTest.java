@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.reflect.Reflection;
 import io.pawl.domain.fault.StoreError;
+import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.ClusterId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +29,8 @@ final class InterpreterTest {
             });
     Lifecycle empty =
         Lifecycle.of(
-            new Lifecycle.Settings("n1:7001", SimulatedNode.ANY_DATABASE, false, Duration.ZERO));
+            new Lifecycle.Settings(
+                "n1:7001", SimulatedNode.ANY_DATABASE, false, Duration.ZERO, Wording.NONE));
     Interpreter interpreter = new Interpreter(empty, broken);
 
     interpreter.accept(new Event.Initialize(Optional.empty(), List.of()));
@@ -53,7 +55,8 @@ final class InterpreterTest {
             });
     Lifecycle empty =
         Lifecycle.of(
-            new Lifecycle.Settings("n1:7001", SimulatedNode.ANY_DATABASE, false, Duration.ZERO));
+            new Lifecycle.Settings(
+                "n1:7001", SimulatedNode.ANY_DATABASE, false, Duration.ZERO, Wording.NONE));
     Interpreter interpreter = new Interpreter(empty, fullDisk);
     Event initialize = new Event.Initialize(Optional.empty(), List.of());
 

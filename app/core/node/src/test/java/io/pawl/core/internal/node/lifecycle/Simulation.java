@@ -3,11 +3,11 @@ package io.pawl.core.internal.node.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.refusal.Advice;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.peers.MemberStatus;
@@ -283,7 +283,7 @@ final class Simulation {
   /** What a node writes to its log about peers that are empty, or in another cluster. */
   String adviceFor(SimulatedNode node) {
     if (node.lifecycle().state() instanceof NodeState.Empty && statuses(node).isEmpty()) {
-      return Advice.RESTORE_LOST_DATABASE.text();
+      return SimulatedOperator.WORDING.of(Advice.RESTORE_LOST_DATABASE);
     }
     Optional<Survey> survey =
         node.running().isPresent()

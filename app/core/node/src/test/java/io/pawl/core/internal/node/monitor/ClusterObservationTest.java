@@ -3,6 +3,7 @@ package io.pawl.core.internal.node.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
@@ -52,7 +53,7 @@ final class ClusterObservationTest {
             List.of(new Report(removed, Optional.empty())),
             Optional.empty());
 
-    assertThat(replaying.changesSince(Optional.empty()))
+    assertThat(replaying.changesSince(Optional.empty(), Wording.NONE))
         .singleElement()
         .satisfies(change -> assertThat(change.message()).startsWith("Running Pawl"));
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.domain.fault.Wording;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
@@ -53,7 +54,7 @@ final class ReadinessTest {
 
   private String problems() {
     return String.join(
-        " ", new Readiness(member.replica, Optional::empty, Optional::empty).known());
+        " ", new Readiness(member.replica, Optional::empty, Optional::empty, Wording.NONE).known());
   }
 
   private void register(NodeName writer, int epoch) {

@@ -4,8 +4,8 @@ package io.pawl.core.internal.protocol.tls;
 import static io.pawl.domain.fault.RequestError.CERTIFICATE_UNUSABLE;
 
 import com.google.common.collect.Comparators;
+import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.refusal.Advice;
 import io.pawl.domain.writer.NodeName;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -161,11 +161,11 @@ public final class MemberCredentials {
   private static void checkUntrusted(Collection<X509Certificate> publicChain, TlsIdentity trust) {
     if (authorityKeys(trust).stream()
         .anyMatch(key -> publicChain.stream().anyMatch(it -> TrustedCas.isSignedBy(it, key)))) {
-      throw CERTIFICATE_UNUSABLE.fault(
-          "The CA of the public certificate, or of one that this process loaded earlier, is also"
-              + " trusted for clients or members, so it could issue an operator's or a member's"
-              + " certificate. "
-              + Advice.SEPARATE_PUBLIC_CA.text());
+      throw Advice.SEPARATE_PUBLIC_CA.attachTo(
+          CERTIFICATE_UNUSABLE.fault(
+              "The CA of the public certificate, or of one that this process loaded earlier, is also"
+                  + " trusted for clients or members, so it could issue an operator's or a member's"
+                  + " certificate."));
     }
   }
 
@@ -179,10 +179,10 @@ public final class MemberCredentials {
           files.certificate(), members.name().value(), name.value());
     }
     if (!Collections.disjoint(authorityKeys(members), authorityKeys(clients))) {
-      throw CERTIFICATE_UNUSABLE.fault(
-          "Members and clients share a CA, so any client could join the cluster and read"
-              + " everything. "
-              + Advice.SEPARATE_MEMBERS_CA.text());
+      throw Advice.SEPARATE_MEMBERS_CA.attachTo(
+          CERTIFICATE_UNUSABLE.fault(
+              "Members and clients share a CA, so any client could join the cluster and read"
+                  + " everything."));
     }
     // Skip the test handshake outside the validity period. The readiness probe already reports that
     // problem, and a defect recorded here would remain after the certificate became valid.
@@ -212,8 +212,7 @@ public final class MemberCredentials {
                     .map(
                         reason ->
                             format.formatted(host, reason)
-                                + " "
-                                + Advice.REISSUE_CERTIFICATE.text()))
+                                + " Reissue it, or correct the members' CA on every node."))
         .toList();
   }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.protocol.tls;
 
-import io.pawl.domain.refusal.Advice;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.security.cert.CertificateException;
@@ -48,8 +47,7 @@ public record TrustedCas(List<X509Certificate> ordinary, List<X509Certificate> m
     throw new CertificateException(
         isCa
             ? "The certificate is that of a CA, but a member's must have CA:FALSE."
-            : "The certificate is not signed by a trusted CA: %s."
-                .formatted(Advice.TRUST_THE_ISSUER.text()));
+            : "The certificate is not signed by a trusted CA: a member's issuer must itself be one of the members' CAs.");
   }
 
   private boolean isSignedByMemberCa(X509Certificate leaf) {

@@ -7,7 +7,6 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.domain.refusal.Advice;
 import io.pawl.domain.writer.NodeName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,9 +78,9 @@ final class PublicCertificateTest {
   void its_ca_cannot_become_a_ca_of_clients_or_members() throws IOException {
     for (TestCa trusted : List.of(clients, members)) {
       assertThatThrownBy(() -> load(trusted.issue("www")))
-          .hasMessageContaining(Advice.SEPARATE_PUBLIC_CA.text());
+          .hasMessageContaining("also trusted for clients or members");
       assertThatThrownBy(() -> load(trusted.issue("old", Duration.ofDays(-1))))
-          .hasMessageContaining(Advice.SEPARATE_PUBLIC_CA.text());
+          .hasMessageContaining("also trusted for clients or members");
     }
     MemberCredentials tls = load(corporate.issue("www"));
 

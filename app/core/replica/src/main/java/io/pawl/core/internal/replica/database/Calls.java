@@ -10,6 +10,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.Wording;
 import io.pawl.ports.system.Entropy;
 import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
@@ -41,11 +42,10 @@ public final class Calls {
   /** Timers count nanoseconds, which a much longer timeout would overflow. */
   private static final Duration MAX_TIMEOUT = Duration.ofDays(36_500);
 
-  private final Supplier<Replica> serving;
-  private final Scheduler scheduler;
-  private final Entropy entropy;
+  private final Call.Host host;
   private final Executor functionThreads;
   private final Executor callbackThreads;
+
   private final TransactionMemory memory = new TransactionMemory();
   private final TransactionCounts counts = new TransactionCounts();
   private final CallLimit limit = new CallLimit(MAX_CALLS);
@@ -60,16 +60,16 @@ public final class Calls {
    * @param functionThreads runs the functions of transactions
    * @param callbackThreads completes the application's futures, even after {@link #abort}. It is
    *     separate, so that a backlog of functions delays no result and no timeout
+   * @param wording is applied to the faults with which calls fail
    */
   public Calls(
       Supplier<Replica> serving,
       Scheduler scheduler,
       Entropy entropy,
       Executor functionThreads,
-      Executor callbackThreads) {
-    this.serving = serving;
-    this.scheduler = scheduler;
-    this.entropy = entropy;
+      Executor callbackThreads,
+      Wording wording) {
+    this.host = new Call.Host(serving, scheduler, entropy, wording);
     this.functionThreads = functionThreads;
     this.callbackThreads = callbackThreads;
   }
@@ -79,8 +79,8 @@ public final class Calls {
     Run.requireNoneOnThisThread();
     // This thread starts a read barrier that other calls share, so its stack must not overflow.
     StackReserve.require();
-    Call.Policy policy =
-        new Call.Policy(
+    Retries.Policy policy =
+        new Retries.Policy(
             // A key may be rotated and retired while this member prepares to encrypt under it.
             Set.of(CoreError.TRANSACTION_CONFLICT, CoreError.KEY_UNKNOWN),
             Comparators.min(timeout, MAX_TIMEOUT),
@@ -90,24 +90,24 @@ public final class Calls {
   }
 
   private <T> CompletableFuture<T> transact(
-      Call.Policy policy, Run.Function<T> function, CallLimit.Slot slot) {
+      Retries.Policy policy, Run.Function<T> function, CallLimit.Slot slot) {
     TransactionAttempts<T> attempts =
         new TransactionAttempts<>(
             function, slot.heldOn(functionThreads), memory.newShare(), counts);
-    Call<T> call = new Call<>(serving, scheduler, entropy, policy, attempts);
+    Call<T> call = new Call<>(host, policy, attempts);
     call.onEnd(attempts::close);
     return start(call, slot);
   }
 
   /** Runs a query once the member has applied every acknowledged write. */
   public <T> CompletableFuture<T> query(Function<Replica, T> query) {
-    return run((member, call) -> completedFuture(query.apply(member)));
+    return run((replica, attempt) -> completedFuture(query.apply(replica)));
   }
 
   /** Runs a call whose attempts are short. They start on a thread that may block. */
   <T> CompletableFuture<T> run(Call.Body<T> body) {
     return start(
-        new Call.Policy(Set.of(), TIMEOUT, Duration.ofMinutes(1), LogError.OVERLOADED), body);
+        new Retries.Policy(Set.of(), TIMEOUT, Duration.ofMinutes(1), LogError.OVERLOADED), body);
   }
 
   /**
@@ -116,22 +116,24 @@ public final class Calls {
    */
   <T> CompletableFuture<T> runLong(Set<Sentinel> transients, Call.Body<T> body) {
     AtomicBoolean hasFailed = new AtomicBoolean();
-    Call.Body<T> attempt =
-        (member, call) ->
-            body.run(member, call)
+    Call.Body<T> extending =
+        (replica, attempt) ->
+            body.run(replica, attempt)
                 .whenComplete(
                     (value, failure) -> {
                       if (failure != null && !hasFailed.getAndSet(true)) {
-                        call.extend();
+                        attempt.extendCall();
                       }
                     });
     return start(
-        new Call.Policy(transients, TIMEOUT, Duration.ofHours(1), LogError.OVERLOADED), attempt);
+        new Retries.Policy(transients, TIMEOUT, Duration.ofHours(1), LogError.OVERLOADED),
+        extending);
   }
 
-  private <T> CompletableFuture<T> start(Call.Policy policy, Call.Body<T> body) {
-    Call.Body<T> attempt = (member, call) -> call.inBackground(() -> body.run(member, call));
-    return admit(slot -> start(new Call<>(serving, scheduler, entropy, policy, attempt), slot));
+  private <T> CompletableFuture<T> start(Retries.Policy policy, Call.Body<T> body) {
+    Call.Body<T> inBackground =
+        (replica, attempt) -> attempt.inBackground(() -> body.run(replica, attempt));
+    return admit(slot -> start(new Call<>(host, policy, inBackground), slot));
   }
 
   private <T> CompletableFuture<T> admit(Function<CallLimit.Slot, CompletableFuture<T>> start) {
@@ -152,7 +154,8 @@ public final class Calls {
     CompletableFuture<T> result =
         call.outcome().whenCompleteAsync((value, thrown) -> {}, slot.heldOn(callbackThreads));
     // A caller who cancels the future stops the retries.
-    var unused = result.whenComplete(call::end);
+    var unused =
+        result.whenComplete((value, thrown) -> Optional.ofNullable(thrown).ifPresent(call::fail));
 
     running.add(call);
     call.onEnd(() -> running.remove(call));

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 /** An application's calls that manage the members. */
 public record ClusterCalls(Calls calls) {
   public CompletableFuture<List<Report>> members() {
-    return calls.run((member, call) -> member.cluster().memberStatuses());
+    return calls.run((replica, attempt) -> replica.cluster().memberStatuses());
   }
 
   public CompletableFuture<Void> removeMember(String id) {
@@ -24,16 +24,16 @@ public record ClusterCalls(Calls calls) {
               "No member has the id %s. Take one from members().",
               id);
           return calls.run(
-              (member, call) -> call.stepOutsideLog(() -> member.cluster().remove(id)));
+              (replica, attempt) -> attempt.changeMembers(() -> replica.cluster().remove(id)));
         });
   }
 
   /** Has every member write a snapshot and purge its log, and returns their names. */
   public CompletableFuture<List<String>> compact() {
-    return calls.runLong(Set.of(), (member, call) -> member.cluster().compactAll());
+    return calls.runLong(Set.of(), (replica, attempt) -> replica.cluster().compactAll());
   }
 
   public CompletableFuture<Upgrades.Upgraded> upgrade() {
-    return calls.run((member, call) -> new Upgrades(member.cluster()).upgrade(call));
+    return calls.run((replica, attempt) -> new Upgrades(replica.cluster()).upgrade(attempt));
   }
 }

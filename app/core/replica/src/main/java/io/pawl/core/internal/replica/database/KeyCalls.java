@@ -31,47 +31,49 @@ import java.util.function.Consumer;
 /** An application's calls that manage the data encryption keys. */
 public record KeyCalls(Calls calls) {
   public CompletableFuture<KeyLifecycle.Listing> list() {
-    return calls.run((member, call) -> completedFuture(member.keyLifecycle().list(call.state())));
+    return calls.run(
+        (replica, attempt) -> completedFuture(replica.keyLifecycle().list(attempt.state())));
   }
 
   public CompletableFuture<DekId> active(Purpose purpose) {
     return calls.run(
-        (member, call) -> completedFuture(member.cipher().ring().active(purpose).id()));
+        (replica, attempt) -> completedFuture(replica.cipher().ring().active(purpose).id()));
   }
 
   public CompletableFuture<RingKey> rotate(Purpose purpose) {
     return calls.run(
-        (member, call) ->
-            member.keyLifecycle().rotate(purpose, member.ports().clock().read(), call));
+        (replica, attempt) ->
+            replica.keyLifecycle().rotate(purpose, replica.ports().clock().read(), attempt));
   }
 
   public CompletableFuture<Done> scheduleRotation(Duration period) {
     return calls.run(
-        (member, call) ->
-            call.propose(new KeyChange.ScheduleRotation(period.toMillis()))
+        (replica, attempt) ->
+            attempt
+                .propose(new KeyChange.ScheduleRotation(period.toMillis()))
                 .thenApply(Result::orThrow));
   }
 
   /** Destroys a key. Waits for re-encryption while that makes progress. */
   public CompletableFuture<Done> retire(DekId key) {
     AtomicLong fewest = new AtomicLong(Long.MAX_VALUE);
-    Call.Body<Done> attempt =
-        (member, call) -> {
-          long left = KeyTable.ciphertextsUnder(call.state(), key);
+    Call.Body<Done> body =
+        (replica, attempt) -> {
+          long left = KeyTable.ciphertextsUnder(attempt.state(), key);
           if (left < fewest.getAndAccumulate(left, Math::min)) {
-            call.extend();
+            attempt.extendCall();
           }
-          return member.retirement().retire(key, call);
+          return replica.retirement().retire(key, attempt);
         };
     return Calls.sequence(
-        calls.runLong(Set.of(CoreError.KEY_IN_USE, ClusterError.KEY_IN_LOG), attempt), this::erase);
+        calls.runLong(Set.of(CoreError.KEY_IN_USE, ClusterError.KEY_IN_LOG), body), this::erase);
   }
 
   /** Wraps all keys with the new KEK, and releases the old one. */
   public CompletableFuture<KeyLifecycle.Rewrapped> rewrap() {
-    Call.Body<KeyLifecycle.Rewrapped> attempt =
-        (member, call) -> member.keyLifecycle().rewrap(call);
-    return Calls.sequence(calls.run(attempt), this::erase);
+    Call.Body<KeyLifecycle.Rewrapped> body =
+        (replica, attempt) -> replica.keyLifecycle().rewrap(attempt);
+    return Calls.sequence(calls.run(body), this::erase);
   }
 
   /**
@@ -87,18 +89,19 @@ public record KeyCalls(Calls calls) {
   public CompletableFuture<RegistrationOutcome.Accepted> registerWriter(
       NodeId writer, LocalEpoch epoch, Incarnation incarnation) {
     return calls.run(
-        (member, call) -> {
-          DekId key = member.cipher().ring().activeStorage();
-          return call.propose(new Register(new Registration(key, writer, epoch, incarnation)))
+        (replica, attempt) -> {
+          DekId key = replica.cipher().ring().activeStorage();
+          return attempt
+              .propose(new Register(new Registration(key, writer, epoch, incarnation)))
               .thenApply(result -> result.orThrow().registration().orElseThrow());
         });
   }
 
   /** Removes the previous key ring from every member's files. */
   private <T> CompletableFuture<T> erase(T result) {
-    Call.Body<List<String>> attempt = (member, call) -> member.erasure().eraseAll(call);
+    Call.Body<List<String>> body = (replica, attempt) -> replica.erasure().eraseAll(attempt);
     return calls
-        .runLong(Set.of(), attempt)
+        .runLong(Set.of(), body)
         .thenApply(members -> result)
         .exceptionally(
             failure -> {

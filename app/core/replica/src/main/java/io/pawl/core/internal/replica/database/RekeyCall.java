@@ -31,7 +31,7 @@ final class RekeyCall {
 
   /** Canceling the result stops the retries of the current step, and prevents any further one. */
   CompletableFuture<Void> start() {
-    continueAfter(calls.run((member, call) -> member.rekey().begin(call)));
+    continueAfter(calls.run((replica, attempt) -> replica.rekey().begin(attempt)));
     var unused = result.whenComplete((done, failure) -> running.cancel(false));
     return result;
   }
@@ -57,19 +57,20 @@ final class RekeyCall {
       result.complete(null);
     } else if (!result.isDone()) {
       continueAfter(
-          calls.runLong(Rekey.OBSTACLES, (member, call) -> attempt(progress, member, call)));
+          calls.runLong(
+              Rekey.OBSTACLES, (replica, attempt) -> stepAfter(progress, replica, attempt)));
     }
   }
 
   /** Fails with a refusal that is retried, if re-encryption has not advanced. */
-  private static CompletableFuture<Rekey.Progress> attempt(
-      Rekey.Progress before, Replica member, Call<Rekey.Progress> call) {
+  private static CompletableFuture<Rekey.Progress> stepAfter(
+      Rekey.Progress before, Replica replica, Attempt attempt) {
     CompletableFuture<?> pause =
         before.stage() == Rekey.Stage.REENCRYPTING
-            ? call.resume(member.ports().scheduler().after(POLL_INTERVAL))
+            ? attempt.resume(replica.ports().scheduler().after(POLL_INTERVAL))
             : completedFuture(before);
     return pause
-        .thenCompose(elapsed -> member.rekey().step(before.since(), call))
+        .thenCompose(elapsed -> replica.rekey().step(before.since(), attempt))
         .thenApply(after -> after.requireAdvanceOver(before));
   }
 }

@@ -76,11 +76,11 @@ public final class Run {
    */
   static <T> Finished<T> of(
       Function<T> function,
-      Replica member,
+      Replica replica,
       TransactionMemory.Share memory,
       BooleanSupplier hasCallEnded) {
-    try (Readers.Reader reader = member.applier().openReader()) {
-      Run run = new Run(reader, member.cipher(), memory, hasCallEnded);
+    try (Readers.Reader reader = replica.applier().openReader()) {
+      Run run = new Run(reader, replica.cipher(), memory, hasCallEnded);
       run.requireCallInProgress();
       memory.startRun();
       return run.finish(run.apply(function));

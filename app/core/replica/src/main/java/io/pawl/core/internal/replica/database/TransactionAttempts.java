@@ -5,12 +5,14 @@ import static com.google.common.base.Preconditions.checkState;
 import static java.util.Objects.requireNonNull;
 
 import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.seal.Sealer;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
@@ -63,23 +65,24 @@ final class TransactionAttempts<T> implements Call.Body<T> {
   }
 
   @Override
-  public CompletableFuture<T> run(Replica member, Call<T> call) {
-    return attempt(member, call).whenComplete((value, thrown) -> counts.countIfConflict(thrown));
+  public CompletableFuture<T> run(Replica replica, Attempt attempt) {
+    return runOrCommit(replica, attempt)
+        .whenComplete((value, thrown) -> counts.countIfConflict(thrown));
   }
 
-  private CompletableFuture<T> attempt(Replica member, Call<T> call) {
+  private CompletableFuture<T> runOrCommit(Replica replica, Attempt attempt) {
     checkState(
-        !member.catalog().slices().implementing(CommitSlice.class).isEmpty(),
+        !replica.catalog().slices().implementing(CommitSlice.class).isEmpty(),
         "This node's catalog has no transactions.");
     Pending<T> undecided = pending.get();
     if (undecided != null) {
-      return commit(undecided.result, member, call);
+      return commit(undecided.result, replica, attempt);
     }
-    call.waitFor("The function is still running.");
+    attempt.waitFor("The function is still running.");
     // Call conclude() on the function's thread too. If the function has thrown, a future calls the
     // exception's toString(), which is application code and may block.
     return CompletableFuture.supplyAsync(
-            () -> conclude(runFunction(member, call), member, call), applicationThreads)
+            () -> conclude(runFunction(replica, attempt), replica, attempt), applicationThreads)
         .thenCompose(outcome -> outcome)
         .whenComplete((value, thrown) -> releaseUnlessPending());
   }
@@ -88,40 +91,45 @@ final class TransactionAttempts<T> implements Call.Body<T> {
    * Runs the function, and immediately counts its writes toward the memory limit. Otherwise, any
    * number of finished runs could hold uncounted memory while they wait to be proposed.
    */
-  private Run.Finished<T> runFunction(Replica member, Call<T> call) {
-    Run.Finished<T> run = Run.of(function, member, memory, call::hasEnded);
+  private Run.Finished<T> runFunction(Replica replica, Attempt attempt) {
+    Run.Finished<T> run = Run.of(function, replica, memory, attempt::hasCallEnded);
     run.toCommit().ifPresent(recorded -> memory.startCommit(recorded.commitBytes()));
     return run;
   }
 
-  private CompletableFuture<T> conclude(Run.Finished<T> run, Replica member, Call<T> call) {
+  private CompletableFuture<T> conclude(Run.Finished<T> run, Replica replica, Attempt attempt) {
     if (run.toCommit().isEmpty()) {
       // The function's own exception is final, even if it looks like one that Pawl retries.
-      return run.result().whenComplete(call::end);
+      return run.result()
+          .whenComplete(
+              (value, thrown) ->
+                  Optional.ofNullable(thrown).map(Threads::causeOf).ifPresent(attempt::failCall));
     }
     pending.set(new Pending<>(run.result(), run.toCommit().get()));
-    return commit(run.result(), member, call);
+    return commit(run.result(), replica, attempt);
   }
 
   /**
    * Proposes the commit from one of Pawl's threads, because the application may interrupt the
    * function's thread.
    */
-  private CompletableFuture<T> commit(CompletableFuture<T> value, Replica member, Call<T> call) {
-    return call.inBackground(() -> propose(value, member, call));
+  private CompletableFuture<T> commit(
+      CompletableFuture<T> value, Replica replica, Attempt attempt) {
+    return attempt.inBackground(() -> propose(value, replica, attempt));
   }
 
   /**
    * Encrypts and proposes the pending run. The callbacks read it from {@code pending} instead of
    * capturing it, so that its writes can be garbage collected as soon as the call ends.
    */
-  private CompletableFuture<T> propose(CompletableFuture<T> value, Replica member, Call<T> call) {
-    call.waitFor("This member is still waiting for the KEK, or to register its epoch.");
-    return member
+  private CompletableFuture<T> propose(
+      CompletableFuture<T> value, Replica replica, Attempt attempt) {
+    attempt.waitFor("This member is still waiting for the KEK, or to register its epoch.");
+    return replica
         .cipher()
-        .sealer(call)
+        .sealer(attempt)
         .thenApply(sealer -> requireNonNull(pending.get(), "The call has ended.").toCommit(sealer))
-        .thenCompose(call::propose)
+        .thenCompose(attempt::propose)
         .thenCompose(
             result -> {
               if (isConflict(result)) {

@@ -10,7 +10,6 @@ import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.log.ClusterVersion;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.refusal.Advice;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -45,8 +44,7 @@ public final class KekRecording implements Job {
       if (command.isEmpty()) {
         unrecordable = Optional.of(ring);
         LOG.warn(
-            "The keys need both KEKs, so do not remove either. {}",
-            Advice.FINISH_KEK_REPLACEMENT.text());
+            "The keys need both KEKs, so do not remove either until they have been rewrapped.");
         return completedFuture(null);
       }
       return propose

@@ -7,6 +7,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import com.google.common.collect.ImmutableSet;
 import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.jobs.Proposer;
+import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Sentinel;
@@ -17,7 +18,6 @@ import io.pawl.domain.keyring.KeyChange;
 import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.refusal.Advice;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -77,9 +77,9 @@ public record Rekey(
         .thenApply(
             awaitsRewrap -> {
               if (awaitsRewrap) {
-                throw ClusterError.MEMBERS_NOT_READY.fault(
-                    "The old KEK would wrap the new keys. %s",
-                    Advice.FINISH_KEK_REPLACEMENT.text());
+                throw Advice.REWRAP.attachTo(
+                    ClusterError.MEMBERS_NOT_READY.fault(
+                        "The old KEK would wrap the new keys, so finish replacing it first."));
               }
               return progress(since, state);
             });

@@ -10,6 +10,7 @@ import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Wording;
 import io.pawl.domain.wire.Bytes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,12 +51,10 @@ final class TransactionMemoryTest {
   void small_runs_count_while_they_wait_for_one_of_pawls_threads() {
     List<Runnable> functions = new ArrayList<>();
     TransactionMemory memory = new TransactionMemory();
-    Call.Policy policy =
-        new Call.Policy(Set.of(), Calls.TIMEOUT, Duration.ZERO, CoreError.TRANSACTION_TIMED_OUT);
+    Retries.Policy policy =
+        new Retries.Policy(Set.of(), Calls.TIMEOUT, Duration.ZERO, CoreError.TRANSACTION_TIMED_OUT);
     new Call<>(
-            () -> member.replica,
-            member.time,
-            TestStates.ENTROPY,
+            new Call.Host(() -> member.replica, member.time, TestStates.ENTROPY, Wording.NONE),
             policy,
             new TransactionAttempts<>(
                 PUT, functions::add, memory.newShare(), new TransactionCounts()))

@@ -113,7 +113,7 @@ final class RekeyTest {
   void nothing_changes_while_the_old_kek_would_wrap_the_new_keys() {
     member.restart(new KekReplacement(new InMemoryKek(2), TestStates.KEK));
 
-    assertThatThrownBy(() -> member.await(rekey())).hasMessageContaining("`Keys.rewrap`");
+    assertThatThrownBy(() -> member.await(rekey())).hasMessageContaining("The old KEK would wrap");
 
     assertThat(member.ring().keys()).hasSize(2);
   }

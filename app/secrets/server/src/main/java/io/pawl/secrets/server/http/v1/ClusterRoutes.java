@@ -6,7 +6,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.ClusterApi;
-import io.pawl.secrets.api.OperatorAdvice;
 import io.pawl.secrets.server.http.Call;
 import io.pawl.secrets.server.http.Response;
 import io.pawl.secrets.server.http.Routes;
@@ -62,10 +61,7 @@ public record ClusterRoutes(StatusService status, ClusterService cluster, Backup
   static Response readiness(List<String> problems) {
     return problems.isEmpty()
         ? Response.of(200, "text/plain", Bytes.utf8("ok\n"))
-        : Response.of(
-            503,
-            "text/plain",
-            Bytes.utf8(OperatorAdvice.reword(String.join("\n", problems)) + "\n"));
+        : Response.of(503, "text/plain", Bytes.utf8(String.join("\n", problems) + "\n"));
   }
 
   private static String memberId(Call call) {

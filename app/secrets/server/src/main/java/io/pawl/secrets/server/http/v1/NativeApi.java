@@ -3,6 +3,7 @@ package io.pawl.secrets.server.http.v1;
 
 import io.pawl.core.internal.node.routes.PeerRoute;
 import io.pawl.domain.fault.Fault;
+import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.server.http.Call;
@@ -38,7 +39,7 @@ public final class NativeApi {
     routes.get(
         "/readyz",
         call -> {
-          String problem = String.valueOf(standby.reason().getMessage());
+          String problem = OperatorWording.INSTANCE.messageOf(standby.reason());
           return Routes.probe(ClusterRoutes.readiness(List.of(problem)));
         });
     for (PeerRoute route : PeerRoute.values()) {

@@ -6,7 +6,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.secrets.api.OperatorAdvice;
+import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.api.error.GroupError;
@@ -65,7 +65,8 @@ final class VaultErrors {
     return isAbsence(call, error)
         ? Response.json(404, new Errors(List.of()))
         : Response.json(
-            status(call, error), new Errors(List.of(OperatorAdvice.reword(message(fault)))));
+            status(call, error),
+            new Errors(List.of(message(OperatorWording.INSTANCE.applyTo(fault)))));
   }
 
   /** Whether Vault reports this as a missing resource, without a message. */

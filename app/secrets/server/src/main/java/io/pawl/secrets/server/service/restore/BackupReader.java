@@ -4,13 +4,13 @@ package io.pawl.secrets.server.service.restore;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.core.internal.replica.snapshot.SnapshotHeader;
+import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.machine.WriteLimits;
-import io.pawl.domain.refusal.Advice;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.seal.Sealer;
@@ -114,9 +114,9 @@ final class BackupReader implements AutoCloseable {
       return Bytes.wrap(sealer.seal(plaintext, envelope.context().toArray()));
     } catch (Fault fault) {
       throw fault.sentinel() == CoreError.INTEGRITY
-          ? CoreError.INTEGRITY.fault(
-              "A version of %s in the backup is damaged. %s",
-              envelope.owner(), Advice.RESTORE_AROUND_DAMAGE.text())
+          ? Advice.RESTORE_AROUND_DAMAGE.attachTo(
+              CoreError.INTEGRITY.fault(
+                  "A version of %s in the backup is damaged.", envelope.owner()))
           : fault;
     } finally {
       Arrays.fill(plaintext, (byte) 0);

@@ -11,6 +11,7 @@ import io.pawl.domain.machine.Extension.Guard;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.RowCount;
+import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.server.AccessFixtures;
 import io.pawl.secrets.server.Notes;
 import io.pawl.secrets.server.NotesSlice;
@@ -97,7 +98,8 @@ final class CapacityCheckProperties {
             "n1",
             () -> new DiskSpace(50, 100),
             () -> new RowCount(0, 1, 0),
-            new ClientShortagePolicy());
+            new ClientShortagePolicy(),
+            OperatorWording.INSTANCE);
     private final List<Proposal> entry = new ArrayList<>();
     private final List<Command> appended = new ArrayList<>();
 

@@ -21,6 +21,7 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.Report;
 import io.pawl.ports.peers.RowCount;
+import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.server.AccessFixtures;
 import io.pawl.secrets.server.Server;
 import io.pawl.secrets.server.state.Revocation;
@@ -54,7 +55,8 @@ final class ClientShortagePolicyTest {
   private DiskSpace space = AMPLE;
 
   private final CapacityCheck capacity =
-      new CapacityCheck("n1", () -> space, () -> FEW_ROWS, new ClientShortagePolicy());
+      new CapacityCheck(
+          "n1", () -> space, () -> FEW_ROWS, new ClientShortagePolicy(), OperatorWording.INSTANCE);
   private long requests;
 
   @BeforeEach

@@ -15,9 +15,10 @@ import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.LogError;
+import io.pawl.domain.fault.Wording;
 
 /** Puts the state of a {@link Lifecycle} into words, for clients and for the operator. */
-record Wording(NodeState state, Repairs repairs) {
+record StateDescription(NodeState state, Repairs repairs, Wording wording) {
 
   Fault refusal() {
     if (state instanceof AwaitingKek waiting) {
@@ -31,8 +32,8 @@ record Wording(NodeState state, Repairs repairs) {
           "This member's data keeps being damaged. Replace its disk, and restart the node.");
     } else if (state.suspended().isPresent()) {
       String more = state instanceof Suspended suspended ? suspended.obstacle() : joinProgress();
-      return ClusterError.MEMBER_SUSPENDED.fault(
-          (state.suspended().get().reason() + " " + more).strip());
+      Suspension member = state.suspended().get();
+      return ClusterError.MEMBER_SUSPENDED.fault((member.explain(wording) + " " + more).strip());
     } else if (state instanceof Initializing || state instanceof Joining) {
       return ClusterError.NOT_INITIALIZED.fault("This node is creating its member.");
     } else if (state instanceof Active active && active.self().isJoining()) {
@@ -46,7 +47,7 @@ record Wording(NodeState state, Repairs repairs) {
 
   String joinProgress() {
     return state instanceof Running running
-        ? running.refusal().map(Wording::progressOf).orElse(progressOf(running.self()))
+        ? running.refusal().map(this::progressOf).orElse(progressOf(running.self()))
         : "";
   }
 
@@ -54,10 +55,10 @@ record Wording(NodeState state, Repairs repairs) {
     return self.isJoining() ? "Joining cluster %s.".formatted(self.cluster()) : "";
   }
 
-  private static String progressOf(Fault refusal) {
+  private String progressOf(Fault refusal) {
 
     return refusal.sentinel() == LogError.MEMBERS_CHANGING
         ? "Waiting for the leader to add this node."
-        : String.valueOf(refusal.getMessage());
+        : wording.messageOf(refusal);
   }
 }

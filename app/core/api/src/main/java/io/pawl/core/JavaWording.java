@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import io.pawl.domain.fault.Advice;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Wording;
+import java.util.function.Supplier;
+
+/** Words the core's advice for an application, which calls the Java API. */
+enum JavaWording implements Wording {
+  INSTANCE;
+
+  @Override
+  public String of(Advice advice) {
+    return switch (advice) {
+      case LIST_KEYS -> "`Keys.list` shows the keys.";
+      case ROTATE_KEY -> "Call `Keys.rotate`.";
+      case RETIRE_KEYS -> "Call `Keys.retire`.";
+      case REWRAP -> "Call `Keys.rewrap`.";
+      case UPGRADE -> "Call `Database.upgrade`.";
+      case UPGRADE_AND_COMPACT -> "On 4.0, call `Database.upgrade`, and then `Database.compact`.";
+      case LIST_MEMBERS -> "`Database.members` shows the state of each member.";
+      case RECOVER -> "Call `NodeBuilder.recover`.";
+      case SALVAGE -> "To salvage it, call `NodeBuilder.recover` with force.";
+      case CREATE_DATABASE -> "To do that, call `NodeBuilder.create` on one node.";
+      case START_EMPTY -> "Pass that directory to `NodeBuilder.data`.";
+      case SELECT_ENGINE -> "`NodeBuilder.store` selects the engine.";
+      case FREE_DISK_SPACE -> "Remove rows, and then call `Database.compact`.";
+      case FREE_MEMORY -> "`Node.metrics` shows how many rows fit.";
+      case CONFIGURE_KEK -> "Pass it to `NodeBuilder.kek`.";
+      case GENERATE_KEK -> "`KekSource.generate` writes such a file.";
+      case CONFIGURE_BOTH_KEKS -> "`KekSource.replacing` combines the new KEK with the old one.";
+      case CONFIGURE_TLS ->
+          "Call `NodeBuilder.tls`. For a test on loopback addresses, you can call"
+              + " `NodeBuilder.allowAnyLocalUserToReadKeysAndDeleteRows` instead.";
+      case CHECK_PERMISSIONS ->
+          "Members accept requests only from each other. Pass `NodeBuilder.tls` a"
+              + " certificate from the members' CA, with the node's name as its common name.";
+      case RESTORE_WITHOUT_NEW_KEYS ->
+          "Pass `NodeBuilder.restore` a backup from before the key ring was full.";
+      case RESTORE_AROUND_DAMAGE -> "`NodeBuilder.restore` restores the rest.";
+      case INITIALIZE_WITHOUT_PEERS -> "This node has neither peers nor a database ID.";
+      case INITIALIZE_PEERS -> "No peer has a cluster yet, and this node has no database ID.";
+      case LIST_PEERS ->
+          "No other peers are configured. List the members with `NodeBuilder.peers`.";
+      case RESTORE_LOST_DATABASE ->
+          "No peer has any data. Check the list of peers, and every node's path and volume. Only if"
+              + " the data is lost on all nodes, stop one, call `NodeBuilder.restore` there, and give"
+              + " every node the new ID.";
+      case START_EVERY_PEER -> "Start every peer, so that it can confirm that it has no cluster.";
+      case CHECK_PEERS ->
+          "No peer can add this node. Check that `NodeBuilder.peers`"
+              + " lists the addresses at which members serve requests, not those for Raft.";
+      case CONSIDER_RECOVERY -> "If the quorum is lost for good, see `NodeBuilder.recover`.";
+      case RESUME_ALONE -> "To resume, stop the node and call `NodeBuilder.recover`.";
+      case RECOVER_AGAIN -> "If the recovery has failed, call `NodeBuilder.recover` again.";
+      case RESTORE_OR_SALVAGE ->
+          "Otherwise, restore a backup with `NodeBuilder.restore` on a node with an empty data"
+              + " directory, or salvage what is still readable with a forced `NodeBuilder.recover`.";
+      case CONFIGURE_PEERS ->
+          "Configure it with `NodeBuilder.listen`, and with its name, peers and database ID.";
+      case MOVE_OR_FORK ->
+          "If this is the only current copy, and the original will never run again, call"
+              + " `NodeBuilder.recover` without force, which keeps the ID."
+              + " To run this directory as a separate database with a new ID, start it once"
+              + " without `NodeBuilder.database`.";
+      case READ_OR_REMOVE -> "Transactions can still read and remove rows.";
+      case ONLY_READ -> "Transactions can still read rows, but not remove them.";
+      case ADVERTISE_REACHABLE_ADDRESSES ->
+          "Pass `NodeBuilder.advertise` addresses that others can connect to.";
+      case SEPARATE_MEMBERS_CA -> "Give the members a CA of their own.";
+      case SEPARATE_PUBLIC_CA -> "Do not trust that CA for clients or members.";
+      case CHECK_MEMBERS_CA -> "`NodeBuilder.tls` sets the certificate and the members' CA.";
+    };
+  }
+
+  /** Runs a blocking call, and words the fault that it may throw. */
+  static <T> T call(Supplier<T> call) {
+    try {
+      return call.get();
+    } catch (Fault fault) {
+      throw INSTANCE.applyTo(fault);
+    }
+  }
+
+  static void run(Runnable call) {
+    try {
+      call.run();
+    } catch (Fault fault) {
+      throw INSTANCE.applyTo(fault);
+    }
+  }
+}

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.database;
+
+
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.jobs.Proposer;
+import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.domain.log.RequestId;
+import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.StateMachine;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** One attempt at a {@link Call}, on a replica that has passed a read barrier. Thread-safe. */
+final class Attempt implements Proposer {
+  private final Call<?> call;
+  private final Replica replica;
+  private final Call.Host host;
+
+  Attempt(Call<?> call, Replica replica, Call.Host host) {
+    this.call = call;
+    this.replica = replica;
+    this.host = host;
+  }
+
+  @Override
+  public CompletableFuture<Result> propose(Command command) {
+    RequestId id =
+        call.doubts().proposal().orElseGet(() -> host.entropy().requestId(state().revision()));
+    waitFor("The leader has not responded.");
+    Doubts before = call.beforeChange(doubts -> doubts.proposing(id));
+    // Look for an earlier attempt's result before proposing again. A large proposal may take longer
+    // to commit than the log waits for a response, so every retry could time out too.
+    CompletableFuture<Result> response =
+        before
+            .proposal()
+            .flatMap(earlier -> StateMachine.earlierResult(state(), earlier))
+            .map(CompletableFuture::completedFuture)
+            .orElseGet(() -> replica.propose(new Proposal(id, command)));
+    return resume(response)
+        .thenApply(
+            result -> {
+              call.afterChange(doubts -> doubts.afterResponse(result, before));
+              return result;
+            });
+  }
+
+  /** Takes a step of a membership change, which may take effect even if it times out. */
+  CompletableFuture<Void> changeMembers(Supplier<CompletableFuture<Void>> step) {
+    var unused = call.beforeChange(doubts -> doubts.withMembershipChange(true));
+    return step.get()
+        .whenComplete(
+            (done, thrown) -> {
+              boolean mayHaveTakenEffect =
+                  thrown == null || call.retries().policy().isTransient(Threads.causeOf(thrown));
+              call.afterChange(doubts -> doubts.withMembershipChange(mayHaveTakenEffect));
+            });
+  }
+
+  /** Records what this attempt is waiting for, which a timeout's message will quote. */
+  void waitFor(String description) {
+    call.waitFor(description);
+  }
+
+  /** Restarts the call's timeout, because what it waits for has made progress. */
+  void extendCall() {
+    call.extend();
+  }
+
+  /** Ends the call with an exception of the application, even if it looks like a transient one. */
+  void failCall(Throwable thrown) {
+    call.failWithOwn(thrown);
+  }
+
+  boolean hasCallEnded() {
+    return call.hasEnded();
+  }
+
+  @Override
+  public State state() {
+    return replica.state();
+  }
+
+  @Override
+  public CompletableFuture<Void> barrier() {
+    return resume(replica.catchUp());
+  }
+
+  @Override
+  public <R> CompletableFuture<R> blocking(Supplier<R> task) {
+    return host.scheduler().blocking(task);
+  }
+
+  @Override
+  public <R> CompletableFuture<R> resume(CompletableFuture<R> future) {
+    return future.whenCompleteAsync((value, failure) -> {}, this::execute);
+  }
+
+  /** Starts a step on one of Pawl's threads that may block, unless the call has ended by then. */
+  <R> CompletableFuture<R> inBackground(Supplier<CompletableFuture<R>> step) {
+    return blocking(
+            () -> {
+              call.requireNotEnded();
+              return step.get();
+            })
+        .thenCompose(started -> started);
+  }
+
+  private void execute(Runnable task) {
+    var unused =
+        blocking(
+            () -> {
+              task.run();
+              return task;
+            });
+  }
+}
