@@ -152,8 +152,9 @@ final class SecretStoreFrontend implements Frontend {
   }
 
   @Override
-  public void attach(Replica member, Readiness readiness, ResourceStack resources) {
-    BackupSpool spool = new BackupSpool(node.spool(), member.applier(), node.settings()::diskSpace);
+  public void attach(Replica replica, Readiness readiness, ResourceStack resources) {
+    BackupSpool spool =
+        new BackupSpool(node.spool(), replica.applier(), node.settings()::diskSpace);
     resources.add(
         node.scheduler()
             .repeat(() -> spool.discardIfAbandoned(System.nanoTime()), SPOOL_CHECK_INTERVAL));
@@ -161,7 +162,7 @@ final class SecretStoreFrontend implements Frontend {
         resources.add(
             new Server(
                 Features.ALL,
-                member,
+                replica,
                 environment,
                 new Server.Platform(readiness, spool, init, localNode)));
     server.jobs().forEach(it -> resources.add(node.scheduler().repeat(it.action(), it.interval())));
@@ -170,7 +171,7 @@ final class SecretStoreFrontend implements Frontend {
             server.pipeline(),
             List.of(ConsoleFiles.routes(), server.vaultRoutes(), server.nativeRoutes()),
             originCheck(),
-            new ClusterHeaders(member)::addTo);
+            new ClusterHeaders(replica)::addTo);
   }
 
   /** Omits the fault's detail, because health checks are unauthenticated. */
@@ -206,16 +207,16 @@ final class SecretStoreFrontend implements Frontend {
 
   /** Tells clients the revision, the cluster and its members with every response. */
   private static final class ClusterHeaders {
-    private final Replica member;
+    private final Replica replica;
     private final Supplier<String> cluster =
         Suppliers.memoizeWithExpiration(this::describeCluster, Duration.ofSeconds(1));
 
-    ClusterHeaders(Replica member) {
-      this.member = member;
+    ClusterHeaders(Replica replica) {
+      this.replica = replica;
     }
 
     void addTo(Response response) {
-      long revision = member.applier().revision();
+      long revision = replica.applier().revision();
       response.with("Pawl-Revision", revision);
       // Omit the header while the state is empty, because this member may yet join another cluster.
       if (revision > 0) {
@@ -224,9 +225,9 @@ final class SecretStoreFrontend implements Frontend {
     }
 
     private String describeCluster() {
-      return member.keys().keystore().cluster()
-          + member.log().members().stream()
-              .map(member.ports().peers()::url)
+      return replica.keys().keystore().cluster()
+          + replica.log().members().stream()
+              .map(replica.ports().peers()::url)
               .collect(joining(",", " ", ""));
     }
   }

@@ -94,7 +94,7 @@ final class SealedLogTest {
   @Test
   void a_plaintext_entry_is_not_applied() {
     assertThatThrownBy(() -> log.open(replicated(proposed.getLogEntry())))
-        .hasMessageStartingWith("LOG_ENTRY_PLAIN");
+        .hasMessageStartingWith("LOG_ENTRY_ALTERED");
   }
 
   @Test

@@ -160,7 +160,7 @@ final class KekCommand extends PawlCommand {
               rewrapped.revision(),
               rewrapped.keys(),
               keksOf(pawl).current(),
-              pawl.cluster().members().stream().map(MemberApi.Member::name).toList()));
+              pawl.cluster().members().stream().map(MemberApi.MemberReport::name).toList()));
     }
   }
 }

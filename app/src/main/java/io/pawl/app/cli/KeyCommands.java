@@ -149,7 +149,8 @@ final class KeyCommands {
     @Override
     protected Stream<Retired> run(PawlClient pawl, Console console) {
       pawl.retireKey(parseArgument(() -> ids.stream().map(DekId::new).toArray(DekId[]::new)));
-      List<String> members = pawl.cluster().members().stream().map(MemberApi.Member::name).toList();
+      List<String> members =
+          pawl.cluster().members().stream().map(MemberApi.MemberReport::name).toList();
       return ids.stream().map(id -> new Retired(id, members));
     }
   }

@@ -45,7 +45,7 @@ final class MemberCommands {
   }
 
   /** Returns the reachable members that have the most recent log, by last term and then index. */
-  private static List<MemberApi.Member> withNewestLog(List<MemberApi.Member> members) {
+  private static List<MemberApi.MemberReport> withNewestLog(List<MemberApi.MemberReport> members) {
     Optional<LogPosition> newest =
         members.stream().flatMap(member -> member.last().stream()).max(LogPosition.BY_RECENCY);
     return members.stream()
@@ -96,7 +96,7 @@ final class MemberCommands {
         @Nullable String keyRingWarning,
         @Nullable String detail) {
 
-      static Member of(MemberApi.Member member) {
+      static Member of(MemberApi.MemberReport member) {
         return new Member(
             member.name(),
             member.id(),
@@ -148,7 +148,9 @@ final class MemberCommands {
         List<String> newest =
             leader.isPresent()
                 ? List.of()
-                : withNewestLog(survey.members()).stream().map(MemberApi.Member::name).toList();
+                : withNewestLog(survey.members()).stream()
+                    .map(MemberApi.MemberReport::name)
+                    .toList();
         List<Member> members = survey.members().stream().map(Member::of).toList();
         return new ClusterStatus(leader.orElse(null), leader.isPresent(), newest, members);
       }
@@ -288,7 +290,7 @@ final class MemberCommands {
   private record Initialized(
       String cluster, String database, String member, String address, String token) {
     static Initialized of(ClusterApi.InitResponse response, String token, PawlClient pawl) {
-      MemberApi.Member first = pawl.cluster().status();
+      MemberApi.MemberReport first = pawl.cluster().status();
       return new Initialized(
           response.cluster(), databaseOf(response.cluster()), first.name(), first.address(), token);
     }

@@ -41,11 +41,11 @@ final class RecoverCommand extends ClusterCommand {
       String member, String address, LogPosition last, List<String> missing, List<String> damaged) {
 
     /** Prefers a complete log, because only a replay shows how much a damaged member has. */
-    static RecoveryPlan of(List<MemberApi.Member> members) {
+    static RecoveryPlan of(List<MemberApi.MemberReport> members) {
       List<MemberStatus> reachable =
           members.stream()
               .filter(it -> it.state().equals("up"))
-              .map(MemberApi.Member::toStatus)
+              .map(MemberApi.MemberReport::toStatus)
               .toList();
       Comparator<MemberStatus> byLog =
           Comparator.comparing(it -> it.log().last(), LogPosition.BY_RECENCY);
@@ -61,7 +61,7 @@ final class RecoverCommand extends ClusterCommand {
           best.log().last(),
           members.stream()
               .filter(it -> it.state().equals("down"))
-              .map(MemberApi.Member::name)
+              .map(MemberApi.MemberReport::name)
               .toList(),
           reachable.stream()
               .filter(it -> byLog.compare(it, best) > 0)

@@ -117,7 +117,7 @@ record ClusterTour(
 
   private void tamper() throws IOException {
     transcript.skipLine();
-    MemberApi.Member member;
+    MemberApi.MemberReport member;
     try (PawlClient victim = cluster.connect("n1")) {
       member = victim.cluster().status();
     }

@@ -118,7 +118,7 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Waits until every node is a member and has applied the same entries, and returns them. */
   @CanIgnoreReturnValue
-  List<MemberApi.Member> awaitConvergence() {
+  List<MemberApi.MemberReport> awaitConvergence() {
     return await(client -> client.cluster().members(), this::hasConverged);
   }
 
@@ -149,9 +149,10 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  private boolean hasConverged(List<MemberApi.Member> members) {
-    return members.stream().filter(MemberApi.Member::isLeaderOrFollower).count() == nodes.size()
-        && members.stream().map(MemberApi.Member::applied).distinct().count() == 1;
+  private boolean hasConverged(List<MemberApi.MemberReport> members) {
+    return members.stream().filter(MemberApi.MemberReport::isLeaderOrFollower).count()
+            == nodes.size()
+        && members.stream().map(MemberApi.MemberReport::applied).distinct().count() == 1;
   }
 
   public synchronized void start(String name) {

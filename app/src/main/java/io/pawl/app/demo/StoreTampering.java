@@ -22,7 +22,7 @@ import java.util.Optional;
 /** Edits the store of a stopped member, as an intruder without the KEK can. */
 record StoreTampering(Engine engine, Path directory, ClusterId cluster) {
 
-  static StoreTampering of(Path memberDirectory, MemberApi.Member member) {
+  static StoreTampering of(Path memberDirectory, MemberApi.MemberReport member) {
     Engine engine = Engines.named(member.engine().orElseThrow());
     return new StoreTampering(
         engine,

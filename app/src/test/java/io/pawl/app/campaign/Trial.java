@@ -130,7 +130,7 @@ final class Trial {
   private void verifyIdentities() {
     for (Machine member : cluster.members()) {
       Attempt status = member.http().sendUntilServed("GET", "/v1/status", "");
-      String id = status.as(MemberApi.Member.class).id();
+      String id = status.as(MemberApi.MemberReport.class).id();
       assertThat(id).as("The id of %s", member).isEqualTo(ids.computeIfAbsent(member, first -> id));
     }
   }

@@ -246,7 +246,7 @@ public final class TestCluster implements AutoCloseable {
                 .allMatch(
                     i ->
                         member(i).members().stream()
-                            .map(MemberApi.Member::name)
+                            .map(MemberApi.MemberReport::name)
                             .sorted()
                             .toList()
                             .equals(names)));
@@ -263,7 +263,10 @@ public final class TestCluster implements AutoCloseable {
               .filter(TestNode::isRunning)
               .map(
                   node ->
-                      node.http().statusIfAvailable().flatMap(MemberApi.Member::leader).orElse(""))
+                      node.http()
+                          .statusIfAvailable()
+                          .flatMap(MemberApi.MemberReport::leader)
+                          .orElse(""))
               .distinct()
               .forEach(leaders::add);
           return leaders.size() == 1 && !leaders.get(0).isEmpty();

@@ -188,20 +188,20 @@ public final class TestHttpClient {
   }
 
   /** Returns the status that the node reports for itself. */
-  public MemberApi.Member status() {
+  public MemberApi.MemberReport status() {
     return Json.readResponse(
-        get("/v1/status").body().getBytes(StandardCharsets.UTF_8), MemberApi.Member.class);
+        get("/v1/status").body().getBytes(StandardCharsets.UTF_8), MemberApi.MemberReport.class);
   }
 
   /** Like {@link #status}, but empty if the node is unreachable or has no running member. */
-  public Optional<MemberApi.Member> statusIfAvailable() {
+  public Optional<MemberApi.MemberReport> statusIfAvailable() {
     return Optional.of(attempt("GET", "/v1/status", ""))
         .filter(Attempt::isSuccess)
-        .map(response -> response.as(MemberApi.Member.class));
+        .map(response -> response.as(MemberApi.MemberReport.class));
   }
 
   /** Returns the member list as this node sees it. */
-  public List<MemberApi.Member> members() {
+  public List<MemberApi.MemberReport> members() {
     return Json.readResponse(
             get("/v1/members").body().getBytes(StandardCharsets.UTF_8), MemberApi.MemberList.class)
         .members();

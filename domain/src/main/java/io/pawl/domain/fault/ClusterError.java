@@ -26,7 +26,7 @@ public enum ClusterError implements Sentinel {
           + " database is not the one that you want, move the directory away and keep it."),
   NODE_NOT_READY(
       Kind.NOT_SERVING,
-      "The node did not become ready in time.",
+      "The node is not ready to serve.",
       "Resolve the reported problems, or allow more time, and repeat the call."),
   ALREADY_RECOVERED(
       Kind.CONFLICT,

@@ -17,11 +17,6 @@ public enum CoreError implements Sentinel {
       Kind.CONFLICT,
       "The epoch is lower than the latest one that this node registered under this key.",
       "Register the next free epoch. This usually follows a disk restore."),
-  KEY_ID_RESERVED(Kind.CONFLICT, "Key id 0 is reserved.", "Use the id of a key in the key ring."),
-  NODE_ID_RESERVED(
-      Kind.CONFLICT,
-      "Node id 0 is reserved.",
-      "Derive the id from the node's name, which never yields 0."),
   EPOCH_EXHAUSTED(
       Kind.CONFLICT,
       "This node has used all of its epochs under this key.",
@@ -141,12 +136,8 @@ public enum CoreError implements Sentinel {
           + " decrypted there."),
   KEY_CONFLICT(
       Kind.CONFLICT,
-      "Another key has the same id or key material.",
-      "Generate a new key with a new id. Key ids are never reused."),
-  KEY_SIZE(
-      Kind.CONFLICT,
-      "A key has the wrong size.",
-      "Let the cluster generate its keys. A DEK is 32 bytes long, and a wrapped DEK 1 to 4096."),
+      "A new key is invalid, or conflicts with the existing keys.",
+      "Let the cluster generate its keys. Key ids are never reused."),
   KEY_ACTIVE(Kind.CONFLICT, "An active key cannot be retired.", "Rotate the key first."),
   KEY_IN_USE(
       Kind.CONFLICT,
@@ -159,17 +150,6 @@ public enum CoreError implements Sentinel {
       Kind.CONFLICT,
       "A key was added or retired during the KEK replacement. The request had no effect.",
       "Rewrap the keys again."),
-  KEY_RING_MALFORMED(
-      Kind.CORRUPT,
-      "The stored key ring is malformed.",
-      "This points to a bug, faulty memory or tampering rather than a bad disk. Keep the data"
-          + " directory and report it. If other members are healthy, replace this one."),
-  KEY_RING_VERSION_UNKNOWN(
-      Kind.CORRUPT,
-      "The stored key ring has an unsupported format version.",
-      "Run the version of Pawl that wrote it, or a newer one."),
-  ALREADY_BOOTSTRAPPED(
-      Kind.CONFLICT, "The cluster already has its initial keys.", "No action is needed."),
   NOT_BOOTSTRAPPED(
       Kind.CONFLICT,
       "The cluster has no keys yet.",
@@ -178,16 +158,10 @@ public enum CoreError implements Sentinel {
       Kind.CONFLICT,
       "The epoch has run out of nonces.",
       "Restart the process, which registers the next epoch."),
-  NONCE_SIZE(Kind.CORRUPT, "The nonce is not 12 bytes long.", "Use the nonce from an envelope."),
-  ENVELOPE_SHORT(Kind.CORRUPT, "The ciphertext is truncated.", "Supply the complete envelope."),
-  ENVELOPE_VERSION_UNKNOWN(
+  ENVELOPE_MALFORMED(
       Kind.CORRUPT,
-      "The ciphertext has an unsupported format version.",
-      "Check that Pawl encrypted it, and decrypt it with the same version or a newer one."),
-  ENVELOPE_FLAG_UNKNOWN(
-      Kind.CORRUPT,
-      "The ciphertext has an unsupported flag.",
-      "Decrypt it with the version of Pawl that encrypted it, or a newer one."),
+      "The ciphertext is truncated, or has an unknown format.",
+      "Supply the complete envelope, as Pawl has returned it."),
   INTEGRITY(
       Kind.CORRUPT,
       "The ciphertext failed authentication.",

@@ -7,7 +7,7 @@ public enum LogError implements Sentinel {
       Kind.OVERLOADED, "The node is overloaded.", "The request had no effect. Retry shortly."),
   NO_LEADER(
       Kind.NO_QUORUM,
-      "No leader is reachable.",
+      "No leader is reachable, or the leader cannot take the request yet.",
       "The request had no effect. Check that a majority is up, then retry."),
   LOG_FAILED(
       Kind.ENVIRONMENT,
@@ -37,11 +37,7 @@ public enum LogError implements Sentinel {
       "Split the change into smaller requests."),
   LOG_ENTRY_ALTERED(
       Kind.CORRUPT,
-      "An encrypted log entry was modified, corrupted or moved.",
-      "The member rejoins its cluster automatically. If it is the only member, restore a backup."),
-  LOG_ENTRY_PLAIN(
-      Kind.CORRUPT,
-      "The log contains an entry that is neither encrypted nor authenticated.",
+      "A log entry was modified, corrupted, moved or forged.",
       "The member rejoins its cluster automatically. If it is the only member, restore a backup."),
   MEMBERS_CHANGING(
       Kind.UNRESOLVED, "A membership change is in progress.", "Wait for it to finish."),

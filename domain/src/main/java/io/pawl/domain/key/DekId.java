@@ -3,7 +3,6 @@ package io.pawl.domain.key;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.wire.ByteReader;
 
 /** The public id of a data encryption key, from 1 to 2^32 - 1. Id 0 is reserved. */
@@ -19,11 +18,8 @@ public record DekId(long value) implements Comparable<DekId> {
     return value == 0;
   }
 
-  /** Reads the id of a key from a command. */
   public static DekId read(ByteReader in) {
-    long value = in.u32("dek_id");
-    in.require(!isReserved(value), CoreError.KEY_ID_RESERVED, "The command uses key id 0.");
-    return new DekId(value);
+    return new DekId(in.u32("dek_id"));
   }
 
   @Override

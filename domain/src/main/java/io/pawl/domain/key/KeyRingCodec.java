@@ -56,14 +56,14 @@ public final class KeyRingCodec {
   }
 
   public static Decoded<KeyRing> decode(Bytes value) {
-    return Decoded.parse(value, CoreError.KEY_RING_MALFORMED, KeyRingCodec::read);
+    return Decoded.parse(value, CoreError.STORED_VALUE_MALFORMED, KeyRingCodec::read);
   }
 
   /** Reads only the id of the active storage key from an encoded ring. */
   public static DekId activeStorage(Bytes value) {
     return Decoded.parse(
             value.prefix(5),
-            CoreError.KEY_RING_MALFORMED,
+            CoreError.STORED_VALUE_MALFORMED,
             in -> {
               in.bytes(1, "version");
               return new DekId(in.u32("active_storage"));
@@ -73,11 +73,8 @@ public final class KeyRingCodec {
 
   private static KeyRing read(ByteReader in) {
     int version = in.u8("version");
-    in.require(
-        version == WITHOUT_KEK || version == WITH_KEK,
-        CoreError.KEY_RING_VERSION_UNKNOWN,
-        "Unknown version %02x.",
-        version);
+    in.require(version == WITHOUT_KEK || version == WITH_KEK, "Unknown version %02x.", version);
+
     return new KeyRing(
         new DekId(in.u32("active_storage")),
         new DekId(in.u32("active_raft")),

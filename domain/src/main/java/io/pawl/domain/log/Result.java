@@ -43,7 +43,7 @@ public sealed interface Result {
       }
       Accepted outcome = registration.get();
       int kind =
-          switch (outcome.effect()) {
+          switch (outcome.acceptance()) {
             case INSERTED -> 3;
             case ADVANCED -> 4;
             case REPLAYED -> 5;

@@ -38,10 +38,10 @@ public enum CoreRefusal implements RefusalCode {
       "Another incarnation of node {node:hex} has already registered epoch {epoch} under key {key}."),
   ALREADY_BOOTSTRAPPED(
       code(40).withNumbers("storage", "raft"),
-      CoreError.ALREADY_BOOTSTRAPPED,
+      CoreError.KEY_CONFLICT,
       "The cluster already has keys: {storage} for storage and {raft} for Raft."),
   NOT_BOOTSTRAPPED(code(41), CoreError.NOT_BOOTSTRAPPED, "There is no key ring to change."),
-  KEY_EMPTY(code(42).withNumbers("key"), CoreError.KEY_SIZE, "Wrapped key {key} is empty."),
+  KEY_EMPTY(code(42).withNumbers("key"), CoreError.KEY_CONFLICT, "Wrapped key {key} is empty."),
   KEY_ID_IN_USE(
       code(43).withNumbers("key"), CoreError.KEY_CONFLICT, "Key id {key} is already in use."),
   KEY_BYTES_IN_USE(

@@ -13,9 +13,9 @@ import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.writer.Registration;
 import io.pawl.domain.writer.RegistrationOutcome;
+import io.pawl.domain.writer.RegistrationOutcome.Acceptance;
 import io.pawl.domain.writer.RegistrationOutcome.Accepted;
-import io.pawl.domain.writer.RegistrationOutcome.Effect;
-import io.pawl.domain.writer.RegistrationOutcome.Refused;
+import io.pawl.domain.writer.RegistrationOutcome.Denied;
 import io.pawl.domain.writer.WriterRow;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,7 +39,7 @@ public record Register(Registration registration) implements Command {
 
     Optional<WriterRow> stored = WriterTable.get(tx, registration.rowKey());
     RegistrationOutcome outcome = WriterRegistry.decide(stored, registration);
-    if (outcome instanceof Refused refused) {
+    if (outcome instanceof Denied refused) {
       return refusal(refused);
     }
 
@@ -49,10 +49,10 @@ public record Register(Registration registration) implements Command {
   }
 
   private void store(CommandTransaction tx, Accepted accepted) {
-    if (accepted.effect() != Effect.REPLAYED) {
+    if (accepted.acceptance() != Acceptance.REPLAYED) {
       WriterTable.put(tx, registration.rowKey(), accepted.row());
     }
-    if (accepted.effect() == Effect.INSERTED) {
+    if (accepted.acceptance() == Acceptance.INSERTED) {
       keyOwners(tx).forEach(owner -> owner.writerAdded(tx, registration.rowKey()));
     }
   }
@@ -69,7 +69,7 @@ public record Register(Registration registration) implements Command {
   }
 
   /** A refusal stores a code and numbers, from which each member formats the error message. */
-  private Refusal refusal(Refused refused) {
+  private Refusal refusal(Denied refused) {
     return Refusal.of(
         refused.code(),
         registration.node().bits(),

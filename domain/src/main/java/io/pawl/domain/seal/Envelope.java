@@ -24,6 +24,7 @@ public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes ciphertext) {
   private static final int NO_FLAG = 0;
   private static final int PREFIX_LENGTH = 6;
 
+  /** The length of everything before the ciphertext. */
   public static final int HEADER_LENGTH = PREFIX_LENGTH + Salt.LENGTH + Nonce.LENGTH;
 
   /** The number of bytes that an envelope adds to its plaintext. */
@@ -35,7 +36,7 @@ public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes ciphertext) {
   }
 
   /** The part before the salt. */
-  static byte[] header(DekId dek) {
+  static byte[] prefix(DekId dek) {
     return ByteBuffer.allocate(PREFIX_LENGTH)
         .put((byte) VERSION)
         .put((byte) NO_FLAG)
@@ -45,7 +46,7 @@ public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes ciphertext) {
 
   static byte[] associatedData(KeyBinding key, byte[] context) {
     return ByteBuffer.allocate(PREFIX_LENGTH + 1 + 16 + context.length)
-        .put(header(key.id()))
+        .put(prefix(key.id()))
         .put((byte) key.purpose().code())
         .putLong(key.cluster().high())
         .putLong(key.cluster().low())
@@ -57,14 +58,14 @@ public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes ciphertext) {
   public static Decoded<DekId> key(Bytes envelope) {
     int length = envelope.length();
     return Decoded.parse(
-        envelope.prefix(PREFIX_LENGTH), CoreError.ENVELOPE_SHORT, in -> readKey(in, length));
+        envelope.prefix(PREFIX_LENGTH), CoreError.ENVELOPE_MALFORMED, in -> readKey(in, length));
   }
 
   /** Parses an envelope without authenticating it. */
   public static Decoded<Envelope> decode(Bytes envelope) {
     return Decoded.parse(
         envelope,
-        CoreError.ENVELOPE_SHORT,
+        CoreError.ENVELOPE_MALFORMED,
         in ->
             new Envelope(
                 readKey(in, envelope.length()),
@@ -76,10 +77,9 @@ public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes ciphertext) {
   private static DekId readKey(ByteReader in, int length) {
     in.require(length >= OVERHEAD, "Got %s bytes, expected at least %s.", length, OVERHEAD);
     int version = in.u8("version");
-    in.require(
-        version == VERSION, CoreError.ENVELOPE_VERSION_UNKNOWN, "Unknown version %s.", version);
+    in.require(version == VERSION, "Unknown version %s.", version);
     int flag = in.u8("flag");
-    in.require(flag == NO_FLAG, CoreError.ENVELOPE_FLAG_UNKNOWN, "Unknown flag %s.", flag);
+    in.require(flag == NO_FLAG, "Unknown flag %s.", flag);
     long id = in.u32("key_id");
     in.require(!DekId.isReserved(id), CoreError.KEY_UNKNOWN, "Key id 0 is reserved.");
     return new DekId(id);
@@ -87,7 +87,7 @@ public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes ciphertext) {
 
   public Bytes bytes() {
     return new ByteWriter()
-        .bytes(Bytes.wrap(header(dek)))
+        .bytes(Bytes.wrap(prefix(dek)))
         .bytes(salt.bytes())
         .bytes(nonce.bytes())
         .bytes(ciphertext)

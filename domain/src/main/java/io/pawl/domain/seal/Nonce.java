@@ -29,7 +29,7 @@ public record Nonce(NodeSlot slot, LocalEpoch epoch, long counter) {
   static final int LENGTH = XaesGcm.NONCE_LENGTH;
 
   public static Decoded<Nonce> decode(Bytes bytes) {
-    return Decoded.parse(bytes, CoreError.NONCE_SIZE, Nonce::read);
+    return Decoded.parse(bytes, CoreError.ENVELOPE_MALFORMED, Nonce::read);
   }
 
   static Nonce read(ByteReader in) {

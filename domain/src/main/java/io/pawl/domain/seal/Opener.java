@@ -23,7 +23,7 @@ public final class Opener {
    *
    * @param context the context that it was sealed with
    * @throws Fault {@code INTEGRITY} if authentication fails, {@code KEY_UNKNOWN} if the keystore
-   *     lacks its key, or one of the {@code ENVELOPE_} sentinels if it is malformed
+   *     lacks its key, or {@code ENVELOPE_MALFORMED} if it is malformed
    */
   public byte[] open(byte[] envelope, byte[] context) {
     Envelope parts = Envelope.decode(Bytes.copyOf(envelope)).orElseThrow();

@@ -113,7 +113,7 @@ public final class Sealer {
   static byte[] encrypt(Dek dek, Salt salt, byte[] nonce, byte[] plaintext, byte[] context) {
     byte[] envelope =
         ByteBuffer.allocate(Envelope.lengthOf(plaintext.length))
-            .put(Envelope.header(dek.binding().id()))
+            .put(Envelope.prefix(dek.binding().id()))
             .put(salt.bytes().toArray())
             .put(nonce)
             .array();

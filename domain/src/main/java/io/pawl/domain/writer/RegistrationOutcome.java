@@ -18,47 +18,47 @@ public sealed interface RegistrationOutcome {
 
   /** The writer may use the epoch. */
   sealed interface Accepted extends RegistrationOutcome {
-    Effect effect();
+    Acceptance acceptance();
   }
 
   /** Names the accepted outcomes, so that a switch over them is exhaustive. */
-  enum Effect {
+  enum Acceptance {
     INSERTED,
     ADVANCED,
     REPLAYED
   }
 
   /** Using the epoch could repeat a nonce. The row is unchanged. */
-  sealed interface Refused extends RegistrationOutcome {
+  sealed interface Denied extends RegistrationOutcome {
     RefusalCode code();
   }
 
   /** The slot was free under this key, and now belongs to the node. */
   record Inserted(WriterRow row) implements Accepted {
     @Override
-    public Effect effect() {
-      return Effect.INSERTED;
+    public Acceptance acceptance() {
+      return Acceptance.INSERTED;
     }
   }
 
   /** The slot's owner registered a higher epoch, typically after a restart. */
   record Advanced(WriterRow row) implements Accepted {
     @Override
-    public Effect effect() {
-      return Effect.ADVANCED;
+    public Acceptance acceptance() {
+      return Acceptance.ADVANCED;
     }
   }
 
   /** The process that registered the latest epoch retried its registration. */
   record Replayed(WriterRow row) implements Accepted {
     @Override
-    public Effect effect() {
-      return Effect.REPLAYED;
+    public Acceptance acceptance() {
+      return Acceptance.REPLAYED;
     }
   }
 
   /** The slot's owner requested an epoch below its latest, typically after a restore. */
-  record EpochRollback(WriterRow row) implements Refused {
+  record EpochRollback(WriterRow row) implements Denied {
     @Override
     public RefusalCode code() {
       return CoreRefusal.EPOCH_ROLLBACK;
@@ -66,7 +66,7 @@ public sealed interface RegistrationOutcome {
   }
 
   /** The slot belongs to another node, whose id has the same low 16 bits. */
-  record SlotCollision(WriterRow row) implements Refused {
+  record SlotCollision(WriterRow row) implements Denied {
     @Override
     public RefusalCode code() {
       return CoreRefusal.SLOT_TAKEN;
@@ -74,7 +74,7 @@ public sealed interface RegistrationOutcome {
   }
 
   /** Another process with the same node id has already registered this epoch. */
-  record Cloned(WriterRow row) implements Refused {
+  record Cloned(WriterRow row) implements Denied {
     @Override
     public RefusalCode code() {
       return CoreRefusal.WRITER_CLONED;

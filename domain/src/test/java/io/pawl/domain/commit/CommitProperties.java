@@ -157,7 +157,7 @@ class CommitProperties {
   void a_write_reaches_only_sealed_rows_and_stores_only_envelopes() {
     assertThatIllegalArgumentException().isThrownBy(() -> Write.remove(State.REVISION));
     assertThatThrownBy(() -> new Write(KEY, Optional.of(KEY)))
-        .hasMessageContaining("ENVELOPE_SHORT");
+        .hasMessageContaining("ENVELOPE_MALFORMED");
   }
 
   @Example

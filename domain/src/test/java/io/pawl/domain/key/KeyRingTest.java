@@ -135,7 +135,7 @@ class KeyRingTest {
 
     assertThat(KeyRingCodec.decode(Bytes.wrap(bytes)))
         .isEqualTo(
-            new Decoded.Malformed<>(CoreError.KEY_RING_VERSION_UNKNOWN, "Unknown version 03."));
+            new Decoded.Malformed<>(CoreError.STORED_VALUE_MALFORMED, "Unknown version 03."));
   }
 
   @Test
@@ -160,6 +160,6 @@ class KeyRingTest {
   @Test
   void a_truncated_ring_has_no_active_key() {
     assertThatThrownBy(() -> KeyRingCodec.activeStorage(Bytes.ofHex("0107")))
-        .hasMessageStartingWith("KEY_RING_MALFORMED");
+        .hasMessageStartingWith("STORED_VALUE_MALFORMED");
   }
 }

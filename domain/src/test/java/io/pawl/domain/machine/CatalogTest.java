@@ -106,7 +106,7 @@ class CatalogTest {
   @Test
   void an_undeclared_refusal_is_not_mistaken_for_another_with_its_code() {
     RefusalCode other =
-        () -> new RefusalCode.Format(TOO_HIGH.format().layout(), CoreError.KEY_SIZE, "");
+        () -> new RefusalCode.Format(TOO_HIGH.format().layout(), CoreError.KEY_CONFLICT, "");
     Catalog forgetful = new Catalog(List.of(new Counter(Add.OPCODE, TOTAL, other)));
     StateMachine machine = new StateMachine(forgetful.state(OrderedBytes.EMPTY));
 

@@ -147,7 +147,7 @@ class RegistryProperties {
       String actual =
           result instanceof Refused refused
               ? refused.sentinel().name()
-              : result.orThrow().registration().map(it -> it.effect().name()).orElse("DONE");
+              : result.orThrow().registration().map(it -> it.acceptance().name()).orElse("DONE");
       assertThat(actual).isEqualTo(expected.name());
       Statistics.collect(expected);
       return result instanceof Done;

@@ -53,7 +53,7 @@ class MacEnvelopeTest {
   @Test
   void the_first_byte_tells_it_from_an_encrypted_envelope() {
     assertThat(MacEnvelope.isOne(encoded.toArray())).isTrue();
-    assertThat(MacEnvelope.isOne(Envelope.header(DEK))).isFalse();
+    assertThat(MacEnvelope.isOne(Envelope.prefix(DEK))).isFalse();
     assertThat(MacEnvelope.isOne(new byte[0])).isFalse();
   }
 

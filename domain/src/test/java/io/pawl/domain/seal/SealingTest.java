@@ -93,13 +93,13 @@ class SealingTest {
   @Test
   void a_malformed_envelope_is_reported_with_its_first_error() {
     byte[] envelope = new byte[Envelope.OVERHEAD];
-    assertFirstError(new byte[0], CoreError.ENVELOPE_SHORT);
-    assertFirstError(Arrays.copyOf(envelope, 45), CoreError.ENVELOPE_SHORT);
+    assertFirstError(new byte[0], CoreError.ENVELOPE_MALFORMED);
+    assertFirstError(Arrays.copyOf(envelope, 45), CoreError.ENVELOPE_MALFORMED);
     envelope[0] = 1;
-    assertFirstError(envelope, CoreError.ENVELOPE_VERSION_UNKNOWN);
+    assertFirstError(envelope, CoreError.ENVELOPE_MALFORMED);
     envelope[0] = 2;
     envelope[1] = 1;
-    assertFirstError(envelope, CoreError.ENVELOPE_FLAG_UNKNOWN);
+    assertFirstError(envelope, CoreError.ENVELOPE_MALFORMED);
     envelope[1] = 0;
     assertFirstError(envelope, CoreError.KEY_UNKNOWN);
     envelope[5] = 7;

@@ -69,10 +69,7 @@ final class SealVectors {
   /** No release has written envelopes without a salt, so they must be rejected. */
   static void withoutSalt(Vector vector) {
     VectorsTest.assertMalformed(
-        Envelope.decode(vector.bytes("envelope")),
-        vector.bytes("envelope").length() < Envelope.OVERHEAD
-            ? CoreError.ENVELOPE_SHORT
-            : CoreError.ENVELOPE_VERSION_UNKNOWN);
+        Envelope.decode(vector.bytes("envelope")), CoreError.ENVELOPE_MALFORMED);
   }
 
   private static SecretBytes secret(Vector vector, String field) {

@@ -33,7 +33,7 @@ import io.pawl.domain.writer.NodeName;
 import io.pawl.domain.writer.NodeSlot;
 import io.pawl.domain.writer.Registration;
 import io.pawl.domain.writer.RegistrationOutcome;
-import io.pawl.domain.writer.RegistrationOutcome.Refused;
+import io.pawl.domain.writer.RegistrationOutcome.Denied;
 import io.pawl.domain.writer.StoredRow;
 import io.pawl.domain.writer.StoredRowCodec;
 import io.pawl.domain.writer.WriterKey;
@@ -291,8 +291,7 @@ class VectorsTest {
     }
     RegistrationOutcome outcome = WriterRegistry.decide(stored, incoming);
 
-    assertThat(
-            outcome instanceof Refused refused ? refused.code().format().sentinel().name() : "OK")
+    assertThat(outcome instanceof Denied refused ? refused.code().format().sentinel().name() : "OK")
         .isEqualTo(
             vector.text("name").startsWith("case3")
                 ? "EPOCH_ROLLBACK"

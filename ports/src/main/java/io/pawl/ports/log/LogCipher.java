@@ -33,7 +33,7 @@ public interface LogCipher {
    * Decrypts an envelope. May block while its key is fetched.
    *
    * @throws io.pawl.domain.fault.Fault {@code INTEGRITY} if the envelope or the context fails
-   *     authentication, an {@code ENVELOPE_*} sentinel if the bytes are not an envelope, or another
+   *     authentication, {@code ENVELOPE_MALFORMED} if the bytes are not an envelope, or another
    *     sentinel if the key is unavailable
    */
   byte[] open(byte[] envelope, byte[] context);

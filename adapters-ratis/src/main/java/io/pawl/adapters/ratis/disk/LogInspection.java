@@ -10,7 +10,7 @@ import com.google.common.io.ByteSource;
 import com.google.common.io.MoreFiles;
 import com.google.common.primitives.Longs;
 import io.pawl.adapters.ratis.disk.SegmentReader.End;
-import io.pawl.adapters.ratis.disk.SegmentReader.State;
+import io.pawl.adapters.ratis.disk.SegmentReader.Phase;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.wire.Bytes;
@@ -58,7 +58,7 @@ public final class LogInspection {
   private final List<Segment> segments;
 
   /** The consecutive entries that can stay in the log, with at most one run per segment. */
-  private final List<Run> usable = new ArrayList<>();
+  private final List<Stretch> usable = new ArrayList<>();
 
   /** The last defect found in each damaged segment, up to the first lost entry. */
   private final Map<Segment, String> flaws = new HashMap<>();
@@ -77,7 +77,7 @@ public final class LogInspection {
    * Intact, consecutive entries in one segment, and the offsets of their bytes. A run that starts
    * at 0 includes the header.
    */
-  private record Run(Segment segment, long first, long last, long start, long end) {}
+  private record Stretch(Segment segment, long first, long last, long start, long end) {}
 
   private LogInspection(StoredLog log, long held) throws IOException {
     this.log = log;
@@ -118,13 +118,13 @@ public final class LogInspection {
         if (last >= first) {
           highest = Math.max(highest, last);
           if (isUsable) {
-            add(new Run(segment, first, last, start, end.offset()), continues);
+            add(new Stretch(segment, first, last, start, end.offset()), continues);
           }
         }
-        if (isUsable && (end.state() != State.COMPLETE || isMisnamed(segment, last))) {
+        if (isUsable && (end.state() != Phase.COMPLETE || isMisnamed(segment, last))) {
           recordFlaw(segment, end, last + 1);
         }
-      } while (end.state() != State.COMPLETE && skipFlaw(segment, reader, end));
+      } while (end.state() != Phase.COMPLETE && skipFlaw(segment, reader, end));
     }
   }
 
@@ -132,7 +132,7 @@ public final class LogInspection {
   private boolean skipFlaw(Segment segment, SegmentReader reader, End end) throws IOException {
     long flawed = reader.nextIndex();
     boolean hasMore = reader.skipToIntactEntry();
-    if (end.state() == State.UNREADABLE_ENTRY) {
+    if (end.state() == Phase.UNREADABLE_ENTRY) {
       highestUnreadable = Longs.max(highestUnreadable, flawed, reader.nextIndex() - 1);
       if (!hasMore && segment.isOpen() && mark.isEmpty()) {
         // Without a sync mark, the end of the log is unknown. Assume that the bad sector hides an
@@ -144,11 +144,11 @@ public final class LogInspection {
   }
 
   private boolean continuesUsable(Segment segment, long index) {
-    Run previous = Iterables.getLast(usable, null);
+    Stretch previous = Iterables.getLast(usable, null);
     return previous != null && previous.last() + 1 == index && !previous.segment().equals(segment);
   }
 
-  private void add(Run run, boolean continues) {
+  private void add(Stretch run, boolean continues) {
     if (!continues) {
       usable.clear();
     }
@@ -226,7 +226,7 @@ public final class LogInspection {
   public void repair() throws IOException {
     Files.deleteIfExists(replacement());
     for (Segment segment : segments) {
-      Optional<Run> run = usable.stream().filter(it -> it.segment().equals(segment)).findAny();
+      Optional<Stretch> run = usable.stream().filter(it -> it.segment().equals(segment)).findAny();
       if (flaws.containsKey(segment)) {
         keepCutBytes(segment, run);
       }
@@ -242,12 +242,12 @@ public final class LogInspection {
     }
   }
 
-  private void keepCutBytes(Segment segment, Optional<Run> run) throws IOException {
+  private void keepCutBytes(Segment segment, Optional<Stretch> run) throws IOException {
     ByteSource content = ByteSource.wrap(SectorReader.readAll(segment.file()));
     ByteSource cut =
         ByteSource.concat(
-            content.slice(0, run.map(Run::start).orElse(0L)),
-            content.slice(run.map(Run::end).orElse(0L), content.size()));
+            content.slice(0, run.map(Stretch::start).orElse(0L)),
+            content.slice(run.map(Stretch::end).orElse(0L), content.size()));
     Path copy = log.discarded().keep(segment, cut);
     boolean isTornWrite =
         segment.isOpen() && first() <= segment.first() && !withBadSector.contains(segment);
@@ -263,7 +263,7 @@ public final class LogInspection {
    * Cuts off a torn write in place, which needs no disk space. A file with a bad sector is
    * replaced, so that it does not grow over that sector again.
    */
-  private void reduceTo(Run run) throws IOException {
+  private void reduceTo(Stretch run) throws IOException {
     Path file = run.segment().file();
     if (run.start() == 0 && !withBadSector.contains(run.segment())) {
       try (FileChannel channel = FileChannel.open(file, WRITE, NOFOLLOW_LINKS)) {

@@ -55,7 +55,7 @@ final class SegmentReader implements Closeable {
     this.nextIndex = firstIndex;
   }
 
-  enum State {
+  enum Phase {
     COMPLETE,
     /** The last entry was only partially written. */
     INCOMPLETE,
@@ -75,7 +75,7 @@ final class SegmentReader implements Closeable {
    *
    * @param offset the end of the last complete entry
    */
-  record End(State state, long offset, String reason) {}
+  record End(Phase state, long offset, String reason) {}
 
   /** The index that the next entry must have. */
   long nextIndex() {
@@ -103,9 +103,9 @@ final class SegmentReader implements Closeable {
   private End unreadable() throws IOException {
     file.seek(offset);
     return file.read() == 0
-        ? new End(State.UNREADABLE_PADDING, offset, "The padding has a bad sector.")
+        ? new End(Phase.UNREADABLE_PADDING, offset, "The padding has a bad sector.")
         : new End(
-            State.UNREADABLE_ENTRY, offset, "Entry %s has a bad sector.".formatted(nextIndex));
+            Phase.UNREADABLE_ENTRY, offset, "Entry %s has a bad sector.".formatted(nextIndex));
   }
 
   /** After damage, moves on to the next entry that is intact. Returns false if there is none. */
@@ -139,7 +139,7 @@ final class SegmentReader implements Closeable {
     int first = in.read();
     if (first <= 0) {
       return isAllZeros(in)
-          ? Optional.of(new End(State.COMPLETE, offset, ""))
+          ? Optional.of(new End(Phase.COMPLETE, offset, ""))
           : damaged("Unexpected data after the zero padding.");
     }
     byte[] message = {};
@@ -213,11 +213,11 @@ final class SegmentReader implements Closeable {
   }
 
   private Optional<End> incomplete() {
-    return Optional.of(new End(State.INCOMPLETE, offset, ""));
+    return Optional.of(new End(Phase.INCOMPLETE, offset, ""));
   }
 
   private Optional<End> damaged(String reason) {
-    return Optional.of(new End(State.DAMAGED, offset, reason.formatted(nextIndex)));
+    return Optional.of(new End(Phase.DAMAGED, offset, reason.formatted(nextIndex)));
   }
 
   private static boolean isAllZeros(InputStream rest) throws IOException {

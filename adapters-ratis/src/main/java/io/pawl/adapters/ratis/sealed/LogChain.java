@@ -36,7 +36,7 @@ public final class LogChain {
   private final Supplier<RaftServer.Division> division;
 
   /** The lineage of each configuration that this member has found on its disk, or received. */
-  private final Map<Members, Long> lineages = new ConcurrentHashMap<>();
+  private final Map<ConfigurationId, Long> lineages = new ConcurrentHashMap<>();
 
   private volatile Optional<String> problem = Optional.empty();
 
@@ -44,9 +44,9 @@ public final class LogChain {
    * Identifies a configuration. Omits the previous members of a joint configuration, because {@code
    * SoloTerms} may drop them.
    */
-  private record Members(long index, Set<RaftPeer> current) {
-    static Members of(RaftConfiguration members) {
-      return new Members(members.getLogEntryIndex(), Set.copyOf(members.getCurrentPeers()));
+  private record ConfigurationId(long index, Set<RaftPeer> current) {
+    static ConfigurationId of(RaftConfiguration members) {
+      return new ConfigurationId(members.getLogEntryIndex(), Set.copyOf(members.getCurrentPeers()));
     }
   }
 
@@ -83,7 +83,7 @@ public final class LogChain {
   public LogEntryProto link(LogEntryProto configuration) throws IOException {
     // Forget any lineage recorded for this configuration. A former leader may have sent the same
     // members at the same index, in another lineage.
-    lineages.remove(Members.of(LogProtoUtils.toRaftConfiguration(configuration)));
+    lineages.remove(ConfigurationId.of(LogProtoUtils.toRaftConfiguration(configuration)));
     Link next = next();
     boolean isNew = !next.isAbsent() && Link.startsLineage(configuration);
     return (isNew ? withNewLineage(next) : next).addTo(configuration);
@@ -198,7 +198,8 @@ public final class LogChain {
 
   /** Records a configuration that this member may adopt. */
   public void addConfiguration(LogEntryProto entry) {
-    lineages.put(Members.of(LogProtoUtils.toRaftConfiguration(entry)), Link.of(entry).lineage());
+    lineages.put(
+        ConfigurationId.of(LogProtoUtils.toRaftConfiguration(entry)), Link.of(entry).lineage());
   }
 
   /**
@@ -207,7 +208,7 @@ public final class LogChain {
    * of another.
    */
   public Optional<String> notReadyReason() {
-    long lineage = lineages.getOrDefault(Members.of(division.get().getRaftConf()), 0L);
+    long lineage = lineages.getOrDefault(ConfigurationId.of(division.get().getRaftConf()), 0L);
     try {
       return lineage == 0 || lineage == tip().lineage()
           ? Optional.empty()

@@ -33,12 +33,7 @@ public final class SealedEntry {
   private static final int FIXED_CONTEXT_LENGTH = 16 + 3 * Long.BYTES + 1;
 
   private static final Set<Sentinel> INTEGRITY_ERRORS =
-      Set.of(
-          CoreError.INTEGRITY,
-          CoreError.KEY_UNKNOWN,
-          CoreError.ENVELOPE_SHORT,
-          CoreError.ENVELOPE_VERSION_UNKNOWN,
-          CoreError.ENVELOPE_FLAG_UNKNOWN);
+      Set.of(CoreError.INTEGRITY, CoreError.KEY_UNKNOWN, CoreError.ENVELOPE_MALFORMED);
 
   private SealedEntry() {}
 

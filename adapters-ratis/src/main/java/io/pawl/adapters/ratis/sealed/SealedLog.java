@@ -65,8 +65,7 @@ public record SealedLog(RaftGroupId group, LogCipher cipher, BooleanSupplier isC
   /**
    * Returns the plaintext of a committed entry. Blocks while the KEK cannot unwrap the entry's key.
    *
-   * @throws Fault {@code LOG_ENTRY_ALTERED} or {@code LOG_ENTRY_PLAIN} if the entry is not
-   *     authentic
+   * @throws Fault {@code LOG_ENTRY_ALTERED} if the entry is not authentic
    */
   public ByteString open(TransactionContext transaction) {
     LogEntryProto entry = transaction.getLogEntry();
@@ -74,7 +73,7 @@ public record SealedLog(RaftGroupId group, LogCipher cipher, BooleanSupplier isC
       return openWhenKeyIsAvailable(entry);
     }
     if (transaction.getClientRequest() == null) {
-      throw LogError.LOG_ENTRY_PLAIN.fault("");
+      throw LogError.LOG_ENTRY_ALTERED.fault("The entry is neither encrypted nor authenticated.");
     }
     // The leader applies its own entries from memory, where they are still plaintext.
     return entry.getStateMachineLogEntry().getLogData();

@@ -91,7 +91,7 @@ public final class Database {
 
   /** Asks every member for its status. */
   public CompletableFuture<List<Member>> members() {
-    return Results.map(cluster.members(), reports -> reports.stream().map(Member::of).toList());
+    return Conversions.map(cluster.members(), reports -> reports.stream().map(Member::of).toList());
   }
 
   /**
@@ -109,7 +109,7 @@ public final class Database {
    * see {@link Keys#rekey()}.
    */
   public CompletableFuture<Void> compact() {
-    return Results.withoutValue(cluster.compact());
+    return Conversions.withoutValue(cluster.compact());
   }
 
   /**
@@ -118,6 +118,6 @@ public final class Database {
    * of the application needs no such step.
    */
   public CompletableFuture<Integer> upgrade() {
-    return Results.map(cluster.upgrade(), upgraded -> upgraded.version().value());
+    return Conversions.map(cluster.upgrade(), upgraded -> upgraded.version().value());
   }
 }

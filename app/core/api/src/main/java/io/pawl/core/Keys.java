@@ -62,12 +62,12 @@ public final class Keys {
 
   /** Lists the keys that have not been retired. */
   public CompletableFuture<List<DataKey>> list() {
-    return Results.map(calls.list(), ring -> ring.keys().stream().map(Keys::describe).toList());
+    return Conversions.map(calls.list(), ring -> ring.keys().stream().map(Keys::describe).toList());
   }
 
   /** Returns the id of the key that encrypts new data. */
   public CompletableFuture<Long> active(DataKey.Purpose purpose) {
-    return Results.map(calls.active(toDomain(purpose)), DekId::value);
+    return Conversions.map(calls.active(toDomain(purpose)), DekId::value);
   }
 
   /**
@@ -75,7 +75,7 @@ public final class Keys {
    * background, and each member then rewrites its store under a new key of its own.
    */
   public CompletableFuture<Long> rotate(DataKey.Purpose purpose) {
-    return Results.map(calls.rotate(toDomain(purpose)), key -> key.id().value());
+    return Conversions.map(calls.rotate(toDomain(purpose)), key -> key.id().value());
   }
 
   /**
@@ -88,12 +88,12 @@ public final class Keys {
         period.isZero() || period.toHours() >= 1,
         "The rotation period must be at least an hour, or zero for never, not %s.",
         period);
-    return Results.withoutValue(calls.scheduleRotation(period));
+    return Conversions.withoutValue(calls.scheduleRotation(period));
   }
 
   /** Returns what {@link #scheduleRotation} has set, which is zero in a new cluster. */
   public CompletableFuture<Duration> rotationPeriod() {
-    return Results.map(calls.list(), ring -> ring.rotationPeriod());
+    return Conversions.map(calls.list(), ring -> ring.rotationPeriod());
   }
 
   /**
@@ -109,7 +109,7 @@ public final class Keys {
    * listed, because the members' files may still contain the key.
    */
   public CompletableFuture<Void> retire(long id) {
-    return Results.withoutValue(calls.retire(new DekId(id)));
+    return Conversions.withoutValue(calls.retire(new DekId(id)));
   }
 
   /** Like {@link #rekey(Consumer)}, without reports of its progress. */
@@ -133,7 +133,7 @@ public final class Keys {
    */
   public CompletableFuture<Void> rekey(Consumer<RekeyProgress> listener) {
     requireNonNull(listener);
-    return Results.withoutValue(calls.rekey(progress -> listener.accept(describe(progress))));
+    return Conversions.withoutValue(calls.rekey(progress -> listener.accept(describe(progress))));
   }
 
   /**
@@ -141,7 +141,7 @@ public final class Keys {
    * Pawl 4.0 has been {@linkplain Database#upgrade upgraded}, and has then recorded its KEK.
    */
   public CompletableFuture<Optional<KekStatus>> kekStatus() {
-    return Results.map(calls.list(), ring -> ring.kek().map(Keys::describe));
+    return Conversions.map(calls.list(), ring -> ring.kek().map(Keys::describe));
   }
 
   /**
@@ -156,7 +156,7 @@ public final class Keys {
    *     wrapped all of them, for example in an attempt whose response was lost
    */
   public CompletableFuture<Integer> rewrap() {
-    return Results.map(calls.rewrap(), rewrapped -> rewrapped.keys());
+    return Conversions.map(calls.rewrap(), rewrapped -> rewrapped.keys());
   }
 
   /**
@@ -174,7 +174,7 @@ public final class Keys {
    */
   public CompletableFuture<Registered> registerWriter(String writer, int epoch, UUID incarnation) {
     checkArgument(epoch <= MAX_EPOCH, "The epoch must be at most %s, not %s.", MAX_EPOCH, epoch);
-    return Results.map(
+    return Conversions.map(
         calls.registerWriter(
             NodeId.of(new NodeName(writer)),
             new LocalEpoch(epoch),
@@ -184,7 +184,7 @@ public final class Keys {
   }
 
   private static Registered describe(RegistrationOutcome.Accepted outcome) {
-    return switch (outcome.effect()) {
+    return switch (outcome.acceptance()) {
       case INSERTED -> Registered.INSERTED;
       case ADVANCED -> Registered.ADVANCED;
       case REPLAYED -> Registered.REPLAYED;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.net.HostAndPort;
-import io.pawl.core.internal.node.peers.HttpTransport;
+import io.pawl.core.internal.node.peers.HttpPeerTransport;
 import io.pawl.core.internal.node.peers.PeerClient;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.protocol.Problem;
@@ -43,7 +43,7 @@ final class PeerAccessTest {
     TlsFiles foreign = new TestCa(home, "others").issueForServer("n1").withAuthorities(ca.file());
     PeerClient member =
         new PeerClient(
-            new HttpTransport(
+            new HttpPeerTransport(
                 Credentials.of(ca.issueForServer("n2")).context(), Problem.NODE_SENTINELS));
     try (Nodes nodes = new Nodes(home, 2)) {
       nodes.expect(TestStates.CLUSTER.database().toString());
@@ -53,11 +53,12 @@ final class PeerAccessTest {
       Deadline.await(() -> member.objectionToNewCluster(address).join().isEmpty());
       assertThat(
               List.of(
-                  new PeerClient(new HttpTransport(null, Problem.NODE_SENTINELS)),
+                  new PeerClient(new HttpPeerTransport(null, Problem.NODE_SENTINELS)),
                   new PeerClient(
-                      new HttpTransport(Credentials.trusting(ca.file()), Problem.NODE_SENTINELS)),
+                      new HttpPeerTransport(
+                          Credentials.trusting(ca.file()), Problem.NODE_SENTINELS)),
                   new PeerClient(
-                      new HttpTransport(
+                      new HttpPeerTransport(
                           Credentials.of(foreign).context(), Problem.NODE_SENTINELS))))
           .noneMatch(stranger -> stranger.objectionToNewCluster(address).join().isEmpty());
       String cluster = TestStates.CLUSTER.toString();
@@ -83,10 +84,11 @@ final class PeerAccessTest {
     TlsFiles files = clients.issueForServer("n1").withAuthorities(ca.file());
     Files.writeString(files.certificate(), Files.readString(clients.file()), APPEND);
     PeerClient client =
-        new PeerClient(new HttpTransport(Credentials.of(files).context(), Problem.NODE_SENTINELS));
+        new PeerClient(
+            new HttpPeerTransport(Credentials.of(files).context(), Problem.NODE_SENTINELS));
     PeerClient member =
         new PeerClient(
-            new HttpTransport(
+            new HttpPeerTransport(
                 Credentials.of(ca.issueForServer("n2")).context(), Problem.NODE_SENTINELS));
     try (Nodes nodes = new Nodes(home, 2)) {
       nodes.expect(TestStates.CLUSTER.database().toString());

@@ -47,8 +47,6 @@ public enum ExitCode {
       CoreError.SLOT_TAKEN,
       CoreError.WRITER_CLONED,
       CoreError.EPOCH_ROLLBACK,
-      CoreError.KEY_ID_RESERVED,
-      CoreError.NODE_ID_RESERVED,
       CoreError.EPOCH_EXHAUSTED,
       CoreError.KEY_UNKNOWN,
       CoreError.WRITE_COUNT_EXHAUSTED),

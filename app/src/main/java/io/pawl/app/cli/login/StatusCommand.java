@@ -29,7 +29,7 @@ public final class StatusCommand extends ClusterCommand {
       Optional<Instant> expires,
       Optional<String> writesRefused,
       Optional<String> keyRingWarning) {
-    static Status of(Data self, Optional<MemberApi.Member> member) {
+    static Status of(Data self, Optional<MemberApi.MemberReport> member) {
       return new Status(
           self.string("display_name"),
           self.string("id").isEmpty() ? Optional.empty() : Optional.of(self.string("accessor")),
@@ -38,8 +38,8 @@ public final class StatusCommand extends ClusterCommand {
           Optional.of(self.string("expire_time"))
               .filter(time -> !time.isEmpty())
               .map(time -> Instant.parse(time).truncatedTo(ChronoUnit.SECONDS)),
-          member.flatMap(MemberApi.Member::writesRefused),
-          member.flatMap(MemberApi.Member::keyRingWarning));
+          member.flatMap(MemberApi.MemberReport::writesRefused),
+          member.flatMap(MemberApi.MemberReport::keyRingWarning));
     }
 
     @Override

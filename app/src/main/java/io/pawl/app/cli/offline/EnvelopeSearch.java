@@ -36,7 +36,7 @@ record EnvelopeSearch(
     OfflineKeys keys,
     BiConsumer<Envelope, String> onEnvelope,
     Set<Path> visited,
-    List<Problem> problems) {
+    List<Defect> problems) {
 
   /** The lock file in each log directory. Ratis holds it while the server is running. */
   private static final String LOCK_FILE = "in_use.lock";
@@ -45,7 +45,7 @@ record EnvelopeSearch(
   private static final String STAGING_DIRECTORY = "tmp";
 
   /** Searches the paths recursively and returns the problems encountered. */
-  static List<Problem> in(
+  static List<Defect> in(
       List<Path> paths, KekLocation kek, BiConsumer<Envelope, String> onEnvelope) {
     try (OfflineKeys keys = new OfflineKeys(kek)) {
       EnvelopeSearch search =
@@ -70,13 +70,13 @@ record EnvelopeSearch(
         }
       }
     } catch (IOException | UncheckedIOException e) {
-      problems.add(new Problem(RequestError.FILE_UNREADABLE.name(), "%s: %s.".formatted(path, e)));
+      problems.add(new Defect(RequestError.FILE_UNREADABLE.name(), "%s: %s.".formatted(path, e)));
     } catch (Fault e) {
       if (e.sentinel() == KekError.KEK_REQUIRED || e.sentinel() == KekError.KEK_UNAVAILABLE) {
         // Abort the search, because without the KEK every encrypted file would fail.
         throw e;
       }
-      problems.add(new Problem(e.sentinel().name(), e.detail()));
+      problems.add(new Defect(e.sentinel().name(), e.detail()));
     }
   }
 

@@ -44,7 +44,7 @@ public record NonceReport(
     int repeated,
     int repeatedKeystreams,
     List<Repetition> repetitions,
-    List<Problem> problems)
+    List<Defect> problems)
     implements IExitCodeGenerator {
   private static final int MAX_REPETITIONS = 5;
 
@@ -131,11 +131,11 @@ public record NonceReport(
   /** Scans files and directories. Uses about 200 bytes of memory per envelope. */
   public static NonceReport of(List<Path> paths, KekLocation kek) {
     Tally tally = new Tally();
-    List<Problem> problems =
+    List<Defect> problems =
         EnvelopeSearch.in(paths, kek, (envelope, location) -> tally.add(envelope));
     if (tally.keys.isEmpty() && problems.isEmpty()) {
       problems.add(
-          new Problem(
+          new Defect(
               RequestError.FILE_UNREADABLE.name(),
               "No ciphertexts were found in %s.".formatted(paths)));
     }
@@ -161,13 +161,13 @@ public record NonceReport(
         problems);
   }
 
-  private static Problem verdict(int reused, int withSameSalt) {
+  private static Defect verdict(int reused, int withSameSalt) {
     return withSameSalt == 0
-        ? new Problem(
+        ? new Defect(
             CliError.NONCE_REPEATED.name(),
             "Reused nonces: %s. The salts kept the keystreams apart, so no plaintext is exposed."
                 .formatted(reused))
-        : new Problem(
+        : new Defect(
             CliError.KEYSTREAM_REPEATED.name(),
             "Reused nonces: %s. The salt, and so the keystream, repeats too for %s of them."
                 .formatted(reused, withSameSalt));
@@ -199,7 +199,7 @@ public record NonceReport(
 
   @Override
   public int getExitCode() {
-    return repeated > 0 ? ExitCode.of(CliError.NONCE_REPEATED).code() : Problem.exitCode(problems);
+    return repeated > 0 ? ExitCode.of(CliError.NONCE_REPEATED).code() : Defect.exitCode(problems);
   }
 
   @Override

@@ -10,7 +10,7 @@ import io.pawl.app.logging.ServerLog;
 import io.pawl.core.KekSource;
 import io.pawl.core.Node;
 import io.pawl.core.NodeBuilder;
-import io.pawl.core.internal.node.peers.HttpTransport;
+import io.pawl.core.internal.node.peers.HttpPeerTransport;
 import io.pawl.core.internal.node.peers.PeerClient;
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
@@ -117,7 +117,7 @@ public final class BankProcess {
     Runtime.getRuntime().addShutdownHook(new Thread(node::close));
     PeerClient peers =
         new PeerClient(
-            new HttpTransport(
+            new HttpPeerTransport(
                 settings.tls().map(it -> Credentials.of(it.files()).context()).orElse(null),
                 Problem.NODE_SENTINELS));
     new BankRoutes(node, peers, settings.advertised(settings.peerPort()))

@@ -110,13 +110,13 @@ public final class BankRoutes {
   }
 
   /** Asks this node as a peer would, because {@link Database#members} needs a leader. */
-  private CompletableFuture<MemberApi.Member> status() {
+  private CompletableFuture<MemberApi.MemberReport> status() {
     return peers
         .statuses(List.of(peerAddress))
         .thenApply(
             found ->
                 found.stream()
-                    .map(MemberApi.Member::of)
+                    .map(MemberApi.MemberReport::of)
                     .findFirst()
                     .orElseThrow(
                         () -> LogError.NO_LEADER.fault("This node has reported no status.")));

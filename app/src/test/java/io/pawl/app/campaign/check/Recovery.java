@@ -42,7 +42,7 @@ public record Recovery(Duration writable, Duration ready) {
   private static long highestTerm(List<Machine> members) {
     return members.stream()
         .map(member -> member.http().sendUntilServed("GET", "/v1/status", ""))
-        .mapToLong(status -> status.as(MemberApi.Member.class).term().orElseThrow())
+        .mapToLong(status -> status.as(MemberApi.MemberReport.class).term().orElseThrow())
         .max()
         .orElseThrow();
   }

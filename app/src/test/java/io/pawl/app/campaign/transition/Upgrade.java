@@ -36,7 +36,7 @@ public record Upgrade(Testbed cluster) implements Transition {
           () ->
               member
                   .statusIfAvailable()
-                  .flatMap(MemberApi.Member::clusterVersion)
+                  .flatMap(MemberApi.MemberReport::clusterVersion)
                   .equals(expected));
     }
   }

@@ -270,6 +270,8 @@ final class MembershipTest {
     cluster.start(clone);
     Deadline.await(() -> "the clone exits", () -> !cluster.node(clone).isRunning());
     awaitChange("Starting a clone of a running member", 0, 1, 2, fourth, fifth, sixth);
-    assertThat(cluster.member(0).members()).extracting(MemberApi.Member::state).containsOnly("up");
+    assertThat(cluster.member(0).members())
+        .extracting(MemberApi.MemberReport::state)
+        .containsOnly("up");
   }
 }

@@ -56,7 +56,7 @@ final class PeerRoutesTest {
   @ParameterizedTest
   @EnumSource
   void a_member_serves_every_route_and_checks_its_input(Listener listener) {
-    MemberApi.Member self = startCluster(listener, running);
+    MemberApi.MemberReport self = startCluster(listener, running);
 
     assertGet("/v1/status", OK);
     assertGet("/v1/members", OK);
@@ -80,7 +80,7 @@ final class PeerRoutesTest {
   @ParameterizedTest
   @EnumSource
   void a_suspended_member_only_reports_and_promises(Listener listener) throws IOException {
-    MemberApi.Member self;
+    MemberApi.MemberReport self;
     try (ResourceStack original = new ResourceStack()) {
       self = startCluster(listener, original);
     }
@@ -117,7 +117,7 @@ final class PeerRoutesTest {
   }
 
   @CanIgnoreReturnValue
-  private MemberApi.Member startCluster(Listener listener, ResourceStack resources) {
+  private MemberApi.MemberReport startCluster(Listener listener, ResourceStack resources) {
     if (listener == Listener.CORE) {
       var unused = core().create();
       resources.add(startCore()).awaitReady(Deadline.TIMEOUT);
@@ -151,7 +151,7 @@ final class PeerRoutesTest {
         .allowAnyLocalUserToReadKeysAndDeleteRows();
   }
 
-  private static String confirmation(MemberApi.Member member, String cluster) {
+  private static String confirmation(MemberApi.MemberReport member, String cluster) {
     return Json.write(
         new MemberApi.JoinRequest(
             cluster,

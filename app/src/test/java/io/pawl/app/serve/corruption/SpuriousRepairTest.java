@@ -51,7 +51,7 @@ final class SpuriousRepairTest {
   }
 
   /** A repair restarts the member, which is unready until it has been elected in a new term. */
-  private void assertNotRepairedSince(MemberApi.Member before) {
+  private void assertNotRepairedSince(MemberApi.MemberReport before) {
     assertThat(node.http().notReadyReason()).isEmpty();
     assertThat(node.http().status().term()).isEqualTo(before.term());
   }
@@ -79,7 +79,7 @@ final class SpuriousRepairTest {
           .forEach(names::add);
     }
     assertThat(names).contains("!!key");
-    MemberApi.Member before = node.start().http().status();
+    MemberApi.MemberReport before = node.start().http().status();
 
     for (String line : Resources.readLines(Resources.getResource("routes.txt"), UTF_8)) {
       if (!line.isBlank() && !line.startsWith("#")) {
@@ -107,7 +107,7 @@ final class SpuriousRepairTest {
 
   /** A bug could write such a row on every member, so a repair would not help. */
   @ParameterizedTest
-  @CsvSource({"!value|, MALFORMED", "!envelope|, ENVELOPE_SHORT"})
+  @CsvSource({"!value|, MALFORMED", "!envelope|, ENVELOPE_MALFORMED"})
   void reading_an_authentic_row_that_cannot_be_decoded_triggers_no_repair(
       String prefix, String error) throws IOException {
     assertThat(node.start().http().put("a", "content").statusCode()).isEqualTo(204);
@@ -117,7 +117,7 @@ final class SpuriousRepairTest {
       String key = keys(store).stream().filter(it -> it.startsWith(prefix)).findAny().orElseThrow();
       store.commit(Map.of(Bytes.wrap(key.getBytes(ISO_8859_1)), Optional.of(Bytes.ofHex("ff"))));
     }
-    MemberApi.Member before = node.start().http().status();
+    MemberApi.MemberReport before = node.start().http().status();
 
     assertThat(node.http().get("/v1/values/a").body()).contains(error);
 

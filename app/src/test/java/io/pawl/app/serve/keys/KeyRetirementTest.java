@@ -254,7 +254,7 @@ final class KeyRetirementTest {
 
   /** A member that cannot authenticate its log rejoins under a new id. */
   private List<String> memberIds() {
-    return pawl.cluster().members().stream().map(MemberApi.Member::id).toList();
+    return pawl.cluster().members().stream().map(MemberApi.MemberReport::id).toList();
   }
 
   private StoredLog logOf(int member) throws IOException {

@@ -156,7 +156,7 @@ final class LiveRestoreTest {
             new TestCluster(directory, Kind.AUDITED, "mvstore", "rocksdb", "mvstore");
         PawlClient pawl = cluster.client(1)) {
       Path backup = backUpAndChange(pawl);
-      List<String> ids = Lists.transform(pawl.cluster().members(), MemberApi.Member::id);
+      List<String> ids = Lists.transform(pawl.cluster().members(), MemberApi.MemberReport::id);
       cluster.node(2).awaitAccepted();
       cluster.stop(2);
 
@@ -169,7 +169,7 @@ final class LiveRestoreTest {
       assertThat(cluster.member(2).sendUntilServed("GET", VALUE, "").body()).isEqualTo("backed up");
       assertThat(cluster.member(2).sendUntilServed("GET", "/v1/values/new", "").body())
           .isEqualTo("acknowledged");
-      assertThat(pawl.cluster().members()).map(MemberApi.Member::id).hasSameElementsAs(ids);
+      assertThat(pawl.cluster().members()).map(MemberApi.MemberReport::id).hasSameElementsAs(ids);
     }
   }
 

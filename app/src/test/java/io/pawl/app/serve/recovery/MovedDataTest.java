@@ -65,7 +65,7 @@ final class MovedDataTest {
     cluster.start(0);
     cluster.start(1);
     assertThat(cluster.member(2).members())
-        .extracting(MemberApi.Member::role)
+        .extracting(MemberApi.MemberReport::role)
         .containsOnly(Optional.of("copied"));
     assertThat(
             cluster
@@ -104,7 +104,7 @@ final class MovedDataTest {
     assertThat(force(0).out()).contains("may have been lost", "revoked access may be back");
     assertThat(cluster.member(0).get("/v1/values/late").body()).isEqualTo(SECRET);
     assertThat(cluster.member(2).members())
-        .extracting(MemberApi.Member::role)
+        .extracting(MemberApi.MemberReport::role)
         .contains(Optional.of("fenced"));
   }
 

@@ -318,6 +318,6 @@ final class PreviousReleaseTest {
   }
 
   private List<String> memberIds() {
-    return operator.cluster().members().stream().map(MemberApi.Member::id).sorted().toList();
+    return operator.cluster().members().stream().map(MemberApi.MemberReport::id).sorted().toList();
   }
 }

@@ -189,6 +189,6 @@ final class RollingUpgradeTest {
   }
 
   private static List<String> memberIds(TestCluster cluster) {
-    return cluster.member(0).members().stream().map(MemberApi.Member::id).toList();
+    return cluster.member(0).members().stream().map(MemberApi.MemberReport::id).toList();
   }
 }

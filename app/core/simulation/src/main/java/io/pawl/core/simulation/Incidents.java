@@ -122,7 +122,10 @@ final class Incidents {
         (value, thrown) -> {
           world.record(
               node,
-              name + (thrown == null ? " succeeds" : " fails with " + Failures.expected(thrown)));
+              name
+                  + (thrown == null
+                      ? " succeeds"
+                      : " fails with " + ExpectedFailures.expected(thrown)));
           return name;
         });
   }

@@ -102,7 +102,7 @@ public final class SimulatedCluster {
       record(node, "call is refused with " + cause);
       return Outcome.REFUSED;
     }
-    Sentinel error = Failures.expected(thrown);
+    Sentinel error = ExpectedFailures.expected(thrown);
     if (error == CoreError.CODEC_FAILED) {
       throw new AssertionError(cause);
     }
@@ -256,8 +256,8 @@ public final class SimulatedCluster {
     }
   }
 
-  private static boolean isReady(Replica member) {
-    return member.raftCipher().sealsUnder(member.cipher().ring().activeRaft())
-        && member.ports().clock().problem().isEmpty();
+  private static boolean isReady(Replica replica) {
+    return replica.raftCipher().sealsUnder(replica.cipher().ring().activeRaft())
+        && replica.ports().clock().problem().isEmpty();
   }
 }

@@ -129,7 +129,7 @@ final class SimulatedNode {
   private void checkJobFailure(Throwable failure) {
     execute(
         () -> {
-          var unused = Failures.expected(failure);
+          var unused = ExpectedFailures.expected(failure);
         });
   }
 

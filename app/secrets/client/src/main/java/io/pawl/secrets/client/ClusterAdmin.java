@@ -38,7 +38,7 @@ public final class ClusterAdmin {
   }
 
   /** Returns all members, each with the status that it reports. */
-  public List<MemberApi.Member> members() {
+  public List<MemberApi.MemberReport> members() {
     return survey().members();
   }
 
@@ -55,8 +55,8 @@ public final class ClusterAdmin {
   }
 
   /** Returns the status of the member that serves the request. Works without a quorum. */
-  public MemberApi.Member status() {
-    return transport.read(MemberApi.Member.class, Call.get("/v1/status"));
+  public MemberApi.MemberReport status() {
+    return transport.read(MemberApi.MemberReport.class, Call.get("/v1/status"));
   }
 
   /** Takes a snapshot on the member that serves the request, and compacts its log. */
@@ -92,7 +92,7 @@ public final class ClusterAdmin {
    *     the remaining members would not have a quorum
    */
   public void removeMember(String name) {
-    MemberApi.Member removed =
+    MemberApi.MemberReport removed =
         members().stream()
             .filter(member -> member.name().equals(name))
             .findFirst()

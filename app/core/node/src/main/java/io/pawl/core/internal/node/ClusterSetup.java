@@ -179,7 +179,7 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements Initia
             .requireNotRecovered();
     // Each running member judges by its own configuration, which may be newer than this node's.
     for (MemberStatus running : survey.reachable().filter(it -> !it.isSuspended()).toList()) {
-      List<MemberApi.Member> members =
+      List<MemberApi.MemberReport> members =
           node.peers()
               .members(running.member().clientAddress())
               .thenApply(MemberApi.MemberList::members)

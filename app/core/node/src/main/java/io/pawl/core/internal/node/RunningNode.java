@@ -13,7 +13,7 @@ import io.pawl.core.internal.node.lifecycle.ExpectedDatabase;
 import io.pawl.core.internal.node.lifecycle.NodeState;
 import io.pawl.core.internal.node.monitor.NodeObserver;
 import io.pawl.core.internal.node.monitor.Vitals;
-import io.pawl.core.internal.node.peers.HttpTransport;
+import io.pawl.core.internal.node.peers.HttpPeerTransport;
 import io.pawl.core.internal.node.peers.InProcessTransport;
 import io.pawl.core.internal.node.peers.PeerClient;
 import io.pawl.core.internal.node.peers.Transport;
@@ -213,7 +213,7 @@ public final class RunningNode implements AutoCloseable {
       return closeables.add(new InProcessTransport(this::localNode));
     }
     SSLContext tls = credentials == null ? null : credentials.members().context();
-    return closeables.add(new HttpTransport(tls, build.frontend().sentinels()));
+    return closeables.add(new HttpPeerTransport(tls, build.frontend().sentinels()));
   }
 
   private LocalNode localNode() {

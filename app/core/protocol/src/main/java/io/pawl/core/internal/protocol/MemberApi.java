@@ -26,11 +26,15 @@ public final class MemberApi {
   private MemberApi() {}
 
   /** The members, as each one sees itself. */
-  public record MemberList(List<Member> members) {
+  public record MemberList(List<MemberReport> members) {
     public static MemberList of(List<Report> reports) {
       return new MemberList(
           reports.stream()
-              .map(it -> it.status().map(Member::of).orElseGet(() -> Member.down(it.member())))
+              .map(
+                  it ->
+                      it.status()
+                          .map(MemberReport::of)
+                          .orElseGet(() -> MemberReport.down(it.member())))
               .toList());
     }
 
@@ -49,7 +53,7 @@ public final class MemberApi {
           && isMajority(member -> member.role().isPresent() && !member.toStatus().isSuspended());
     }
 
-    private boolean isMajority(Predicate<Member> condition) {
+    private boolean isMajority(Predicate<MemberReport> condition) {
       return 2 * members.stream().filter(condition).count() > members.size();
     }
   }
@@ -74,7 +78,7 @@ public final class MemberApi {
    * @param writesRefused present while any member is known to be short of disk space or memory
    * @param keyRingWarning present while the key ring is more than half full
    */
-  public record Member(
+  public record MemberReport(
       String name,
       String id,
       String address,
@@ -105,8 +109,8 @@ public final class MemberApi {
       Optional<MemberStatus.Origin> origin,
       Optional<MemberStatus.Backups> backups) {
 
-    public static Member of(MemberStatus status) {
-      return new Member(
+    public static MemberReport of(MemberStatus status) {
+      return new MemberReport(
           status.member().node(),
           status.member().id(),
           status.member().clientAddress(),
@@ -138,8 +142,8 @@ public final class MemberApi {
           status.backups());
     }
 
-    static Member down(io.pawl.ports.log.Member member) {
-      return new Member(
+    static MemberReport down(io.pawl.ports.log.Member member) {
+      return new MemberReport(
           member.node(),
           member.id(),
           member.clientAddress(),

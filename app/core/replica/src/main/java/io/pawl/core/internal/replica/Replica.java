@@ -25,6 +25,7 @@ import io.pawl.core.internal.replica.keys.StorageCipher;
 import io.pawl.core.internal.replica.keys.StoreEraser;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.keys.WriterSessions;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
@@ -228,7 +229,7 @@ public final class Replica implements AutoCloseable {
     boolean isRoutine =
         failure == null
             || (Throwables.getRootCause(failure) instanceof Fault fault
-                && fault.sentinel() == LogError.NO_LEADER);
+                && fault.sentinel().isAnyOf(LogError.NO_LEADER, ClusterError.NODE_NOT_READY));
     if (!isRoutine && !isFailing) {
       LOG.warn("Cannot start using the cluster's latest keys. The node will retry.", failure);
     }

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.pawl.core.internal.replica.snapshot.KeyUnwrapper;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.core.internal.replica.store.BatchWriter;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
@@ -171,7 +172,7 @@ public final class StoreApplier implements Applier {
 
   /**
    * The state for readers. While a snapshot is being installed, rows are missing from the store, so
-   * reads fail with {@code NO_LEADER} instead.
+   * reads fail with {@code NODE_NOT_READY} instead.
    */
   public State readableState() {
     return readableState;
@@ -342,7 +343,7 @@ public final class StoreApplier implements Applier {
 
     private void requireNoInstallationSince(long before) {
       if (before % 2 != 0 || installations.get() != before) {
-        throw LogError.NO_LEADER.fault("This member is installing a snapshot.");
+        throw ClusterError.NODE_NOT_READY.fault("This member is installing a snapshot.");
       }
     }
   }

@@ -271,7 +271,7 @@ final class StoreApplierTest {
           installationEnds ? () -> applier.readSnapshot(snapshot) : this::failToInstall);
 
       assertThatThrownBy(() -> read.accept(applier.readableState()))
-          .hasMessageStartingWith("NO_LEADER");
+          .hasMessageStartingWith("NODE_NOT_READY");
     }
   }
 
@@ -279,7 +279,7 @@ final class StoreApplierTest {
   void after_a_failed_installation_readers_see_no_state_until_another_succeeds() {
     failToInstall();
     failToInstall();
-    assertThatThrownBy(applier.readableState()::revision).hasMessageStartingWith("NO_LEADER");
+    assertThatThrownBy(applier.readableState()::revision).hasMessageStartingWith("NODE_NOT_READY");
 
     applier.readSnapshot(snapshot);
 

@@ -28,10 +28,10 @@ public record Environment(
     Entropy entropy) {
 
   /** The same environment on a member of a cluster. */
-  public Environment with(Replica member) {
+  public Environment with(Replica replica) {
     return new Environment(
-        Optional.of(member),
-        member.state(),
+        Optional.of(replica),
+        replica.state(),
         authenticator,
         auditLog,
         metrics,

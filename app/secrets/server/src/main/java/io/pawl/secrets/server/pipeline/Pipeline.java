@@ -8,6 +8,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import com.github.benmanes.caffeine.cache.Cache;
 import io.pawl.core.internal.replica.clock.ClockReading;
 import io.pawl.core.internal.replica.store.Caches;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
@@ -238,7 +239,11 @@ public final class Pipeline {
           execution.attempts().mayHaveTakenEffect()
               ? retryLater(execution, operation)
               : failedFuture(fault);
-      case ELSEWHERE -> failedFuture(fault);
+      // A member that is installing a snapshot, or waiting for its first keys, is ready soon.
+      case ELSEWHERE ->
+          fault.sentinel() == ClusterError.NODE_NOT_READY
+              ? retryLater(execution, operation)
+              : failedFuture(fault);
       case NEVER, ONCE_RESOLVED -> {
         if (!execution.attempts().isConfirmed()) {
           yield attempt(execution, operation, true);

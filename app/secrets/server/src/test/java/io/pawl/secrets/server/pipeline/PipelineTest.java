@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.pawl.core.internal.replica.jobs.Failures;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
@@ -134,12 +135,12 @@ final class PipelineTest {
         new OrderedBytes() {
           @Override
           public Optional<Bytes> get(Bytes key) {
-            throw new Fault(LogError.NO_LEADER, "Installing a snapshot.");
+            throw new Fault(ClusterError.NODE_NOT_READY, "Installing a snapshot.");
           }
 
           @Override
           public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
-            throw new Fault(LogError.NO_LEADER, "Installing a snapshot.");
+            throw new Fault(ClusterError.NODE_NOT_READY, "Installing a snapshot.");
           }
         };
     Request request =

@@ -84,7 +84,7 @@ public interface Frontend extends AutoCloseable {
    *
    * @param resources closed when that member stops
    */
-  void attach(Replica member, Readiness readiness, ResourceStack resources);
+  void attach(Replica replica, Readiness readiness, ResourceStack resources);
 
   /**
    * Why the frontend cannot serve requests, which makes the node unready. Unauthenticated clients

@@ -21,7 +21,6 @@ public final class Damage {
       ImmutableSet.of(
           LogError.SNAPSHOT_FOREIGN,
           LogError.LOG_ENTRY_ALTERED,
-          LogError.LOG_ENTRY_PLAIN,
           ClusterError.MEMBER_LOST_DATA,
           LogError.VOTE_LOST);
 

@@ -71,7 +71,7 @@ public final class PeerClient implements Peers {
    */
   public CompletableFuture<Optional<String>> objectionToNewCluster(String address) {
     return transport
-        .send(address, STATUS_EVEN_IF_SUSPENDED, CLUSTER_TIMEOUT, MemberApi.Member.class)
+        .send(address, STATUS_EVEN_IF_SUSPENDED, CLUSTER_TIMEOUT, MemberApi.MemberReport.class)
         .thenApply(member -> Optional.of(address + " has a cluster."))
         .exceptionally(failure -> objection(address, failure));
   }
@@ -89,8 +89,8 @@ public final class PeerClient implements Peers {
 
   private CompletableFuture<MemberStatus> status(String address) {
     return transport
-        .send(address, STATUS_EVEN_IF_SUSPENDED, STATUS_TIMEOUT, MemberApi.Member.class)
-        .thenApply(MemberApi.Member::toStatus)
+        .send(address, STATUS_EVEN_IF_SUSPENDED, STATUS_TIMEOUT, MemberApi.MemberReport.class)
+        .thenApply(MemberApi.MemberReport::toStatus)
         .whenComplete((status, failure) -> recordOutcome(address, failure));
   }
 

@@ -48,8 +48,8 @@ public final class PeerFrontend implements Frontend {
   }
 
   @Override
-  public void attach(Replica member, Readiness readiness, ResourceStack resources) {
-    attached = inStandby.with(member);
+  public void attach(Replica replica, Readiness readiness, ResourceStack resources) {
+    attached = inStandby.with(replica);
   }
 
   private Record respond(PeerListener.Request request) {

@@ -19,11 +19,11 @@ public record LocalNode(Standby standby, Initializer initializer, Optional<Repli
   }
 
   /** The same node while this member is serving. */
-  public LocalNode with(Replica member) {
-    return new LocalNode(standby, initializer, Optional.of(member));
+  public LocalNode with(Replica replica) {
+    return new LocalNode(standby, initializer, Optional.of(replica));
   }
 
-  Replica member() {
+  Replica replica() {
     return serving.orElseThrow(standby::refusal);
   }
 

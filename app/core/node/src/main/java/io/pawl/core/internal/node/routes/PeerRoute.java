@@ -45,7 +45,8 @@ public enum PeerRoute {
 
     @Override
     public PeerCall parse(HttpInput request, LocalNode node) {
-      return PeerCall.of("status", threads -> completedFuture(MemberApi.Member.of(status(node))))
+      return PeerCall.of(
+              "status", threads -> completedFuture(MemberApi.MemberReport.of(status(node))))
           .with(MONITORING, ROUTINE);
     }
   },
@@ -71,7 +72,7 @@ public enum PeerRoute {
       ClusterVersion supported = new ClusterVersion(body.supportedVersion());
       PeerCall.Work step =
           threads -> {
-            ClusterView cluster = node.member().cluster();
+            ClusterView cluster = node.replica().cluster();
             // Skip this check for a node from another cluster. It must receive the error about
             // the cluster mismatch, so that it can abandon an unfinished join of a lost cluster.
             boolean isOwnCluster = body.cluster().equals(cluster.self().get().cluster().toString());
@@ -93,7 +94,8 @@ public enum PeerRoute {
     public PeerCall parse(HttpInput request, LocalNode node) {
       long index = request.number("index").orElse(0L);
       PeerCall.Work lookUp =
-          threads -> completedFuture(new MemberApi.Digest(node.member().applier().digestAt(index)));
+          threads ->
+              completedFuture(new MemberApi.Digest(node.replica().applier().digestAt(index)));
       return PeerCall.of("digest", lookUp).with(ROUTINE);
     }
   },
@@ -102,7 +104,7 @@ public enum PeerRoute {
   KEY_RING("GET", "/v1/keys/ring", Needs.READ_BARRIER) {
     @Override
     public PeerCall parse(HttpInput request, LocalNode node) {
-      return PeerCall.of("key.ring", threads -> completedFuture(ring(node.member())))
+      return PeerCall.of("key.ring", threads -> completedFuture(ring(node.replica())))
           .with(PRECEDES_JOIN);
     }
   },
@@ -113,7 +115,8 @@ public enum PeerRoute {
     public PeerCall parse(HttpInput request, LocalNode node) {
       String recipient = request.parameter("member").orElse("");
       DekId key = new DekId(request.requiredNumber("key"));
-      PeerCall.Work scan = threads -> threads.blocking(() -> needed(node.member(), recipient, key));
+      PeerCall.Work scan =
+          threads -> threads.blocking(() -> needed(node.replica(), recipient, key));
       return PeerCall.of("key.needed", scan).with(ROUTINE);
     }
   },
@@ -123,7 +126,7 @@ public enum PeerRoute {
     @Override
     public PeerCall parse(HttpInput request, LocalNode node) {
       String recipient = request.parameter("member").orElse("");
-      PeerCall.Work compact = threads -> threads.blocking(() -> compact(node.member(), recipient));
+      PeerCall.Work compact = threads -> threads.blocking(() -> compact(node.replica(), recipient));
       return PeerCall.of("compaction.local", compact).with(ROUTINE);
     }
   },
@@ -138,7 +141,7 @@ public enum PeerRoute {
       String recipient = request.parameter("member").orElse("");
       boolean isCheck = request.isTrue("check");
       PeerCall.Work erase =
-          threads -> threads.blocking(() -> erase(node.member().erasure(), recipient, isCheck));
+          threads -> threads.blocking(() -> erase(node.replica().erasure(), recipient, isCheck));
       return PeerCall.of("key.erase", erase).with(ROUTINE);
     }
   },
@@ -220,7 +223,7 @@ public enum PeerRoute {
    * suspended as a copy, leaving the cluster without a quorum.
    */
   private static void requireAddressRecorded(Member joiner, LocalNode node) {
-    Member self = node.member().cluster().self().get().member();
+    Member self = node.replica().cluster().self().get().member();
     if (node.standby().isMoving() && !joiner.id().equals(self.id())) {
       throw LogError.NO_LEADER.fault(
           "%s has a new address, and adds no member until it has recorded that.", self.node());
@@ -239,16 +242,16 @@ public enum PeerRoute {
         .orElseGet(() -> node.storedMember().survey());
   }
 
-  private static MemberApi.Ring ring(Replica member) {
-    return new MemberApi.Ring(KeyTable.ring(member.state()).map(KeyRingCodec::encode));
+  private static MemberApi.Ring ring(Replica replica) {
+    return new MemberApi.Ring(KeyTable.ring(replica.state()).map(KeyRingCodec::encode));
   }
 
-  private static MemberApi.Needed needed(Replica member, String recipient, DekId key) {
-    return new MemberApi.Needed(member.retirement().isNeededBy(recipient, key, member.state()));
+  private static MemberApi.Needed needed(Replica replica, String recipient, DekId key) {
+    return new MemberApi.Needed(replica.retirement().isNeededBy(recipient, key, replica.state()));
   }
 
-  private static MemberApi.Compacted compact(Replica member, String recipient) {
-    return new MemberApi.Compacted(List.of(member.cluster().compactLocally(recipient)));
+  private static MemberApi.Compacted compact(Replica replica, String recipient) {
+    return new MemberApi.Compacted(List.of(replica.cluster().compactLocally(recipient)));
   }
 
   private static MemberApi.Compacted erase(Erasure erasure, String recipient, boolean isCheck) {

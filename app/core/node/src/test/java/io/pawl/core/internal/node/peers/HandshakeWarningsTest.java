@@ -69,7 +69,7 @@ final class HandshakeWarningsTest {
     Credentials own = Credentials.of(members.issueForServer("n0"));
     try (PeerListener listener =
             new PeerListener(Optional.of(own), any -> new MemberApi.Needed(false), Runnable::run);
-        HttpTransport transport = new HttpTransport(client, Problem.NODE_SENTINELS)) {
+        HttpPeerTransport transport = new HttpPeerTransport(client, Problem.NODE_SENTINELS)) {
       listener.listen(Address.of(address));
       PeerClient peer = new PeerClient(transport);
       for (int i = 0; i < 3; i++) {

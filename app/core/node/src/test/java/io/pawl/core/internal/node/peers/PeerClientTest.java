@@ -20,7 +20,7 @@ final class PeerClientTest {
   /** Pawl 1.0 lets a member advertise such an address. */
   @Test
   void a_member_with_an_invalid_address_counts_as_unreachable() {
-    PeerClient peers = new PeerClient(new HttpTransport(null, Problem.NODE_SENTINELS));
+    PeerClient peers = new PeerClient(new HttpPeerTransport(null, Problem.NODE_SENTINELS));
     Member member = new Member("n1-00000001", "127.0.0.1:7001", "pawl_1:8001");
 
     assertThat(peers.status(member)).isCompletedExceptionally();
@@ -43,7 +43,7 @@ final class PeerClientTest {
     try {
       PeerClient peers =
           new PeerClient(
-              new HttpTransport(null, Problem.NODE_SENTINELS.with(FrontendError.values())));
+              new HttpPeerTransport(null, Problem.NODE_SENTINELS.with(FrontendError.values())));
 
       assertThatThrownBy(peers.keyRing("127.0.0.1:" + server.getAddress().getPort())::join)
           .cause()

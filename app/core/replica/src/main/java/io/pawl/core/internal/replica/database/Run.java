@@ -10,9 +10,9 @@ import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.keys.StorageCipher;
 import io.pawl.domain.commit.SealedRows;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.LogError;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
 import java.util.NavigableMap;
@@ -225,7 +225,7 @@ public final class Run {
       throw cipher
           .keys()
           .problem()
-          .orElse(LogError.OVERLOADED.fault("Waiting for the KEK to unwrap a new key."));
+          .orElse(ClusterError.NODE_NOT_READY.fault("Waiting for the KEK to unwrap a new key."));
     }
   }
 

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.base.Throwables;
 import io.pawl.core.internal.replica.clock.TrustedClock;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind.Retry;
 import io.pawl.domain.log.Result;
@@ -96,7 +97,9 @@ public final class LeaderLoop {
   private CompletableFuture<Void> postpone(Throwable failure) {
     Throwable cause = Throwables.getRootCause(failure);
     boolean isRoutine =
-        cause instanceof Fault fault && ROUTINE.contains(fault.sentinel().kind().retry());
+        cause instanceof Fault fault
+            && (ROUTINE.contains(fault.sentinel().kind().retry())
+                || fault.sentinel() == ClusterError.NODE_NOT_READY);
     if (!isRoutine) {
       LOG.warn("{} failed, and will be retried.", job.getClass().getSimpleName(), failure);
     }

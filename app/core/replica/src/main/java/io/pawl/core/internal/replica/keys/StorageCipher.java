@@ -4,9 +4,9 @@ package io.pawl.core.internal.replica.keys;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.keyring.KeyTable;
@@ -82,6 +82,6 @@ public record StorageCipher(
   }
 
   static Fault noKeys() {
-    return LogError.NO_LEADER.fault("The cluster has no keys yet.");
+    return ClusterError.NODE_NOT_READY.fault("The cluster has no keys yet.");
   }
 }

@@ -51,9 +51,9 @@ final class Rejection extends Exception {
       case "SLOT_TAKEN" -> CoreError.SLOT_TAKEN;
       case "EPOCH_ROLLBACK" -> CoreError.EPOCH_ROLLBACK;
       case "WRITER_CLONED" -> CoreError.WRITER_CLONED;
-      case "ALREADY_BOOTSTRAPPED" -> CoreError.ALREADY_BOOTSTRAPPED;
+      case "ALREADY_BOOTSTRAPPED" -> CoreError.KEY_CONFLICT;
       case "NOT_BOOTSTRAPPED" -> CoreError.NOT_BOOTSTRAPPED;
-      case "KEY_EMPTY" -> CoreError.KEY_SIZE;
+      case "KEY_EMPTY" -> CoreError.KEY_CONFLICT;
       case "KEY_ID_IN_USE", "KEY_BYTES_IN_USE", "REWRAP_DUPLICATE" -> CoreError.KEY_CONFLICT;
       case "KEY_RING_FULL" -> CoreError.KEY_RING_FULL;
       case "KEY_RING_CHANGED" -> CoreError.KEY_RING_CHANGED;

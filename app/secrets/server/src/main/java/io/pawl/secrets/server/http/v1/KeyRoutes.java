@@ -97,7 +97,7 @@ public record KeyRoutes(KeyService keys, WriterService writers) {
 
   private static Response registered(DekId dek, Done done) {
     Accepted outcome = done.registration().orElseThrow();
-    String name = Json.name(outcome.effect());
+    String name = Json.name(outcome.acceptance());
     StoredRow stored =
         new StoredRow(new WriterKey(dek, outcome.row().owner().slot()), outcome.row());
     return Response.json(new KeyApi.RegisterResponse(done.revision(), name, writer(stored)));

@@ -12,8 +12,8 @@ import io.pawl.domain.fault.Sentinel;
 import java.util.Set;
 
 /** Tells the failures that a simulated incident can cause from bugs. */
-final class Failures {
-  private Failures() {}
+final class ExpectedFailures {
+  private ExpectedFailures() {}
 
   /** Returns the sentinel of a failure that an incident can cause, and rethrows any other. */
   static Sentinel expected(Throwable thrown) {

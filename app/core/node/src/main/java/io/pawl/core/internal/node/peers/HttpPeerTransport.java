@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reaches other nodes over HTTP, authenticated by this node's certificate. */
-public final class HttpTransport implements Transport, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(HttpTransport.class);
+public final class HttpPeerTransport implements Transport, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(HttpPeerTransport.class);
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
   private final String scheme;
@@ -42,7 +42,7 @@ public final class HttpTransport implements Transport, AutoCloseable {
    * @param tls has this node's certificate and trusts only members; null without TLS
    * @param sentinels the errors that the other members can respond with
    */
-  public HttpTransport(@Nullable SSLContext tls, Sentinels sentinels) {
+  public HttpPeerTransport(@Nullable SSLContext tls, Sentinels sentinels) {
     this.sentinels = sentinels;
     this.scheme = tls == null ? "http" : "https";
     HttpClient.Builder client =

@@ -10,10 +10,10 @@ import io.pawl.secrets.api.Problems;
 import java.util.List;
 
 /** A defect found in the scanned files, or an error that prevented reading them completely. */
-public record Problem(String sentinel, String detail) {
+public record Defect(String sentinel, String detail) {
 
   /** Returns the highest exit code among the problems, or 0 if there are none. */
-  static int exitCode(List<Problem> problems) {
+  static int exitCode(List<Defect> problems) {
     return problems.stream()
         .mapToInt(problem -> ExitCode.of(problem.error()).code())
         .max()

@@ -5,8 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** Converts the results of internal calls to the types of the API. */
-final class Results {
-  private Results() {}
+final class Conversions {
+  private Conversions() {}
 
   /** Like {@code thenApply}, but canceling the returned future also stops the call's retries. */
   static <T, R> CompletableFuture<R> map(CompletableFuture<T> call, Function<T, R> conversion) {
