@@ -14,6 +14,7 @@ import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.StatePage;
 import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +60,7 @@ public final class CommitSlice implements Slice, EnvelopeOwner {
   @Override
   public Stream<Batch> outdated(State state, Predicate<DekId> isOld, long now) {
     return StatePage.<BoundEnvelope>all(last -> pageAfter(last, state))
-        .map(page -> page.stream().filter(row -> isOld.test(row.key())).toList())
+        .map(page -> page.stream().filter(row -> isOld.test(Envelope.keyOf(row))).toList())
         .filter(rows -> !rows.isEmpty())
         .map(Reseal::batchOf);
   }

@@ -6,8 +6,6 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.writer.RegistrationOutcome.Accepted;
-import io.pawl.domain.writer.StoredRowCodec;
 import java.util.Optional;
 
 /** The result of a request: done, refused or unknown. */
@@ -18,16 +16,12 @@ public sealed interface Result {
    *
    * @param revision the revision at which it took effect
    * @param version the version of whatever the command changed, or 0 if that has none
-   * @param registration the registry's outcome, if the command was a registration
+   * @param attachment what else the command has to report
    */
-  record Done(long revision, long version, Optional<Accepted> registration)
+  record Done(long revision, long version, Optional<Attachment> attachment)
       implements Result, StoredResult {
     public Done(long revision, long version) {
       this(revision, version, Optional.empty());
-    }
-
-    public static Done registered(long revision, Accepted outcome) {
-      return new Done(revision, 0, Optional.of(outcome));
     }
 
     @Override
@@ -38,19 +32,19 @@ public sealed interface Result {
     @Override
     public Bytes encode() {
       ByteWriter out = new ByteWriter();
-      if (registration.isEmpty()) {
-        return out.u8(1).u64(revision).u64(version).toBytes();
-      }
-      Accepted outcome = registration.get();
-      int kind =
-          switch (outcome.acceptance()) {
-            case INSERTED -> 3;
-            case ADVANCED -> 4;
-            case REPLAYED -> 5;
-          };
-      return out.u8(kind).u64(revision).bytes(StoredRowCodec.encodeValue(outcome.row())).toBytes();
+      return attachment
+          .map(it -> out.u8(it.kind()).u64(revision).bytes(it.content()))
+          .orElseGet(() -> out.u8(1).u64(revision).u64(version))
+          .toBytes();
     }
   }
+
+  /**
+   * A command's own part of its result, which is stored in place of the version.
+   *
+   * @param kind the first byte of the {@link StoredResult}
+   */
+  record Attachment(int kind, Bytes content) {}
 
   /** The request changed nothing. The detail is a human-readable message, and is never stored. */
   record Refused(Sentinel sentinel, String detail) implements Result {}

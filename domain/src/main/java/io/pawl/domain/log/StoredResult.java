@@ -7,13 +7,7 @@ import io.pawl.domain.refusal.RefusalCode;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
-import io.pawl.domain.writer.RegistrationOutcome.Accepted;
-import io.pawl.domain.writer.RegistrationOutcome.Advanced;
-import io.pawl.domain.writer.RegistrationOutcome.Inserted;
-import io.pawl.domain.writer.RegistrationOutcome.Replayed;
-import io.pawl.domain.writer.StoredRowCodec;
-import io.pawl.domain.writer.WriterRow;
-import java.util.function.Function;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -45,14 +39,14 @@ public sealed interface StoredResult permits Done, Refusal {
     return switch (kind) {
       case 1 -> new Done(in.u64("revision"), in.u64("version"));
       case 2 -> Refusal.read(in, known);
-      case 3 -> readRegistered(in, Inserted::new);
-      case 4 -> readRegistered(in, Advanced::new);
-      case 5 -> readRegistered(in, Replayed::new);
+      case 3, 4, 5 -> readWithAttachment(in, kind);
       default -> throw CoreError.STORED_VALUE_MALFORMED.fault("Unknown result kind %s.", kind);
     };
   }
 
-  private static Done readRegistered(ByteReader in, Function<WriterRow, Accepted> outcome) {
-    return Done.registered(in.u64("revision"), outcome.apply(StoredRowCodec.readValue(in)));
+  private static Done readWithAttachment(ByteReader in, int kind) {
+    long revision = in.u64("revision");
+    Bytes content = in.bytes(in.remaining(), "attachment");
+    return new Done(revision, 0, Optional.of(new Result.Attachment(kind, content)));
   }
 }

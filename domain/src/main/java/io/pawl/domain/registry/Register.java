@@ -2,7 +2,6 @@
 package io.pawl.domain.registry;
 
 import io.pawl.domain.log.Refusal;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
@@ -45,7 +44,7 @@ public record Register(Registration registration) implements Command {
 
     Accepted accepted = (Accepted) outcome;
     store(tx, accepted);
-    return Result.Done.registered(tx.newRevision(), accepted);
+    return RegistrationResults.of(tx.newRevision(), accepted);
   }
 
   private void store(CommandTransaction tx, Accepted accepted) {

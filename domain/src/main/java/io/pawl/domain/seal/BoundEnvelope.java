@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.seal;
 
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.wire.Bytes;
 
 /**
@@ -10,14 +9,4 @@ import io.pawl.domain.wire.Bytes;
  *
  * @param owner tells an operator what the envelope encrypts
  */
-public record BoundEnvelope(String owner, Bytes envelope, Bytes context) {
-  /** The key that the envelope is encrypted under. */
-  public DekId key() {
-    return Envelope.key(envelope).orElseThrow();
-  }
-
-  /** Decrypts the envelope. The caller should zero the result. */
-  public byte[] open(Keystore keys) {
-    return new Opener(keys).open(envelope.toArray(), context.toArray());
-  }
-}
+public record BoundEnvelope(String owner, Bytes envelope, Bytes context) {}

@@ -61,6 +61,11 @@ public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes ciphertext) {
         envelope.prefix(PREFIX_LENGTH), CoreError.ENVELOPE_MALFORMED, in -> readKey(in, length));
   }
 
+  /** The key that a stored envelope is encrypted under. */
+  public static DekId keyOf(BoundEnvelope stored) {
+    return key(stored.envelope()).orElseThrow();
+  }
+
   /** Parses an envelope without authenticating it. */
   public static Decoded<Envelope> decode(Bytes envelope) {
     return Decoded.parse(

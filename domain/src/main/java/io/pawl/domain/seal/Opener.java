@@ -18,6 +18,11 @@ public final class Opener {
     this.keys = keys;
   }
 
+  /** Like {@link #open(byte[], byte[])}. The caller should zero the result. */
+  public byte[] open(BoundEnvelope stored) {
+    return open(stored.envelope().toArray(), stored.context().toArray());
+  }
+
   /**
    * Returns the plaintext of an envelope.
    *

@@ -26,8 +26,10 @@ import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.reencryption.EnvelopeOwner;
 import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.seal.Opener;
 import io.pawl.domain.seal.Receipts;
 import io.pawl.domain.seal.SealFixtures;
 import io.pawl.domain.seal.Sealer;
@@ -263,7 +265,8 @@ class CommitProperties {
               .replace(
                   old ->
                       Optional.of(
-                          Bytes.wrap(active().seal(old.open(keys), old.context().toArray()))))
+                          Bytes.wrap(
+                              active().seal(new Opener(keys).open(old), old.context().toArray()))))
               .orElseThrow();
       assertThat(CATALOG.decodeCommand(command.encode()).orElseThrow()).isEqualTo(command);
       return command;
@@ -274,9 +277,9 @@ class CommitProperties {
       List<DekId> used = new ArrayList<>();
       for (Bytes key : machine.rows("!sealed:").keySet()) {
         BoundEnvelope envelope = SealedRows.bind(key, state.get(key).orElseThrow());
-        assertThat(KeyTable.get(state, envelope.key())).isPresent();
-        used.add(envelope.key());
-        found.put(key, Bytes.wrap(envelope.open(keys)));
+        assertThat(KeyTable.get(state, Envelope.keyOf(envelope))).isPresent();
+        used.add(Envelope.keyOf(envelope));
+        found.put(key, Bytes.wrap(new Opener(keys).open(envelope)));
       }
       assertThat(found).isEqualTo(expected);
       for (Sealer sealer : sealers) {

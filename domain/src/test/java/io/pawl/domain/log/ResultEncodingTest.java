@@ -11,6 +11,7 @@ import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.refusal.RefusalCode;
 import io.pawl.domain.refusal.RefusalCode.Format;
 import io.pawl.domain.refusal.RefusalCode.Layout;
+import io.pawl.domain.registry.RegistrationResults;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.domain.writer.Incarnation;
@@ -63,7 +64,7 @@ class ResultEncodingTest {
         "0000000000000003 000000000000abcd 0001 0002 0000000000000001 0000000000000002";
 
     assertThat(Stream.of(new Inserted(row), new Advanced(row), new Replayed(row)))
-        .map(outcome -> Done.registered(3, outcome).encode())
+        .map(outcome -> RegistrationResults.of(3, outcome).encode())
         .containsExactly(
             hex("03" + revisionAndRow), hex("04" + revisionAndRow), hex("05" + revisionAndRow));
   }

@@ -147,7 +147,9 @@ class RegistryProperties {
       String actual =
           result instanceof Refused refused
               ? refused.sentinel().name()
-              : result.orThrow().registration().map(it -> it.acceptance().name()).orElse("DONE");
+              : result.orThrow().attachment().isEmpty()
+                  ? "DONE"
+                  : RegistrationResults.outcomeOf(result.orThrow()).acceptance().name();
       assertThat(actual).isEqualTo(expected.name());
       Statistics.collect(expected);
       return result instanceof Done;

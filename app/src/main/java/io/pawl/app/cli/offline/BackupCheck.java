@@ -12,6 +12,7 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.seal.Opener;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
 import java.nio.file.Path;
@@ -108,7 +109,7 @@ public record BackupCheck(
       }
       for (BoundEnvelope envelope : StoredFile.envelopesIn(key, row)) {
         ciphertexts++;
-        Arrays.fill(envelope.open(keys.keystore()), (byte) 0);
+        Arrays.fill(new Opener(keys.keystore()).open(envelope), (byte) 0);
       }
     }
   }

@@ -14,6 +14,7 @@ import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.seal.Opener;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
 import io.pawl.secrets.api.SecretPath;
@@ -108,7 +109,7 @@ public final class BackupValues {
                         "The ciphertext of %s is missing.", pathOf(version)));
     try (UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(backup.cluster()))) {
       keys.load(KeyTable.ring(state).orElseThrow());
-      return Bytes.wrap(envelope.open(keys.keystore()));
+      return Bytes.wrap(new Opener(keys.keystore()).open(envelope));
     }
   }
 }

@@ -25,6 +25,7 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.OpaqueBinding;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
@@ -76,7 +77,7 @@ final class ReplicaTest {
     commit(first.generator().rotate(Purpose.STORAGE, first.state()));
     BoundEnvelope current = encryptOn(second);
 
-    assertThat(current.key()).isNotEqualTo(old.key());
+    assertThat(Envelope.keyOf(current)).isNotEqualTo(Envelope.keyOf(old));
     assertThat(decryptOn(first, current)).isEqualTo(PLAINTEXT);
     assertThat(decryptOn(first, old)).isEqualTo(PLAINTEXT);
   }

@@ -50,7 +50,9 @@ class SliceProperties {
     outdated(state).forEach(batch -> state.execute(batch.replace(reseal).orElseThrow()).orThrow());
 
     assertThat(resealed).containsExactlyInAnyOrderElementsOf(before);
-    assertThat(envelopesIn(state)).hasSameSizeAs(before).allMatch(it -> it.key().equals(NEW_KEY));
+    assertThat(envelopesIn(state))
+        .hasSameSizeAs(before)
+        .allMatch(it -> Envelope.keyOf(it).equals(NEW_KEY));
     assertThat(outdated(state)).isEmpty();
   }
 

@@ -16,6 +16,7 @@ import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.log.Result;
 import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.registry.Register;
+import io.pawl.domain.registry.RegistrationResults;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
 import io.pawl.domain.writer.NodeId;
@@ -93,7 +94,7 @@ public record KeyCalls(Calls calls) {
           DekId key = replica.cipher().ring().activeStorage();
           return attempt
               .propose(new Register(new Registration(key, writer, epoch, incarnation)))
-              .thenApply(result -> result.orThrow().registration().orElseThrow());
+              .thenApply(result -> RegistrationResults.outcomeOf(result.orThrow()));
         });
   }
 

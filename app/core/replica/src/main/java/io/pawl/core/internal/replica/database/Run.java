@@ -6,7 +6,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.pawl.core.internal.replica.Readers;
-import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.keys.StorageCipher;
 import io.pawl.domain.commit.SealedRows;
@@ -76,11 +75,12 @@ public final class Run {
    */
   static <T> Finished<T> of(
       Function<T> function,
-      Replica replica,
+      Supplier<Readers.Reader> newReader,
+      StorageCipher cipher,
       TransactionMemory.Share memory,
       BooleanSupplier hasCallEnded) {
-    try (Readers.Reader reader = replica.applier().openReader()) {
-      Run run = new Run(reader, replica.cipher(), memory, hasCallEnded);
+    try (Readers.Reader reader = newReader.get()) {
+      Run run = new Run(reader, cipher, memory, hasCallEnded);
       run.requireCallInProgress();
       memory.startRun();
       return run.finish(run.apply(function));
@@ -212,8 +212,8 @@ public final class Run {
   }
 
   /**
-   * Decrypts a row, or fails if its key has not been unwrapped yet. Unwrapping is left to {@link
-   * Replica#maintainKeys}, so that calls do not queue up behind a slow KEK.
+   * Decrypts a row, or fails if its key has not been unwrapped yet. Unwrapping is left to {@code
+   * Replica.maintainKeys}, so that calls do not queue up behind a slow KEK.
    */
   private Bytes decrypt(BoundEnvelope stored) {
     try {

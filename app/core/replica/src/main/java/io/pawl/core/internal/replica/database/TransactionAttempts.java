@@ -92,7 +92,13 @@ final class TransactionAttempts<T> implements Call.Body<T> {
    * number of finished runs could hold uncounted memory while they wait to be proposed.
    */
   private Run.Finished<T> runFunction(Replica replica, Attempt attempt) {
-    Run.Finished<T> run = Run.of(function, replica, memory, attempt::hasCallEnded);
+    Run.Finished<T> run =
+        Run.of(
+            function,
+            replica.applier()::openReader,
+            replica.cipher(),
+            memory,
+            attempt::hasCallEnded);
     run.toCommit().ifPresent(recorded -> memory.startCommit(recorded.commitBytes()));
     return run;
   }

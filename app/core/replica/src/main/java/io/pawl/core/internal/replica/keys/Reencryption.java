@@ -15,6 +15,7 @@ import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.reencryption.EnvelopeOwner;
 import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
 import java.util.Arrays;
@@ -105,7 +106,7 @@ public final class Reencryption implements Job {
         if (fault.sentinel() != CoreError.INTEGRITY) {
           throw fault;
         }
-        skipped.merge(old.key(), 1L, Long::sum);
+        skipped.merge(Envelope.keyOf(old), 1L, Long::sum);
         LOG.warn(
             "A version of {} is damaged. Destroy it to free its key. {}",
             old.owner(),

@@ -12,6 +12,8 @@ import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.keyring.KeyTable;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.seal.Envelope;
+import io.pawl.domain.seal.Opener;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
 import java.util.concurrent.CompletableFuture;
@@ -36,8 +38,8 @@ public record StorageCipher(
   public CompletableFuture<Bytes> decrypt(BoundEnvelope stored, Threads threads) {
     Supplier<Bytes> plaintext = () -> Bytes.wrap(open(stored));
     return stored.envelope().length() > MAX_INLINE_BYTES
-        ? load(stored.key(), threads).thenCompose(loaded -> threads.blocking(plaintext))
-        : load(stored.key(), threads).thenApply(loaded -> plaintext.get());
+        ? load(Envelope.keyOf(stored), threads).thenCompose(loaded -> threads.blocking(plaintext))
+        : load(Envelope.keyOf(stored), threads).thenApply(loaded -> plaintext.get());
   }
 
   /** A sealer for the active storage key, to encrypt a batch or a plaintext that must be zeroed. */
@@ -52,7 +54,7 @@ public record StorageCipher(
    */
   public byte[] open(BoundEnvelope stored) {
     try {
-      return stored.open(keys.keystore());
+      return new Opener(keys.keystore()).open(stored);
     } catch (Fault fault) {
       if (fault.sentinel() == CoreError.INTEGRITY) {
         onDamage.run();

@@ -23,6 +23,7 @@ import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.refusal.CoreRefusal;
 import io.pawl.domain.refusal.RefusalCode;
 import io.pawl.domain.registry.Register;
+import io.pawl.domain.registry.RegistrationResults;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.Bytes;
@@ -45,7 +46,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** Specifies guards, retries and revisions, and dispatches each command to its feature's model. */
@@ -157,7 +157,7 @@ final class Model {
     if (command instanceof Write write) {
       return new Done(next, values.write(write, next));
     } else if (command instanceof Register register) {
-      return new Done(next, 0, Optional.of(keys.register(register.registration())));
+      return RegistrationResults.of(next, keys.register(register.registration()));
     } else if (command instanceof TransitChange change) {
       return new Done(next, transit.change(change, next));
     } else if (command instanceof KeyChange.Bootstrap bootstrap) {

@@ -14,7 +14,7 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.reencryption.EnvelopeOwner;
 import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.row.TableSpec;
-import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
 import java.util.HashMap;
 import java.util.List;
@@ -66,7 +66,7 @@ public final class RowCheck {
         row,
         catalog.slices().implementing(EnvelopeOwner.class).stream()
             .flatMap(slice -> slice.envelopeIn(key, row).stream())
-            .map(BoundEnvelope::key)
+            .map(Envelope::keyOf)
             .toList());
   }
 }

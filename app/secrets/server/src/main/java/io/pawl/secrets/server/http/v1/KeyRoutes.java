@@ -11,6 +11,7 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.registry.RegistrationResults;
 import io.pawl.domain.row.StatePage;
 import io.pawl.domain.writer.Incarnation;
 import io.pawl.domain.writer.LocalEpoch;
@@ -96,7 +97,7 @@ public record KeyRoutes(KeyService keys, WriterService writers) {
   }
 
   private static Response registered(DekId dek, Done done) {
-    Accepted outcome = done.registration().orElseThrow();
+    Accepted outcome = RegistrationResults.outcomeOf(done);
     String name = Json.name(outcome.acceptance());
     StoredRow stored =
         new StoredRow(new WriterKey(dek, outcome.row().owner().slot()), outcome.row());

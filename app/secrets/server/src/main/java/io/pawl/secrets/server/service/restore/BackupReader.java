@@ -12,7 +12,9 @@ import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.seal.Opener;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.StreamingCipher;
@@ -107,10 +109,10 @@ final class BackupReader implements AutoCloseable {
    * hold thousands that encrypt nothing.
    */
   Bytes reseal(BoundEnvelope envelope, Sealer sealer) {
-    ring.flatMap(it -> it.find(envelope.key())).ifPresent(keys::load);
+    ring.flatMap(it -> it.find(Envelope.keyOf(envelope))).ifPresent(keys::load);
     byte[] plaintext = {};
     try {
-      plaintext = envelope.open(keys.keystore());
+      plaintext = new Opener(keys.keystore()).open(envelope);
       return Bytes.wrap(sealer.seal(plaintext, envelope.context().toArray()));
     } catch (Fault fault) {
       throw fault.sentinel() == CoreError.INTEGRITY

@@ -8,6 +8,7 @@ import io.pawl.domain.reencryption.EnvelopeOwner;
 import io.pawl.domain.row.Rows;
 import io.pawl.domain.row.StatePage;
 import io.pawl.domain.row.TableSpec;
+import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.Merge;
 import io.pawl.secrets.server.state.Restorable;
@@ -139,7 +140,7 @@ final class Replacement {
     for (EnvelopeOwner owner : tx.slices().implementing(EnvelopeOwner.class)) {
       owner
           .envelopeIn(row.key(), row.value())
-          .ifPresent(it -> owner.envelopeRestored(tx, it.key()));
+          .ifPresent(it -> owner.envelopeRestored(tx, Envelope.keyOf(it)));
     }
   }
 

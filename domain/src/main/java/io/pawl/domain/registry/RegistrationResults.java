@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.registry;
+
+import io.pawl.domain.log.Result;
+import io.pawl.domain.row.Rows;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.writer.RegistrationOutcome;
+import io.pawl.domain.writer.RegistrationOutcome.Accepted;
+import io.pawl.domain.writer.StoredRowCodec;
+import io.pawl.domain.writer.WriterRow;
+import java.util.Optional;
+
+/** Encodes an accepted registration in its command's {@link StoredResult}. */
+public final class RegistrationResults {
+  private static final int INSERTED = 3;
+  private static final int ADVANCED = 4;
+  private static final int REPLAYED = 5;
+
+  private RegistrationResults() {}
+
+  public static Result.Done of(long revision, Accepted outcome) {
+    int kind =
+        switch (outcome.acceptance()) {
+          case INSERTED -> INSERTED;
+          case ADVANCED -> ADVANCED;
+          case REPLAYED -> REPLAYED;
+        };
+    Bytes row = StoredRowCodec.encodeValue(outcome.row());
+    return new Result.Done(revision, 0, Optional.of(new Result.Attachment(kind, row)));
+  }
+
+  /** The inverse of {@link #of}, for the result of a {@link Register}. */
+  public static Accepted outcomeOf(Result.Done result) {
+    Result.Attachment attachment = result.attachment().orElseThrow();
+    WriterRow row = Rows.parse(attachment.content(), StoredRowCodec::readValue);
+    return switch (attachment.kind()) {
+      case INSERTED -> new RegistrationOutcome.Inserted(row);
+      case ADVANCED -> new RegistrationOutcome.Advanced(row);
+      case REPLAYED -> new RegistrationOutcome.Replayed(row);
+      default -> throw new IllegalArgumentException("Not the result of a registration.");
+    };
+  }
+}
