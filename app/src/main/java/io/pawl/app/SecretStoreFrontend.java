@@ -12,7 +12,7 @@ import io.pawl.core.internal.node.routes.LocalNode;
 import io.pawl.core.internal.node.settings.Address;
 import io.pawl.core.internal.protocol.tls.MemberCredentials;
 import io.pawl.core.internal.replica.Replica;
-import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.secrets.console.ConsoleFiles;
 import io.pawl.secrets.server.BackupSpool;

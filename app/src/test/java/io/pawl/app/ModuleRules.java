@@ -14,6 +14,9 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.pawl.core.KekSource;
 import io.pawl.core.NodeBuilder;
 import io.pawl.core.internal.kek.KmsConnector;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Slice;
+import io.pawl.domain.machine.State;
 import io.pawl.ports.testkit.StoreContract;
 import io.pawl.secrets.server.spi.Feature;
 import java.util.ServiceLoader;
@@ -162,11 +165,7 @@ final class ModuleRules {
               "io.pawl.core.internal.protocol..")
           .should()
           .transitivelyDependOnClassesThat()
-          .resideInAnyPackage(
-              "io.pawl.domain.machine..",
-              "io.pawl.domain.registry..",
-              "io.pawl.domain.keyring..",
-              "io.pawl.domain.reencryption..");
+          .belongToAnyOf(State.class, Command.class, Slice.class);
 
   @ArchTest
   static final ArchRule only_the_feature_list_names_a_features_entry_point =

@@ -9,7 +9,7 @@ import io.pawl.adapters.ratis.snapshot.SnapshotDirectory;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.log.AppliedEntry;
+import io.pawl.domain.machine.AppliedEntry;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.LogCipher;

@@ -10,7 +10,7 @@ import static io.pawl.ports.testkit.Deadline.await;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.ports.log.MemberRole;
 import java.io.IOException;
 import java.nio.file.Path;

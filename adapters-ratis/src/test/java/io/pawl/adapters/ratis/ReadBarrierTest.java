@@ -5,7 +5,7 @@ import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.adapters.ratis.replication.ReadConfirmation;
-import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.log.Applier;
 import java.io.IOException;
 import java.nio.file.Files;

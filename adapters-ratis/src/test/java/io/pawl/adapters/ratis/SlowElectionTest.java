@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.election.RaftState;
 import io.pawl.adapters.ratis.reflection.RatisMethod;
-import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Result;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;

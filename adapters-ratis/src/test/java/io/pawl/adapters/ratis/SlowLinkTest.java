@@ -5,8 +5,8 @@ import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.adapters.ratis.transport.MessageLimits;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Result;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.adapters.ratis.snapshot.SnapshotDirectory;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;

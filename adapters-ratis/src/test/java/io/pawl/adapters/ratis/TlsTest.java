@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
-import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.domain.machine.Result;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.testkit.Deadline;

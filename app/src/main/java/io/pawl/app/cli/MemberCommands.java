@@ -12,7 +12,7 @@ import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.LogPosition;
 import io.pawl.secrets.api.AccessApi;
 import io.pawl.secrets.api.ClusterApi;
 import io.pawl.secrets.client.PawlClient;

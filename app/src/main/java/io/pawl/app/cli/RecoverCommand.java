@@ -5,7 +5,7 @@ import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.fault.ClusterError;
-import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.secrets.api.ClusterApi;
 import io.pawl.secrets.client.PawlClient;

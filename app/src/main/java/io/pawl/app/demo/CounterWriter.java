@@ -4,11 +4,11 @@ package io.pawl.app.demo;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.io.MoreFiles;
+import io.pawl.domain.registry.LocalEpoch;
+import io.pawl.domain.registry.NodeId;
+import io.pawl.domain.registry.NodeName;
 import io.pawl.domain.seal.Nonce;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.writer.LocalEpoch;
-import io.pawl.domain.writer.NodeId;
-import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.support.SystemEntropy;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.collect.ImmutableMap;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.registry.NodeName;
 import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;

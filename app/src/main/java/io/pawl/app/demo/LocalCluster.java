@@ -20,7 +20,7 @@ import io.pawl.core.internal.node.settings.NodeSettings.Limits;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
-import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.registry.NodeName;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;

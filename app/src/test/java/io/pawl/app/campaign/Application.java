@@ -16,7 +16,7 @@ import io.pawl.app.campaign.transition.BankKeyRetirement;
 import io.pawl.app.campaign.transition.KeyRetirement;
 import io.pawl.app.campaign.transition.Transition;
 import io.pawl.app.harness.GoldenFiles;
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.secrets.api.KeyApi;
 import java.io.IOException;
 import java.nio.file.Path;

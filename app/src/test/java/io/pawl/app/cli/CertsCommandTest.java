@@ -7,7 +7,7 @@ import com.google.common.collect.Iterables;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.internal.protocol.tls.MemberCredentials;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
-import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.registry.NodeName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -60,7 +60,7 @@ final class DemoControlsTest {
                 "StoreApplier",
                 "publish(machine.state());",
                 """
-                Bytes local = io.pawl.domain.row.Rows.u64(hashCode());
+                Bytes local = io.pawl.domain.machine.Rows.u64(hashCode());
                 store.commit(Map.of(Bytes.utf8("!retired|none"), Optional.of(local)));
                 publish(machine.state());
                 """),

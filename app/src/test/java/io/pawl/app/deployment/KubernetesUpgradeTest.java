@@ -3,7 +3,7 @@ package io.pawl.app.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.ClusterVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

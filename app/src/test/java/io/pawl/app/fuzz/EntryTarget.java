@@ -4,8 +4,8 @@ package io.pawl.app.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.Features;
-import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.RequestId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.testkit.InMemoryStore;
 import io.pawl.secrets.features.state.RowCodecs;

@@ -3,8 +3,8 @@ package io.pawl.app.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.Keystore;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.fuzz;
 
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.secrets.features.transit.state.KeyMaterial;

@@ -7,7 +7,7 @@ import io.pawl.core.internal.node.directory.DataDirectory;
 import io.pawl.core.internal.node.directory.Engines;
 import io.pawl.core.internal.node.settings.Address;
 import io.pawl.core.internal.node.settings.NodeSettings;
-import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.registry.NodeName;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -4,8 +4,8 @@ package io.pawl.app.harness;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.pawl.core.internal.replica.TestDirectories;
-import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.RequestId;
 import io.pawl.secrets.server.AccessFixtures;
 import io.pawl.secrets.server.state.token.Token;
 import java.io.ByteArrayOutputStream;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.TestDirectories;
-import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.secrets.client.PawlClient;

@@ -20,7 +20,7 @@ import io.pawl.core.internal.replica.store.EncryptedEngine;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DatabaseId;
-import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.registry.NodeName;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.SystemEntropy;

@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.protocol.json.Json;
-import io.pawl.domain.key.DekId;
+import io.pawl.domain.registry.DekId;
+import io.pawl.domain.registry.LocalEpoch;
+import io.pawl.domain.registry.NodeSlot;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.writer.LocalEpoch;
-import io.pawl.domain.writer.NodeSlot;
 import io.pawl.ports.testkit.Deadline;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;

@@ -13,13 +13,13 @@ import static io.pawl.secrets.features.kv.ValueFixtures.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.arbitrary.KeyFixtures;
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Noop;
+import io.pawl.domain.machine.StatePage;
 import io.pawl.domain.machine.Upgrade;
-import io.pawl.domain.row.StatePage;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.features.SynchronousProviders;

@@ -3,14 +3,14 @@ package io.pawl.app.state;
 
 import io.pawl.app.Features;
 import io.pawl.domain.commit.CommitSlice;
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.Slice;
-import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.TableSpec;
+import io.pawl.domain.machine.StoredResult;
+import io.pawl.domain.machine.TableSpec;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.spi.Feature;

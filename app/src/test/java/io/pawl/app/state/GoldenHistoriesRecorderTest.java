@@ -4,11 +4,11 @@ package io.pawl.app.state;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.keyring.KeyChange;
-import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.log.Result;
+import io.pawl.domain.key.KeyChange;
+import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.machine.Result;
 import io.pawl.secrets.features.state.model.InMemorySystem;
 import io.pawl.secrets.features.state.model.ModelRun;
 import io.pawl.secrets.features.state.model.SystemUnderTest;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.keyring.KeyTable;
-import io.pawl.domain.log.RequestId;
-import io.pawl.domain.log.Result;
+import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.RequestId;
+import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.state.model.SystemUnderTest;

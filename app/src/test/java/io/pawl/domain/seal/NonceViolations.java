@@ -2,7 +2,7 @@
 package io.pawl.domain.seal;
 
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.writer.Registration;
+import io.pawl.domain.registry.Registration;
 
 /** Creates a nonce sequence without a receipt. */
 public final class NonceViolations {

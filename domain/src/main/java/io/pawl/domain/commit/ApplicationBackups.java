@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.commit;
 
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
-import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.TableSpec;
+import io.pawl.domain.machine.TableSpec;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 

@@ -3,14 +3,14 @@ package io.pawl.domain.commit;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.domain.log.Refusal;
-import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.machine.BoundEnvelope;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.CoreRefusal;
 import io.pawl.domain.machine.Priority;
-import io.pawl.domain.refusal.CoreRefusal;
-import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.machine.Refusal;
+import io.pawl.domain.machine.StoredResult;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.List;

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.commit;
 
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.keyring.KeyRingSlice;
+import io.pawl.domain.key.EnvelopeOwner;
+import io.pawl.domain.key.KeyRingSlice;
+import io.pawl.domain.machine.BoundEnvelope;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.reencryption.EnvelopeOwner;
+import io.pawl.domain.machine.StatePage;
+import io.pawl.domain.machine.TableSpec;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.registry.RegistrySlice;
-import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.StatePage;
-import io.pawl.domain.row.TableSpec;
-import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;

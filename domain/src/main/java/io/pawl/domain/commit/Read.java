@@ -4,7 +4,7 @@ package io.pawl.domain.commit;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;

@@ -4,8 +4,8 @@ package io.pawl.domain.commit;
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.pawl.domain.reencryption.EnvelopeCounts;
-import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.key.EnvelopeCounts;
+import io.pawl.domain.machine.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
 import java.util.regex.Pattern;
 

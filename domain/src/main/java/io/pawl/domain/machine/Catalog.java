@@ -5,11 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Extension.Guard;
-import io.pawl.domain.refusal.RefusalCode;
-import io.pawl.domain.row.OrderedBytes;
-import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
-import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.log.StoredResult;
-import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;

@@ -3,11 +3,6 @@ package io.pawl.domain.machine;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.log.Refusal;
-import io.pawl.domain.log.Result;
-import io.pawl.domain.log.StoredResult;
-import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;

@@ -3,7 +3,6 @@ package io.pawl.domain.machine;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.Optional;

@@ -4,8 +4,6 @@ package io.pawl.domain.machine;
 import com.google.common.collect.Iterables;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.log.RequestId;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
-import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.refusal.CoreRefusal;
-import io.pawl.domain.row.TableSpec;
 import java.util.List;
 
 /** The built-in slice, which is part of every state machine. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
-import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Extension.Guard;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
-import io.pawl.domain.log.RequestId;
-import io.pawl.domain.log.Result;
-import io.pawl.domain.log.StoredResult;
-import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;

@@ -3,8 +3,6 @@ package io.pawl.domain.machine;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.refusal.RefusalCode;
-import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.Bytes;
 import java.util.Collection;
 import java.util.List;

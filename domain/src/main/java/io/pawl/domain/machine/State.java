@@ -1,12 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
-import io.pawl.domain.log.AppliedEntry;
-import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.log.LogPosition;
-import io.pawl.domain.row.OrderedBytes;
-import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.StatePage;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;

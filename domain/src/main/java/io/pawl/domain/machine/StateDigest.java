@@ -3,7 +3,6 @@ package io.pawl.domain.machine;
 
 import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
-import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.wire.Bytes;
 import java.util.Map;
 import java.util.Optional;

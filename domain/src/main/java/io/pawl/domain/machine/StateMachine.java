@@ -5,15 +5,8 @@ import static com.google.common.base.Preconditions.checkState;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.log.LogPosition;
-import io.pawl.domain.log.Refusal;
-import io.pawl.domain.log.RequestId;
-import io.pawl.domain.log.Result;
-import io.pawl.domain.log.Result.Done;
-import io.pawl.domain.log.Result.Refused;
-import io.pawl.domain.log.StoredResult;
-import io.pawl.domain.row.Rows;
+import io.pawl.domain.machine.Result.Done;
+import io.pawl.domain.machine.Result.Refused;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
-import io.pawl.domain.log.Refusal;
-import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
 import java.util.Collections;
 import java.util.LinkedHashMap;

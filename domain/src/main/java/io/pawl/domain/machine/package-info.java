@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The replicated state machine, which slices extend. Start at {@link
- * io.pawl.domain.machine.StateMachine}.
+ * The replicated state machine, with its rows, results and refusals. It knows nothing of keys or
+ * transactions, which are slices. Start at {@link io.pawl.domain.machine.StateMachine}.
  */
 @Internal
 @NullMarked

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.registry;
 
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.writer.WriterKey;
 
 /**
  * A slice that has encryption keys, and relies on the writer registry to keep their nonces unique.

@@ -1,21 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.registry;
 
-import io.pawl.domain.log.Refusal;
-import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.CoreRefusal;
+import io.pawl.domain.machine.Refusal;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.refusal.CoreRefusal;
+import io.pawl.domain.machine.StoredResult;
+import io.pawl.domain.registry.RegistrationOutcome.Acceptance;
+import io.pawl.domain.registry.RegistrationOutcome.Accepted;
+import io.pawl.domain.registry.RegistrationOutcome.Denied;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
-import io.pawl.domain.writer.Registration;
-import io.pawl.domain.writer.RegistrationOutcome;
-import io.pawl.domain.writer.RegistrationOutcome.Acceptance;
-import io.pawl.domain.writer.RegistrationOutcome.Accepted;
-import io.pawl.domain.writer.RegistrationOutcome.Denied;
-import io.pawl.domain.writer.WriterRow;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.registry;
 
-import io.pawl.domain.log.Result;
-import io.pawl.domain.row.Rows;
+import io.pawl.domain.machine.Result;
+import io.pawl.domain.machine.Rows;
+import io.pawl.domain.registry.RegistrationOutcome.Accepted;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.writer.RegistrationOutcome;
-import io.pawl.domain.writer.RegistrationOutcome.Accepted;
-import io.pawl.domain.writer.StoredRowCodec;
-import io.pawl.domain.writer.WriterRow;
 import java.util.Optional;
 
 /** Encodes an accepted registration in its command's {@link StoredResult}. */

@@ -3,7 +3,7 @@ package io.pawl.domain.registry;
 
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
-import io.pawl.domain.row.TableSpec;
+import io.pawl.domain.machine.TableSpec;
 
 /** Adds the writer registry to a state machine: its one command, and its table. */
 public final class RegistrySlice implements Slice {

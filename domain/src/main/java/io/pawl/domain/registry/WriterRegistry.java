@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.registry;
 
-import io.pawl.domain.writer.Registration;
-import io.pawl.domain.writer.RegistrationOutcome;
-import io.pawl.domain.writer.RegistrationOutcome.Advanced;
-import io.pawl.domain.writer.RegistrationOutcome.Cloned;
-import io.pawl.domain.writer.RegistrationOutcome.EpochRollback;
-import io.pawl.domain.writer.RegistrationOutcome.Inserted;
-import io.pawl.domain.writer.RegistrationOutcome.Replayed;
-import io.pawl.domain.writer.RegistrationOutcome.SlotCollision;
-import io.pawl.domain.writer.WriterRow;
+import io.pawl.domain.registry.RegistrationOutcome.Advanced;
+import io.pawl.domain.registry.RegistrationOutcome.Cloned;
+import io.pawl.domain.registry.RegistrationOutcome.EpochRollback;
+import io.pawl.domain.registry.RegistrationOutcome.Inserted;
+import io.pawl.domain.registry.RegistrationOutcome.Replayed;
+import io.pawl.domain.registry.RegistrationOutcome.SlotCollision;
 import java.util.Optional;
 
 /**

@@ -1,21 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.registry;
 
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.StatePage;
-import io.pawl.domain.row.TableSpec;
+import io.pawl.domain.machine.StatePage;
+import io.pawl.domain.machine.TableSpec;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.writer.LocalEpoch;
-import io.pawl.domain.writer.NodeSlot;
-import io.pawl.domain.writer.StoredRow;
-import io.pawl.domain.writer.StoredRowCodec;
-import io.pawl.domain.writer.WriterKey;
-import io.pawl.domain.writer.WriterRow;
 import java.util.List;
 import java.util.Optional;
 

@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableSet;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.key.DekId;
+import io.pawl.domain.registry.DekId;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

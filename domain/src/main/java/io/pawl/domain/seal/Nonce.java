@@ -2,12 +2,12 @@
 package io.pawl.domain.seal;
 
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.registry.LocalEpoch;
+import io.pawl.domain.registry.NodeSlot;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
-import io.pawl.domain.writer.LocalEpoch;
-import io.pawl.domain.writer.NodeSlot;
 
 /**
  * The 12 bytes that must never repeat under one data encryption key (DEK).

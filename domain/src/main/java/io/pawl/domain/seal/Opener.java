@@ -3,6 +3,7 @@ package io.pawl.domain.seal;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.machine.BoundEnvelope;
 import io.pawl.domain.seal.Keystore.Dek;
 import io.pawl.domain.wire.Bytes;
 import java.security.GeneralSecurityException;

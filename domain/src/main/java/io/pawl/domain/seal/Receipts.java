@@ -4,9 +4,9 @@ package io.pawl.domain.seal;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.writer.LocalEpoch;
-import io.pawl.domain.writer.Registration;
-import io.pawl.domain.writer.WriterKey;
+import io.pawl.domain.registry.LocalEpoch;
+import io.pawl.domain.registry.Registration;
+import io.pawl.domain.registry.WriterKey;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -2,10 +2,10 @@
 package io.pawl.domain.seal;
 
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.writer.Incarnation;
-import io.pawl.domain.writer.Registration;
-import io.pawl.domain.writer.WriterRow;
+import io.pawl.domain.registry.DekId;
+import io.pawl.domain.registry.Incarnation;
+import io.pawl.domain.registry.Registration;
+import io.pawl.domain.registry.WriterRow;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.arbitrary;
 
-import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.StoredResult;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.function.Consumer;
 

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.arbitrary;
 
-import io.pawl.domain.key.DekId;
+import io.pawl.domain.registry.DekId;
+import io.pawl.domain.registry.LocalEpoch;
+import io.pawl.domain.registry.NodeSlot;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.Nonce;
 import io.pawl.domain.seal.Salt;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.writer.LocalEpoch;
-import io.pawl.domain.writer.NodeSlot;
 
 /** Builds well-formed envelopes without encrypting, for tests that never decrypt them. */
 public final class UnencryptedEnvelope {

@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
-import io.pawl.domain.writer.NodeId;
-import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.registry.NodeId;
+import io.pawl.domain.registry.NodeName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -8,7 +8,7 @@ import io.pawl.domain.exploration.Protocol.Decision;
 import io.pawl.domain.exploration.Protocol.Step;
 import io.pawl.domain.exploration.World.Phase;
 import io.pawl.domain.exploration.World.Session;
-import io.pawl.domain.writer.WriterRow;
+import io.pawl.domain.registry.WriterRow;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -3,8 +3,8 @@ package io.pawl.domain.exploration;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import io.pawl.domain.registry.WriterRow;
 import io.pawl.domain.seal.Nonce;
-import io.pawl.domain.writer.WriterRow;
 import java.util.Collections;
 import java.util.Optional;
 

@@ -8,14 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.log.Refusal;
-import io.pawl.domain.log.RequestId;
-import io.pawl.domain.log.Result;
-import io.pawl.domain.log.StoredResult;
-import io.pawl.domain.refusal.RefusalCode;
-import io.pawl.domain.row.OrderedBytes;
-import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;

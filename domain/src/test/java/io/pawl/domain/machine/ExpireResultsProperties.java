@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.log.RequestId;
-import io.pawl.domain.log.Result;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

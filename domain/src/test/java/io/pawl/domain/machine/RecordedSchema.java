@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
-import io.pawl.domain.refusal.RefusalCode;
-import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteReader;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Lists;
 import io.pawl.domain.arbitrary.Edit;
 import io.pawl.domain.arbitrary.InMemoryMachine;
-import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.StatePage;
 import io.pawl.domain.wire.Bytes;
 import java.util.HashMap;
 import java.util.List;

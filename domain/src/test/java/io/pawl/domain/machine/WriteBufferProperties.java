@@ -3,8 +3,6 @@ package io.pawl.domain.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.row.OrderedBytes;
-import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;

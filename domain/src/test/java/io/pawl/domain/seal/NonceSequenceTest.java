@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.writer.LocalEpoch;
-import io.pawl.domain.writer.NodeSlot;
+import io.pawl.domain.registry.LocalEpoch;
+import io.pawl.domain.registry.NodeSlot;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;

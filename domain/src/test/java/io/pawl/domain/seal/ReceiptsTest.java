@@ -8,11 +8,11 @@ import static io.pawl.domain.seal.SealFixtures.registration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.writer.Incarnation;
-import io.pawl.domain.writer.LocalEpoch;
-import io.pawl.domain.writer.NodeId;
-import io.pawl.domain.writer.Registration;
+import io.pawl.domain.registry.DekId;
+import io.pawl.domain.registry.Incarnation;
+import io.pawl.domain.registry.LocalEpoch;
+import io.pawl.domain.registry.NodeId;
+import io.pawl.domain.registry.Registration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

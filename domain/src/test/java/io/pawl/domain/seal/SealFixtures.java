@@ -2,13 +2,13 @@
 package io.pawl.domain.seal;
 
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
+import io.pawl.domain.registry.DekId;
+import io.pawl.domain.registry.Incarnation;
+import io.pawl.domain.registry.LocalEpoch;
+import io.pawl.domain.registry.NodeId;
+import io.pawl.domain.registry.Registration;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.writer.Incarnation;
-import io.pawl.domain.writer.LocalEpoch;
-import io.pawl.domain.writer.NodeId;
-import io.pawl.domain.writer.Registration;
 import java.security.SecureRandom;
 import java.util.Arrays;
 

@@ -3,8 +3,8 @@ package io.pawl.domain.seal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.writer.LocalEpoch;
-import io.pawl.domain.writer.WriterRow;
+import io.pawl.domain.registry.LocalEpoch;
+import io.pawl.domain.registry.WriterRow;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

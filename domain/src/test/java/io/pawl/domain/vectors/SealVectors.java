@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.registry.DekId;
+import io.pawl.domain.registry.NodeSlot;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.KeyWrap;
@@ -18,7 +19,6 @@ import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
-import io.pawl.domain.writer.NodeSlot;
 import java.util.HexFormat;
 
 /** Checks the vectors for nonces, wrapped keys and envelopes. */

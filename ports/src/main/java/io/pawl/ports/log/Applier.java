@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.log;
 
-import io.pawl.domain.log.AppliedEntry;
-import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.log.LogPosition;
-import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.AppliedEntry;
 import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Result;
 import io.pawl.ports.store.WriterRegistryStore;
 import java.util.List;
 

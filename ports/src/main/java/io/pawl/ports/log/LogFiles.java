@@ -3,7 +3,7 @@ package io.pawl.ports.log;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.log.AppliedEntry;
+import io.pawl.domain.machine.AppliedEntry;
 import io.pawl.domain.wire.Bytes;
 import java.nio.file.Path;
 import java.util.function.Consumer;

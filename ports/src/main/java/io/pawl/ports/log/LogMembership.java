@@ -2,7 +2,7 @@
 package io.pawl.ports.log;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.ClusterVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

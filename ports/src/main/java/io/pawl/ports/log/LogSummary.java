@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.log;
 
-import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.LogPosition;
 import java.util.List;
 
 /**

@@ -3,7 +3,7 @@ package io.pawl.ports.log;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.registry.NodeName;
 
 /**
  * A cluster member and its addresses.

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.log;
 
-import io.pawl.domain.log.LogPosition;
-import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Result;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.log;
 
-import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Result;
 
 /**
  * All interfaces of a running member's log. Only the code that assembles a member holds this type.

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.log;
 
-import io.pawl.domain.log.AppliedEntry;
-import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.AppliedEntry;
+import io.pawl.domain.machine.LogPosition;
 import java.nio.file.Path;
 
 /**

@@ -2,8 +2,8 @@
 package io.pawl.ports.peers;
 
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.ReplicatedLog;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.store;
 
-import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
 import java.nio.file.Path;
 import java.util.Map;

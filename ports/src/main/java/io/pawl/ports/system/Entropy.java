@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.system;
 
-import io.pawl.domain.log.RequestId;
+import io.pawl.domain.machine.RequestId;
+import io.pawl.domain.registry.Incarnation;
 import io.pawl.domain.seal.RandomSource;
-import io.pawl.domain.writer.Incarnation;
 import java.nio.ByteBuffer;
 
 /** A source of random bytes for keys and ids. Thread-safe. */

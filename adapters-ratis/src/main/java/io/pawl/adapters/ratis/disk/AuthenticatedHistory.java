@@ -4,7 +4,7 @@ package io.pawl.adapters.ratis.disk;
 import io.pawl.adapters.ratis.sealed.Link;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.log.AppliedEntry;
+import io.pawl.domain.machine.AppliedEntry;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package io.pawl.adapters.ratis.disk;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.log.AppliedEntry;
+import io.pawl.domain.machine.AppliedEntry;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.LogCipher;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.relay;
 
-import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Result;
 import io.pawl.ports.log.Member;
 import java.util.concurrent.CompletableFuture;
 

@@ -2,8 +2,8 @@
 package io.pawl.adapters.ratis.sealed;
 
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.log.AppliedEntry;
-import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.AppliedEntry;
+import io.pawl.domain.machine.LogPosition;
 import java.nio.ByteBuffer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;

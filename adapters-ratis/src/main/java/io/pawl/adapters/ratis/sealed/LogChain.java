@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.log.AppliedEntry;
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.AppliedEntry;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.ports.log.Applier;
 import java.io.IOException;
 import java.security.SecureRandom;

@@ -9,7 +9,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.support.DurableFile;

@@ -9,7 +9,7 @@ import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.LogEngine;
 import java.io.IOException;

@@ -4,7 +4,7 @@ package io.pawl.adapters.ratis.snapshot;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.LogPosition;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

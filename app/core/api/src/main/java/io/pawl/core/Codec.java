@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Utf8;
 import com.google.common.primitives.Longs;
-import io.pawl.domain.row.Rows;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.wire.Bytes;
 import java.nio.charset.StandardCharsets;
 

@@ -2,7 +2,7 @@
 package io.pawl.core;
 
 import com.google.common.collect.Comparators;
-import io.pawl.domain.row.Rows;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.wire.Bytes;
 import java.util.function.BiFunction;
 

@@ -21,7 +21,7 @@ import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DatabaseId;
-import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.registry.NodeName;
 import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
 import java.nio.file.Path;

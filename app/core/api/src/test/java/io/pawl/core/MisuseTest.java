@@ -11,7 +11,7 @@ import com.google.common.base.Throwables;
 import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.log.ReplicatedLog;
 import java.util.List;

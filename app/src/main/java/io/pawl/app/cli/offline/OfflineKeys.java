@@ -17,7 +17,7 @@ import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.KeyRing;
-import io.pawl.domain.keyring.KeyTable;
+import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;

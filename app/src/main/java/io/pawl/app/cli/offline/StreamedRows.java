@@ -2,7 +2,7 @@
 package io.pawl.app.cli.offline;
 
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
-import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -11,7 +11,7 @@ import io.pawl.app.harness.Attempt;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.core.internal.protocol.json.Json;
-import io.pawl.domain.key.DekId;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.Nonce;
 import io.pawl.domain.wire.Bytes;

@@ -4,7 +4,7 @@ package io.pawl.app.campaign.transition;
 import io.pawl.app.campaign.cluster.Testbed;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.core.internal.protocol.MemberApi;
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.ports.testkit.Deadline;
 import java.time.Duration;
 import java.util.Optional;

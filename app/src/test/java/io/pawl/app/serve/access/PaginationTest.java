@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
 import io.pawl.app.harness.TestNode;
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.row.StatePage;
-import io.pawl.domain.writer.NodeId;
-import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.machine.StatePage;
+import io.pawl.domain.registry.DekId;
+import io.pawl.domain.registry.NodeId;
+import io.pawl.domain.registry.NodeName;
 import io.pawl.secrets.api.KeyApi;
 import io.pawl.secrets.client.PawlClient;
 import io.pawl.secrets.server.state.policy.Capability;

@@ -14,7 +14,7 @@ import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.TestDirectories;
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import com.google.common.base.Splitter;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.Features;
 import io.pawl.app.serve.http.OpenApi.Endpoint;
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.secrets.server.InMemoryMember;
 import io.pawl.secrets.server.http.InMemoryApi;
 import io.pawl.secrets.server.http.InMemoryApi.Client;

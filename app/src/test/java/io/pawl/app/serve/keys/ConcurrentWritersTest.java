@@ -12,7 +12,7 @@ import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.StatePage;
+import io.pawl.domain.machine.StatePage;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.secrets.client.PawlClient;

@@ -16,7 +16,7 @@ import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.replica.TestDirectories;
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.api.KeyApi;
 import io.pawl.secrets.client.PawlClient;

@@ -10,7 +10,7 @@ import io.pawl.core.Node;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.TestDirectories;
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -14,7 +14,7 @@ import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.testkit.Deadline;

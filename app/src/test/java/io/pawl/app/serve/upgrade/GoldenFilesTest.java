@@ -25,7 +25,7 @@ import io.pawl.core.internal.replica.keys.RaftCipher;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.store.WriterRegistryStore;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve.upgrade;
 
-import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.log.Result;
-import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
+import io.pawl.domain.machine.StoredResult;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.secrets.api.Api;
 import io.pawl.secrets.server.http.Response;

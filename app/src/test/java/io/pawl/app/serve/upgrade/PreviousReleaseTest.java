@@ -21,7 +21,7 @@ import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.api.ClusterApi;
 import io.pawl.secrets.api.Condition;

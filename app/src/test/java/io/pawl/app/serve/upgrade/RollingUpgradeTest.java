@@ -13,7 +13,7 @@ import io.pawl.app.harness.TestNode;
 import io.pawl.app.harness.WriteLoad;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.replica.TestDirectories;
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.api.ClusterApi;
 import io.pawl.secrets.client.PawlClient;

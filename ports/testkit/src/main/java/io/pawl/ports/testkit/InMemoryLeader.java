@@ -7,9 +7,9 @@ import static java.util.stream.Collectors.partitioningBy;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.log.LogPosition;
-import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Result;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.LogCipher;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import static io.pawl.ports.testkit.EngineFixture.scanAll;
 import static io.pawl.ports.testkit.StoreAssertions.assertRows;
 import static org.assertj.core.api.Assertions.fail;
 
-import io.pawl.domain.row.Rows;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
 import java.nio.ByteBuffer;

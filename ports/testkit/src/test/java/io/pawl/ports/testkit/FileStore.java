@@ -5,7 +5,7 @@ import static io.pawl.ports.testkit.EngineFixture.scanAll;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
-import io.pawl.domain.row.Rows;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;

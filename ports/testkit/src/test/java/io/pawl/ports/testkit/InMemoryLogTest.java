@@ -5,13 +5,13 @@ import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.google.common.collect.Maps;
-import io.pawl.domain.keyring.KeyRingSlice;
-import io.pawl.domain.log.AppliedEntry;
-import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.log.LogPosition;
-import io.pawl.domain.log.Result;
+import io.pawl.domain.key.KeyRingSlice;
+import io.pawl.domain.machine.AppliedEntry;
 import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.wire.ByteWriter;

@@ -2,16 +2,16 @@
 package io.pawl.app.bench;
 
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
+import io.pawl.domain.registry.DekId;
+import io.pawl.domain.registry.LocalEpoch;
+import io.pawl.domain.registry.NodeId;
+import io.pawl.domain.registry.Registration;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.seal.Receipts;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.seal.SecretBytes;
-import io.pawl.domain.writer.LocalEpoch;
-import io.pawl.domain.writer.NodeId;
-import io.pawl.domain.writer.Registration;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.system.Entropy;
 

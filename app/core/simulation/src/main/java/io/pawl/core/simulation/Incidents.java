@@ -10,7 +10,7 @@ import io.pawl.core.Keys;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.keys.StorageCipher;
 import io.pawl.core.simulation.Incident.Kind;
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.testkit.InMemoryStore;

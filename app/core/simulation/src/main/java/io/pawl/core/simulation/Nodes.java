@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.Catalog;
-import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.registry.NodeName;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.Peers;
 import io.pawl.ports.testkit.InMemoryCluster;

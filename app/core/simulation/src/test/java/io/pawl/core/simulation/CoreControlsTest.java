@@ -107,7 +107,7 @@ final class CoreControlsTest {
             Patch.of(
                 "Commit",
                 "return tx.done();",
-                "return new io.pawl.domain.log.Result.Done(tx.newRevision(), System.nanoTime());"),
+                "return new io.pawl.domain.machine.Result.Done(tx.newRevision(), System.nanoTime());"),
             "has diverged"),
         argumentSet(
             "a command throws after a race",

@@ -14,7 +14,7 @@ import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.SealedRows;
 import io.pawl.domain.commit.Write;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.row.Rows;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -3,9 +3,9 @@ package io.pawl.core.simulation;
 
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.jobs.Task;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Result;
 import io.pawl.ports.testkit.VirtualTime;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;

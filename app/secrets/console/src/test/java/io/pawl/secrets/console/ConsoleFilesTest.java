@@ -3,7 +3,7 @@ package io.pawl.secrets.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.secrets.server.http.InMemoryApi;
 import io.pawl.secrets.server.http.Response;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import io.pawl.core.internal.replica.cluster.ClusterView;
 import io.pawl.core.internal.replica.jobs.Job;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.core.internal.replica.keys.StorageCipher;
-import io.pawl.domain.keyring.KeyRingSlice;
+import io.pawl.domain.key.KeyRingSlice;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;

@@ -2,8 +2,8 @@
 package io.pawl.secrets.server;
 
 import io.pawl.core.internal.replica.keys.StorageCipher;
+import io.pawl.domain.machine.BoundEnvelope;
 import io.pawl.domain.machine.Slice;
-import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.http.Response;
 import io.pawl.secrets.server.pipeline.Operation;

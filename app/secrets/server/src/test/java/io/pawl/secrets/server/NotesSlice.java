@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server;
 
-import io.pawl.domain.keyring.KeyTable;
-import io.pawl.domain.log.Result;
-import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Priority;
+import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
-import io.pawl.domain.row.TableSpec;
+import io.pawl.domain.machine.StoredResult;
+import io.pawl.domain.machine.TableSpec;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.replica.ScriptedLog;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Result;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.testkit.VirtualTime;
 import io.pawl.secrets.server.pipeline.Caller;

@@ -12,7 +12,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.KeyRing;
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.MemberStatus;

@@ -6,7 +6,7 @@ import io.pawl.core.internal.replica.keys.KekChoice;
 import io.pawl.core.internal.replica.keys.KeyGenerator;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.KeyRing;
-import io.pawl.domain.keyring.KeyTable;
+import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.machine.State;
 import java.util.Optional;
 

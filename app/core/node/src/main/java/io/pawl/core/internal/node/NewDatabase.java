@@ -9,7 +9,7 @@ import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.key.DatabaseId;
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.SystemEntropy;

@@ -28,7 +28,7 @@ import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.KeyRing;
-import io.pawl.domain.keyring.KeyTable;
+import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.machine.Extension;
 import io.pawl.domain.machine.State;
 import io.pawl.ports.log.LogEngine;

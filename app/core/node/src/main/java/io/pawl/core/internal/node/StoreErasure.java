@@ -13,7 +13,7 @@ import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.KeyRing;
-import io.pawl.domain.keyring.KeyTable;
+import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.machine.State;
 import io.pawl.ports.peers.DiskSpace;
 import java.nio.file.Path;

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.KeyChange;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.keyring.KeyChange;
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.ports.testkit.InMemoryStore;

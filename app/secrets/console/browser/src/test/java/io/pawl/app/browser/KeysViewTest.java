@@ -4,8 +4,8 @@ package io.pawl.app.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.writer.NodeId;
-import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.registry.NodeId;
+import io.pawl.domain.registry.NodeName;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.Strings;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.RequestId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.Level;
 import io.pawl.secrets.features.kv.service.ChangeFeed;

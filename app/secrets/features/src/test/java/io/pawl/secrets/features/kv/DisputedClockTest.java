@@ -15,7 +15,7 @@ import io.pawl.core.internal.protocol.HttpInput;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.replica.clock.ClockComparison;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.machine.Result.Done;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.api.error.ApiError;

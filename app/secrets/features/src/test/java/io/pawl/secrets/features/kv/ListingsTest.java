@@ -7,7 +7,7 @@ import static io.pawl.secrets.features.kv.ValueFixtures.prefix;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.domain.row.StatePage;
+import io.pawl.domain.machine.StatePage;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.kv.service.Edit;
 import io.pawl.secrets.features.kv.service.ValueReads;

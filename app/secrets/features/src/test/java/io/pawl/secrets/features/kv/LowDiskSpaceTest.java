@@ -7,10 +7,10 @@ import static io.pawl.secrets.features.kv.ValueFixtures.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.node.capacity.CapacityCheck;
-import io.pawl.domain.log.RequestId;
-import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.RequestId;
+import io.pawl.domain.machine.Result.Refused;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.RowCount;

@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.replica.jobs.Job;
 import io.pawl.core.internal.replica.keys.Reencryption;
-import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.keyring.KeyTable;
-import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.machine.Result.Done;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.kv.service.Edit;
 import io.pawl.secrets.features.kv.service.ValueWrites;

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Result;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.kv.service.Edit;
 import io.pawl.secrets.features.kv.service.ValuePath;

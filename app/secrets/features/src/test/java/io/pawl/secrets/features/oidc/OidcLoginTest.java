@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Iterables;
 import io.pawl.core.internal.protocol.json.Json;
-import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.SynchronousProviders;

@@ -5,7 +5,7 @@ import static io.pawl.core.simulation.Incident.MAX_CLOCK_SKEW;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.machine.Result.Done;
 import io.pawl.secrets.api.Level;
 import io.pawl.secrets.features.kv.state.KvMounts;
 import io.pawl.secrets.server.InMemoryMember;

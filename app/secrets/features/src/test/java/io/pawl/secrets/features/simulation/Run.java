@@ -15,7 +15,7 @@ import io.pawl.core.simulation.SimulationInternals.NodeProcess;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Result;
 import io.pawl.secrets.features.TestFeatures;
 import io.pawl.secrets.server.InMemoryMember;
 import io.pawl.secrets.server.Server;

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
-import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.EnvelopeOwner;
 import io.pawl.domain.key.Purpose;
+import io.pawl.domain.machine.BoundEnvelope;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.reencryption.EnvelopeOwner;
-import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.TestState;

@@ -3,9 +3,9 @@ package io.pawl.secrets.features.state;
 
 import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.row.Rows;
+import io.pawl.domain.machine.Rows;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.transit.state.KeyMaterial;

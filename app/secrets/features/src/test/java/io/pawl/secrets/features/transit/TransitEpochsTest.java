@@ -5,14 +5,14 @@ import static io.pawl.secrets.features.TestFeatures.TRANSIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.replica.keys.WriterSessions;
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.DekId;
+import io.pawl.domain.registry.NodeName;
 import io.pawl.domain.registry.WriterTable;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.seal.Nonce;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.system.Entropy;
 import io.pawl.secrets.features.transit.service.Ciphertext;
 import io.pawl.secrets.features.transit.service.TransitCipher;

@@ -3,8 +3,8 @@ package io.pawl.secrets.features.transit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.TestFeatures;
 import io.pawl.secrets.features.state.model.RowCheck;

@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Strings;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.keyring.KeyTable;
+import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.transit.state.TransitSlice;
 import io.pawl.secrets.features.transit.state.TransitTable;

@@ -5,12 +5,12 @@ import static io.pawl.secrets.features.TestFeatures.TRANSIT;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.keyring.KeyTable;
-import io.pawl.domain.log.Result;
-import io.pawl.domain.log.Result.Refused;
+import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Result;
+import io.pawl.domain.machine.Result.Refused;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.error.TransitError;
 import io.pawl.secrets.features.transit.service.TransitCipher;

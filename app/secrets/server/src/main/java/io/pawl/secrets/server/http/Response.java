@@ -10,7 +10,7 @@ import io.netty.util.AsciiString;
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Result;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.Api;
 import io.pawl.secrets.api.OperatorWording;

@@ -3,10 +3,10 @@ package io.pawl.secrets.server.pipeline;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind.Retry;
-import io.pawl.domain.log.RequestId;
-import io.pawl.domain.log.Result;
-import io.pawl.domain.log.Result.Done;
-import io.pawl.domain.log.Result.Refused;
+import io.pawl.domain.machine.RequestId;
+import io.pawl.domain.machine.Result;
+import io.pawl.domain.machine.Result.Done;
+import io.pawl.domain.machine.Result.Refused;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Optional;

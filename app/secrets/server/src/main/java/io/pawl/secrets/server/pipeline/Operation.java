@@ -6,10 +6,10 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.log.Result;
-import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Extension.Guard;
+import io.pawl.domain.machine.Result;
+import io.pawl.domain.machine.Result.Done;
 import io.pawl.secrets.server.pipeline.OperationSpec.Trait;
 import io.pawl.secrets.server.state.policy.Permission;
 import java.util.EnumSet;

@@ -6,8 +6,8 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Result;
 import io.pawl.secrets.server.pipeline.Operation.Decided;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.pipeline;
 
-import io.pawl.domain.log.RequestId;
+import io.pawl.domain.machine.RequestId;
 import io.pawl.secrets.server.pipeline.MemoryBudget.Lease;
 import java.util.Optional;
 import java.util.concurrent.Executor;

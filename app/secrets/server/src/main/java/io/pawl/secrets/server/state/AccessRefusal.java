@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.state;
 
-import static io.pawl.domain.refusal.RefusalCode.code;
+import static io.pawl.domain.machine.RefusalCode.code;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.refusal.RefusalCode;
+import io.pawl.domain.machine.RefusalCode;
 import io.pawl.secrets.api.error.AccessError;
 
 /** The refusals of changes to tokens, policies and mounts. */

@@ -2,7 +2,7 @@
 package io.pawl.secrets.server.state;
 
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.row.TableSpec;
+import io.pawl.domain.machine.TableSpec;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 

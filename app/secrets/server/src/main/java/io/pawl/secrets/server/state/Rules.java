@@ -2,9 +2,9 @@
 package io.pawl.secrets.server.state;
 
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 

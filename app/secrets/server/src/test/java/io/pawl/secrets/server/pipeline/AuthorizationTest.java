@@ -14,8 +14,8 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Noop;
+import io.pawl.domain.machine.Result;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.api.error.AdminError;
 import io.pawl.secrets.api.error.ApiError;

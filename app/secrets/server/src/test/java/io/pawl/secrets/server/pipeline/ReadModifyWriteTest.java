@@ -9,12 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.keyring.KeyChange;
-import io.pawl.domain.log.Result;
-import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.key.KeyChange;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Result;
+import io.pawl.domain.machine.Result.Done;
+import io.pawl.domain.registry.DekId;
 import io.pawl.secrets.server.ScriptedFollower;
 import io.pawl.secrets.server.pipeline.Operation.Decided;
 import io.pawl.secrets.server.state.policy.Permission;

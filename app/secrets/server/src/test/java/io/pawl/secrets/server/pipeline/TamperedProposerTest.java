@@ -4,8 +4,8 @@ package io.pawl.secrets.server.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.AccessFixtures;

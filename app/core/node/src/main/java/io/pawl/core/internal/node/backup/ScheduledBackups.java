@@ -9,7 +9,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.registry.NodeName;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.system.Scheduler;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.capacity;
 
-import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.State;
 import java.util.Optional;
 

@@ -11,7 +11,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.LogFiles;

@@ -4,7 +4,7 @@ package io.pawl.core.internal.node.directory;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.SectorReader;

@@ -4,8 +4,8 @@ package io.pawl.core.internal.node.frontend;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.NodeName;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.peers.Promise;
 import java.util.function.Consumer;
 

@@ -3,7 +3,7 @@ package io.pawl.core.internal.node.lifecycle;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.machine.State;
 import io.pawl.ports.log.LogSummary;
 import io.pawl.ports.peers.MemberStatus;

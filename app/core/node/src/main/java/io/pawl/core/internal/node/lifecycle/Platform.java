@@ -2,8 +2,8 @@
 package io.pawl.core.internal.node.lifecycle;
 
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.log.LogPosition;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.machine.State;
 import io.pawl.ports.log.LogSummary;
 import io.pawl.ports.log.Member;

@@ -23,7 +23,7 @@ import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.ReplicatedLog;
 import io.pawl.ports.peers.MemberStatus;

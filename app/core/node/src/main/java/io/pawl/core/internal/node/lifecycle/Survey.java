@@ -7,7 +7,7 @@ import static java.util.stream.Collectors.toMap;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity.Fence;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.MemberStatus.Origin;

@@ -11,7 +11,7 @@ import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.RingKey;
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.peers.MemberStatus;

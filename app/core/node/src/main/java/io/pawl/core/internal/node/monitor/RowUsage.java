@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.monitor;
 
-import io.pawl.domain.keyring.KeyTable;
+import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.machine.State;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.RowCount;

@@ -3,7 +3,7 @@ package io.pawl.core.internal.node.routes;
 
 import com.google.common.collect.ImmutableSet;
 import io.pawl.core.internal.replica.jobs.Threads;
-import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.registry.NodeName;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

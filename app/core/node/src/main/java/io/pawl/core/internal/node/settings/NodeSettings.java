@@ -8,7 +8,7 @@ import io.pawl.core.internal.node.backup.BackupSchedule;
 import io.pawl.core.internal.node.capacity.CapacityCheck;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.domain.key.DatabaseId;
-import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.registry.NodeName;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.store.WriterRegistryStore.Engine;

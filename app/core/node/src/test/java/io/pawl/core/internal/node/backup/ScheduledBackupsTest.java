@@ -9,7 +9,7 @@ import com.google.common.io.RecursiveDeleteOption;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.registry.NodeName;
 import io.pawl.ports.system.Scheduler;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;

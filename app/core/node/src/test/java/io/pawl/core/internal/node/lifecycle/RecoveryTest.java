@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.log.LogSummary;
 import java.time.Duration;
 import java.util.List;

@@ -4,7 +4,7 @@ package io.pawl.core.internal.node.lifecycle;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.log.LogSummary;
 import io.pawl.ports.log.Member;
 import java.math.BigInteger;

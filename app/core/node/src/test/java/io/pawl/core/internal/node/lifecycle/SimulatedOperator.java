@@ -10,7 +10,7 @@ import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DatabaseId;
-import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.peers.MemberStatus;
 import java.util.Comparator;
 import java.util.List;

@@ -4,7 +4,7 @@ package io.pawl.core.internal.node.lifecycle;
 import io.pawl.core.internal.node.lifecycle.SimulatedLog.Entry;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.log.Member;
 import java.math.BigInteger;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.pawl.core.internal.node.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.log.ReplicatedLog;

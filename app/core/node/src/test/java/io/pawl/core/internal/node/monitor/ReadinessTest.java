@@ -7,12 +7,12 @@ import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.domain.fault.Wording;
+import io.pawl.domain.registry.Incarnation;
+import io.pawl.domain.registry.LocalEpoch;
+import io.pawl.domain.registry.NodeId;
+import io.pawl.domain.registry.NodeName;
 import io.pawl.domain.registry.Register;
-import io.pawl.domain.writer.Incarnation;
-import io.pawl.domain.writer.LocalEpoch;
-import io.pawl.domain.writer.NodeId;
-import io.pawl.domain.writer.NodeName;
-import io.pawl.domain.writer.Registration;
+import io.pawl.domain.registry.Registration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

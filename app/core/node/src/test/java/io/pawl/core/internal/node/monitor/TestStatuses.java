@@ -2,8 +2,8 @@
 package io.pawl.core.internal.node.monitor;
 
 import io.pawl.core.internal.replica.TestStates;
-import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.log.ReplicatedLog;

@@ -3,7 +3,7 @@ package io.pawl.core.internal.protocol.tls;
 
 import com.google.common.net.InetAddresses;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.registry.NodeName;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;

@@ -6,7 +6,7 @@ import static io.pawl.domain.fault.RequestError.CERTIFICATE_UNUSABLE;
 import com.google.common.collect.Comparators;
 import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.registry.NodeName;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.security.PublicKey;

@@ -9,7 +9,7 @@ import com.google.common.hash.Hashing;
 import com.google.common.primitives.Bytes;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
-import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.registry.NodeName;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ package io.pawl.core.internal.protocol.tls;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.registry.NodeName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.registry.NodeName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.core.internal.replica.jobs.Proposer;
 import io.pawl.domain.fault.ClusterError;
-import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.Upgrade;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Report;

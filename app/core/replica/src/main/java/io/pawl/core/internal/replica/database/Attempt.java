@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.database;
 
-
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.jobs.Proposer;
 import io.pawl.core.internal.replica.jobs.Threads;
-import io.pawl.domain.log.RequestId;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.RequestId;
+import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import java.util.concurrent.CompletableFuture;

@@ -5,9 +5,9 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.log.RequestId;
-import io.pawl.domain.log.Result;
-import io.pawl.domain.refusal.CoreRefusal;
+import io.pawl.domain.machine.CoreRefusal;
+import io.pawl.domain.machine.RequestId;
+import io.pawl.domain.machine.Result;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -12,7 +12,7 @@ import io.pawl.domain.commit.SealedRows;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.machine.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
 import java.util.NavigableMap;
 import java.util.Optional;

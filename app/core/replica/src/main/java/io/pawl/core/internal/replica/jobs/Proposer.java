@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.jobs;
 
-import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.State;
 import java.util.concurrent.CompletableFuture;
 

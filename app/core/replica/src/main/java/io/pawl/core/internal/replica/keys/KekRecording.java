@@ -4,11 +4,11 @@ package io.pawl.core.internal.replica.keys;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.core.internal.replica.jobs.Job;
+import io.pawl.domain.key.KekChange;
 import io.pawl.domain.key.KeyRing;
-import io.pawl.domain.keyring.KekChange;
-import io.pawl.domain.keyring.KeyTable;
-import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.log.Result;
+import io.pawl.domain.key.KeyTable;
+import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.State;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -2,13 +2,13 @@
 package io.pawl.core.internal.replica.keys;
 
 import io.pawl.core.internal.replica.jobs.Job;
-import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyChange;
+import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
-import io.pawl.domain.keyring.KeyChange;
-import io.pawl.domain.keyring.KeyTable;
-import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.registry.WriterTable;
 import java.util.stream.Stream;
 import org.slf4j.Logger;

@@ -8,7 +8,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.KeyRing;
-import io.pawl.domain.keyring.KeyTable;
+import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;

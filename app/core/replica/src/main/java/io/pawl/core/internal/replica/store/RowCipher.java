@@ -12,7 +12,7 @@ import io.pawl.domain.commit.SealedRows;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Slices;
-import io.pawl.domain.row.TableSpec;
+import io.pawl.domain.machine.TableSpec;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.ByteWriter;

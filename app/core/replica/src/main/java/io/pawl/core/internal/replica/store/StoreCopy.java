@@ -4,7 +4,7 @@ package io.pawl.core.internal.replica.store;
 import com.google.common.collect.Maps;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
-import io.pawl.domain.row.Rows;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;

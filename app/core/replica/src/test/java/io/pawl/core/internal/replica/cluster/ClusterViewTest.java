@@ -13,7 +13,7 @@ import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
 import java.io.IOException;

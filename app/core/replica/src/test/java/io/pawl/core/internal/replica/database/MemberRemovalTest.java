@@ -9,7 +9,7 @@ import io.pawl.core.internal.replica.TestStates;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
-import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Result;
 import org.junit.jupiter.api.Test;
 
 final class MemberRemovalTest {

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.core.internal.replica.LossyKek;
 import io.pawl.core.internal.replica.TestStates;
-import io.pawl.domain.keyring.KeyTable;
+import io.pawl.domain.key.KeyTable;
+import io.pawl.domain.registry.NodeName;
 import io.pawl.domain.seal.Keystore;
-import io.pawl.domain.writer.NodeName;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.kek.KekReplacement;
 import io.pawl.ports.support.SystemEntropy;

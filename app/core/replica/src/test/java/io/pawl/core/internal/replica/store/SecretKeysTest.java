@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.domain.machine.Catalog;
-import io.pawl.domain.row.Rows;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.testkit.InMemoryStore;

@@ -12,8 +12,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestStates;
-import io.pawl.domain.keyring.KeyChange;
-import io.pawl.domain.log.ClusterVersion;
+import io.pawl.domain.key.KeyChange;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;

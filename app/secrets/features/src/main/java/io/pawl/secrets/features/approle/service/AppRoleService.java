@@ -6,7 +6,7 @@ import static io.pawl.secrets.features.login.service.RoleService.existing;
 import static io.pawl.secrets.features.login.service.RoleService.path;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.machine.Result.Done;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.system.Entropy;
 import io.pawl.secrets.api.error.LoginError;

@@ -5,7 +5,7 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.TableSpec;
+import io.pawl.domain.machine.TableSpec;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.secrets.features.login.state.LoginConfig;
 import io.pawl.secrets.features.login.state.LoginMethod;

@@ -5,7 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static io.pawl.secrets.features.groups.service.GroupService.requireControlOf;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.machine.Result.Done;
 import io.pawl.secrets.features.groups.state.Group;
 import io.pawl.secrets.features.groups.state.GroupChange;
 import io.pawl.secrets.features.groups.state.GroupTable;

@@ -2,8 +2,8 @@
 package io.pawl.secrets.features.jwt.service;
 
 import io.pawl.domain.fault.RequestError;
-import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Result.Done;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.error.LoginError;
 import io.pawl.secrets.features.jwt.state.ClaimBinding;

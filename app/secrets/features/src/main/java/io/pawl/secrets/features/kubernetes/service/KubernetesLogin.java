@@ -4,7 +4,7 @@ package io.pawl.secrets.features.kubernetes.service;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.ImmutableSortedMap;
-import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.machine.Result.Done;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.error.LoginError;
 import io.pawl.secrets.features.kubernetes.state.KubernetesBinding;

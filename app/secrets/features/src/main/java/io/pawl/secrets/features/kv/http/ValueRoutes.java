@@ -8,7 +8,7 @@ import static java.util.stream.Collectors.joining;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Longs;
 import io.pawl.core.internal.protocol.json.Json;
-import io.pawl.domain.row.StatePage;
+import io.pawl.domain.machine.StatePage;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.AccessApi;
 import io.pawl.secrets.api.ValueApi;

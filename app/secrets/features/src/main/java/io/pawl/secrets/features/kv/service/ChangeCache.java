@@ -4,7 +4,7 @@ package io.pawl.secrets.features.kv.service;
 import static java.util.Objects.requireNonNull;
 
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.StatePage;
+import io.pawl.domain.machine.StatePage;
 import io.pawl.secrets.api.error.KvError;
 import io.pawl.secrets.features.kv.state.ChangeTable;
 import io.pawl.secrets.features.kv.state.ChangeTable.ChangeSet;

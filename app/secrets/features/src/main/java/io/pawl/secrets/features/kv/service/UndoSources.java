@@ -7,7 +7,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import io.pawl.core.internal.replica.keys.StorageCipher;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.keyring.KeyTable;
+import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.kv.state.ValueChange.Reencrypt;
 import io.pawl.secrets.features.kv.state.ValueHistory;

@@ -12,7 +12,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.StatePage;
+import io.pawl.domain.machine.StatePage;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.api.error.KvError;

@@ -2,10 +2,10 @@
 package io.pawl.secrets.features.kv.state;
 
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.StatePage;
-import io.pawl.domain.row.TableSpec;
+import io.pawl.domain.machine.StatePage;
+import io.pawl.domain.machine.TableSpec;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;

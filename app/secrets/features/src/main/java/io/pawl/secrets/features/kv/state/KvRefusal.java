@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.features.kv.state;
 
-import static io.pawl.domain.refusal.RefusalCode.code;
+import static io.pawl.domain.machine.RefusalCode.code;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.refusal.RefusalCode;
+import io.pawl.domain.machine.RefusalCode;
 import io.pawl.secrets.api.error.KvError;
 
 /** The refusals of changes to values. */

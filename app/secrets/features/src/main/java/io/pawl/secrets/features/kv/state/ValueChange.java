@@ -5,7 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.CharMatcher;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.machine.StoredResult;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;

@@ -4,7 +4,7 @@ package io.pawl.secrets.features.kv.state;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.ImmutableSortedMap;
-import io.pawl.domain.key.DekId;
+import io.pawl.domain.registry.DekId;
 import io.pawl.secrets.server.state.mount.ValueSettings;
 import java.util.ArrayList;
 import java.util.Collection;

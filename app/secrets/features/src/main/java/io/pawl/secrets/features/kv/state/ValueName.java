@@ -5,7 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.primitives.Longs;
-import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.machine.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.features.kv.state;
 
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.keyring.KeyTable;
-import io.pawl.domain.log.Refusal;
-import io.pawl.domain.log.Result.Done;
-import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Refusal;
+import io.pawl.domain.machine.Result.Done;
+import io.pawl.domain.machine.StoredResult;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.kv.state.ValueChange.Condition;

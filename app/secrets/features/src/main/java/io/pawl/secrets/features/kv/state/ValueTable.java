@@ -2,13 +2,13 @@
 package io.pawl.secrets.features.kv.state;
 
 import com.google.common.collect.Comparators;
+import io.pawl.domain.key.EnvelopeCounts;
+import io.pawl.domain.machine.BoundEnvelope;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.reencryption.EnvelopeCounts;
-import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.StatePage;
-import io.pawl.domain.row.TableSpec;
-import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.machine.StatePage;
+import io.pawl.domain.machine.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;

@@ -4,7 +4,7 @@ package io.pawl.secrets.features.login.service;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.machine.Result.Done;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.error.LoginError;
 import io.pawl.secrets.features.kv.service.ValueReads;

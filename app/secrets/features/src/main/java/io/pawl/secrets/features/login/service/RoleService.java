@@ -3,7 +3,7 @@ package io.pawl.secrets.features.login.service;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.machine.Result.Done;
 import io.pawl.domain.machine.State;
 import io.pawl.secrets.api.error.LoginError;
 import io.pawl.secrets.features.login.state.LoginChange;

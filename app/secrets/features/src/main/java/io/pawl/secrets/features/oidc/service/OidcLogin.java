@@ -6,7 +6,7 @@ import static java.util.concurrent.CompletableFuture.allOf;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.base.Ascii;
-import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.machine.Result.Done;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.system.Entropy;
 import io.pawl.secrets.api.error.LoginError;

@@ -4,13 +4,13 @@ package io.pawl.secrets.features.oidc.state;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.log.Refusal;
-import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Priority;
+import io.pawl.domain.machine.Refusal;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.StoredResult;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.secrets.server.state.token.Token;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.features.oidc.state;
 
-import static io.pawl.domain.refusal.RefusalCode.code;
+import static io.pawl.domain.machine.RefusalCode.code;
 
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.refusal.RefusalCode;
+import io.pawl.domain.machine.RefusalCode;
 import io.pawl.secrets.api.error.LoginError;
 
 /** The refusals of OIDC logins. */

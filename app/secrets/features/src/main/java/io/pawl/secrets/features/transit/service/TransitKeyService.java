@@ -6,7 +6,7 @@ import static com.google.common.base.Preconditions.checkState;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Result;
 import io.pawl.secrets.api.error.TransitError;
 import io.pawl.secrets.features.transit.state.TransitChange;
 import io.pawl.secrets.features.transit.state.TransitKey;

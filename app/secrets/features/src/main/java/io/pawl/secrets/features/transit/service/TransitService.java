@@ -8,7 +8,7 @@ import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.key.DekId;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.system.Entropy;
 import io.pawl.secrets.features.transit.state.TransitChange;

@@ -3,8 +3,8 @@ package io.pawl.secrets.features.transit.state;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.machine.BoundEnvelope;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.ByteWriter;

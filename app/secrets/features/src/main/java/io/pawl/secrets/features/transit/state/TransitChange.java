@@ -2,16 +2,16 @@
 package io.pawl.secrets.features.transit.state;
 
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.keyring.KeyTable;
-import io.pawl.domain.log.Refusal;
-import io.pawl.domain.log.Result;
-import io.pawl.domain.log.StoredResult;
+import io.pawl.domain.key.KeyTable;
+import io.pawl.domain.machine.BoundEnvelope;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.refusal.CoreRefusal;
-import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.machine.CoreRefusal;
+import io.pawl.domain.machine.Refusal;
+import io.pawl.domain.machine.Result;
+import io.pawl.domain.machine.StoredResult;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.List;

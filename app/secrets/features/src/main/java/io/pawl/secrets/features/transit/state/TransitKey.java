@@ -3,7 +3,7 @@ package io.pawl.secrets.features.transit.state;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.domain.keyring.KeyChange;
+import io.pawl.domain.key.KeyChange;
 import java.util.Optional;
 
 /**

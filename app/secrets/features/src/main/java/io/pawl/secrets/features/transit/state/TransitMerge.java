@@ -2,7 +2,7 @@
 package io.pawl.secrets.features.transit.state;
 
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.row.Rows;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.Merge;
 import java.util.List;

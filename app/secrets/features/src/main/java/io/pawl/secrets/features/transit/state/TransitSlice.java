@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.features.transit.state;
 
-import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.EnvelopeOwner;
+import io.pawl.domain.machine.BoundEnvelope;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.reencryption.EnvelopeOwner;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.registry.KeyOwner;
-import io.pawl.domain.row.Rows;
-import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.registry.WriterKey;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.writer.WriterKey;
 import io.pawl.secrets.server.state.Merge;
 import io.pawl.secrets.server.state.mount.MountData;
 import io.pawl.secrets.server.state.mount.MountType;

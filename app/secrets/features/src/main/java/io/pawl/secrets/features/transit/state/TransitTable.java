@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.features.transit.state;
 
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.keyring.KeyTable;
+import io.pawl.domain.key.EnvelopeCounts;
+import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.reencryption.EnvelopeCounts;
+import io.pawl.domain.machine.TableSpec;
+import io.pawl.domain.registry.DekId;
+import io.pawl.domain.registry.NodeSlot;
+import io.pawl.domain.registry.WriterKey;
 import io.pawl.domain.registry.WriterTable;
-import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.writer.NodeSlot;
-import io.pawl.domain.writer.WriterKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -2,9 +2,9 @@
 package io.pawl.secrets.features.transit.state;
 
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.seal.BoundEnvelope;
+import io.pawl.domain.machine.BoundEnvelope;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.secrets.server.state.restore.ClientKeyOwner;
 

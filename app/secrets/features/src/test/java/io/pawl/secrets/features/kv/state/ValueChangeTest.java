@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.key.DekId;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;

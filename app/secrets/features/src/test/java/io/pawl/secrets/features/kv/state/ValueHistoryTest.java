@@ -5,7 +5,7 @@ import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.pawl.domain.key.DekId;
+import io.pawl.domain.registry.DekId;
 import io.pawl.secrets.server.state.mount.ValueSettings;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -6,11 +6,11 @@ import static io.pawl.secrets.features.kv.ValueFixtures.put;
 import static io.pawl.secrets.features.kv.ValueFixtures.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.log.Result.Refused;
-import io.pawl.domain.log.StoredResult;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Result.Refused;
+import io.pawl.domain.machine.StoredResult;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.error.KvError;

@@ -12,7 +12,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.State;
 import io.pawl.secrets.api.error.LoginError;
 import io.pawl.secrets.features.approle.service.AppRoleService;

@@ -8,8 +8,8 @@ import static io.pawl.secrets.server.InMemoryMember.resultOf;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Noop;
+import io.pawl.domain.machine.Result;
 import io.pawl.secrets.features.approle.state.AppRoleBinding;
 import io.pawl.secrets.features.login.state.LoginTable;
 import io.pawl.secrets.features.login.state.Role;

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.StatePage;
+import io.pawl.domain.machine.StatePage;
 import io.pawl.secrets.features.approle.state.SecretIdChange;
 import io.pawl.secrets.features.approle.state.SecretIdTable;
 import io.pawl.secrets.server.Server;

@@ -5,8 +5,8 @@ import static io.pawl.secrets.features.TestFeatures.CATALOG;
 import static io.pawl.secrets.features.state.model.Rejection.require;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.OrderedBytes;
 import io.pawl.secrets.features.oidc.state.FlowChange;
 import io.pawl.secrets.features.oidc.state.FlowId;
 import io.pawl.secrets.features.oidc.state.FlowTable;

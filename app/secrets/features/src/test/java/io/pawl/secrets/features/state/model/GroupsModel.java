@@ -5,9 +5,9 @@ import static io.pawl.secrets.features.TestFeatures.CATALOG;
 import static io.pawl.secrets.features.state.model.Rejection.require;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.domain.machine.OrderedBytes;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.OrderedBytes;
-import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.groups.state.Group;
 import io.pawl.secrets.features.groups.state.GroupChange;

@@ -4,13 +4,13 @@ package io.pawl.secrets.features.state.model;
 import static io.pawl.secrets.features.TestFeatures.CATALOG;
 
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.keyring.KeyChange;
-import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.log.Result;
+import io.pawl.domain.key.KeyChange;
 import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.secrets.server.state.TestState;
 import io.pawl.secrets.server.state.access.AccessSlice;

@@ -6,8 +6,8 @@ import static net.jqwik.api.Arbitraries.frequencyOf;
 import static net.jqwik.api.Combinators.combine;
 
 import com.google.common.collect.ImmutableSortedMap;
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.approle.state.AppRoleBinding;
 import io.pawl.secrets.features.approle.state.SecretId;

@@ -6,8 +6,8 @@ import static io.pawl.secrets.features.state.model.Rejection.require;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.approle.state.AppRoleBinding;
 import io.pawl.secrets.features.approle.state.AppRoleRefusal;

@@ -5,11 +5,11 @@ import static io.pawl.secrets.features.TestFeatures.CATALOG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
-import io.pawl.domain.keyring.KeyChange;
-import io.pawl.domain.keyring.KeyTable;
-import io.pawl.domain.log.Result;
-import io.pawl.domain.log.Result.Refused;
+import io.pawl.domain.key.KeyChange;
+import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Result;
+import io.pawl.domain.machine.Result.Refused;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;

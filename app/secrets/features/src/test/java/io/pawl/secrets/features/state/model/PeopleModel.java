@@ -4,8 +4,8 @@ package io.pawl.secrets.features.state.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.token.PersonChange;
 import io.pawl.secrets.server.state.token.PersonRecord;

@@ -5,8 +5,8 @@ import static io.pawl.secrets.features.TestFeatures.CATALOG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.primitives.Longs;
+import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.policy.Policy;
 import io.pawl.secrets.server.state.policy.PolicyName;

@@ -5,13 +5,13 @@ import static net.jqwik.api.Arbitraries.frequency;
 import static net.jqwik.api.Arbitraries.frequencyOf;
 import static net.jqwik.api.Combinators.combine;
 
-import io.pawl.domain.log.ClusterVersion;
-import io.pawl.domain.log.RequestId;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.ExpireResults;
 import io.pawl.domain.machine.Extension.Guard;
 import io.pawl.domain.machine.Noop;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.RequestId;
 import io.pawl.domain.machine.Upgrade;
 import io.pawl.secrets.server.state.access.AccessGuard;
 import java.util.List;

@@ -2,10 +2,10 @@
 package io.pawl.secrets.features.state.model;
 
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.keyring.KeyChange;
-import io.pawl.domain.log.Result;
+import io.pawl.domain.key.KeyChange;
+import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.machine.Result;
 import java.util.List;
 
 /** A state machine and its storage, initially empty. */

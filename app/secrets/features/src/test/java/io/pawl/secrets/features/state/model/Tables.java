@@ -3,10 +3,10 @@ package io.pawl.secrets.features.state.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.key.DekId;
+import io.pawl.domain.machine.OrderedBytes;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.OrderedBytes;
-import io.pawl.domain.row.Rows;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.wire.Bytes;
 import java.util.Map;
 import java.util.SortedMap;

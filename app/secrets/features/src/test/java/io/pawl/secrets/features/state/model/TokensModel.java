@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Longs;
-import io.pawl.domain.row.OrderedBytes;
-import io.pawl.domain.row.StatePage;
+import io.pawl.domain.machine.OrderedBytes;
+import io.pawl.domain.machine.StatePage;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.state.model.Coverage.Scenario;
 import io.pawl.secrets.server.state.AccessRefusal;

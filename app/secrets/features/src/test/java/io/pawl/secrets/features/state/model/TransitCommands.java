@@ -7,8 +7,8 @@ import static net.jqwik.api.Arbitraries.just;
 import static net.jqwik.api.Combinators.combine;
 
 import com.google.common.collect.Lists;
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.transit.state.KeyMaterial;

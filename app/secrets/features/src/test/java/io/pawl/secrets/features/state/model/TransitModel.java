@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Maps;
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.WrappedKey;
-import io.pawl.domain.row.OrderedBytes;
+import io.pawl.domain.machine.OrderedBytes;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.state.model.Coverage.Scenario;

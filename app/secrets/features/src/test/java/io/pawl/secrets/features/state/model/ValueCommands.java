@@ -7,8 +7,8 @@ import static net.jqwik.api.Combinators.combine;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Lists;
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.registry.DekId;
 import io.pawl.secrets.features.kv.state.MarkKind;
 import io.pawl.secrets.features.kv.state.ValueChange;
 import io.pawl.secrets.features.kv.state.ValueChange.Condition;

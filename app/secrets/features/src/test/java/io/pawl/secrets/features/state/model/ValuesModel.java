@@ -4,8 +4,8 @@ package io.pawl.secrets.features.state.model;
 import static io.pawl.secrets.features.state.model.Rejection.require;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.kv.state.ChangeTable;
 import io.pawl.secrets.features.kv.state.ChangedValue;

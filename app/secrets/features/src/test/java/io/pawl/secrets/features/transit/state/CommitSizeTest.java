@@ -3,8 +3,8 @@ package io.pawl.secrets.features.transit.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.RequestId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

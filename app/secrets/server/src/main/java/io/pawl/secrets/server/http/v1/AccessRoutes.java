@@ -6,7 +6,7 @@ import static java.util.stream.Collectors.toSet;
 
 import com.google.common.collect.Lists;
 import io.pawl.core.internal.protocol.json.Json;
-import io.pawl.domain.row.StatePage;
+import io.pawl.domain.machine.StatePage;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.AccessApi;
 import io.pawl.secrets.api.error.AccessError;

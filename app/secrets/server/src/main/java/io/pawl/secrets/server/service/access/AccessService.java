@@ -6,8 +6,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.stream.Collectors.toSet;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Result.Done;
 import io.pawl.domain.machine.State;
 import io.pawl.secrets.api.AccessApi.Kind;
 import io.pawl.secrets.api.error.AccessError;

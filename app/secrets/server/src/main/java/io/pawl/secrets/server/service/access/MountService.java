@@ -5,7 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.domain.fault.RequestError;
-import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.machine.Result.Done;
 import io.pawl.domain.machine.State;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.server.pipeline.Context;

@@ -4,7 +4,7 @@ package io.pawl.secrets.server.service.access;
 import com.google.common.collect.Iterators;
 import com.google.common.collect.Streams;
 import io.pawl.core.internal.replica.jobs.Job;
-import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.State;
 import io.pawl.secrets.server.state.token.PersonChange;
 import io.pawl.secrets.server.state.token.PersonTable;

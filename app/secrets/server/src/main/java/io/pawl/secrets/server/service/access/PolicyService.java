@@ -6,8 +6,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.Maps;
-import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Result.Done;
 import io.pawl.domain.machine.State;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.api.error.ShellWords;

@@ -3,7 +3,7 @@ package io.pawl.secrets.server.service.access;
 
 import com.google.common.collect.Sets;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.StatePage;
+import io.pawl.domain.machine.StatePage;
 import io.pawl.secrets.api.AccessApi.Kind;
 import io.pawl.secrets.server.pipeline.Operation;
 import io.pawl.secrets.server.state.policy.Identity;

@@ -2,7 +2,7 @@
 package io.pawl.secrets.server.service.access;
 
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.StatePage;
+import io.pawl.domain.machine.StatePage;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.server.pipeline.Context;

@@ -5,8 +5,8 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.io.BaseEncoding;
-import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Result.Done;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.system.Entropy;
 import io.pawl.secrets.api.error.ApiError;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.service.cluster;
 
-import io.pawl.domain.log.LogPosition;
+import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.LogMaintenance;
 import io.pawl.secrets.api.ClusterApi.Backup;

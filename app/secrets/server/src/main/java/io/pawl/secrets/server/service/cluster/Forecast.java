@@ -3,8 +3,8 @@ package io.pawl.secrets.server.service.cluster;
 
 import com.google.common.collect.Iterables;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.log.Result.Refused;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Result.Refused;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import java.util.ArrayList;

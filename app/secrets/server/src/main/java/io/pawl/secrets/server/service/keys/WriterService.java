@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.service.keys;
 
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.log.Result.Done;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Result.Done;
+import io.pawl.domain.machine.StatePage;
+import io.pawl.domain.registry.DekId;
+import io.pawl.domain.registry.Incarnation;
+import io.pawl.domain.registry.LocalEpoch;
+import io.pawl.domain.registry.NodeId;
+import io.pawl.domain.registry.NodeName;
+import io.pawl.domain.registry.NodeSlot;
 import io.pawl.domain.registry.Register;
+import io.pawl.domain.registry.Registration;
+import io.pawl.domain.registry.StoredRow;
 import io.pawl.domain.registry.WriterTable;
-import io.pawl.domain.row.StatePage;
-import io.pawl.domain.writer.Incarnation;
-import io.pawl.domain.writer.LocalEpoch;
-import io.pawl.domain.writer.NodeId;
-import io.pawl.domain.writer.NodeName;
-import io.pawl.domain.writer.NodeSlot;
-import io.pawl.domain.writer.Registration;
-import io.pawl.domain.writer.StoredRow;
 import io.pawl.secrets.server.pipeline.Operation;
 import io.pawl.secrets.server.state.policy.Permission;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import static com.google.common.math.LongMath.saturatedMultiply;
 import io.pawl.core.internal.replica.cluster.ClusterView;
 import io.pawl.core.internal.replica.keys.StorageCipher;
 import io.pawl.domain.fault.StoreError;
-import io.pawl.domain.log.Result.Done;
+import io.pawl.domain.machine.Result.Done;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.wire.Bytes;

@@ -6,12 +6,12 @@ import static io.pawl.domain.machine.CommandHeader.requireCurrentFormat;
 
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.TableSpec;
+import io.pawl.domain.machine.TableSpec;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.AccessRefusal;
 import io.pawl.secrets.server.state.Merge;

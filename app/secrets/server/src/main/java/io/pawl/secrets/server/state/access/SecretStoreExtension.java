@@ -3,11 +3,11 @@ package io.pawl.secrets.server.state.access;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.log.RequestId;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Extension;
 import io.pawl.domain.machine.Extension.Guard;
+import io.pawl.domain.machine.RequestId;
+import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.Slices;

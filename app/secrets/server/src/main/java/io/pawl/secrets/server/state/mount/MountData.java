@@ -2,8 +2,8 @@
 package io.pawl.secrets.server.state.mount;
 
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.Slices;
-import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Optional;

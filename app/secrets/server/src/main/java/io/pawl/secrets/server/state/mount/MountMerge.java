@@ -2,8 +2,8 @@
 package io.pawl.secrets.server.state.mount;
 
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.Merge;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.state.mount;
 
+import io.pawl.domain.machine.BoundEnvelope;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Optional;

@@ -3,11 +3,11 @@ package io.pawl.secrets.server.state.restore;
 
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
+import io.pawl.domain.key.EnvelopeOwner;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.reencryption.EnvelopeOwner;
-import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.StatePage;
-import io.pawl.domain.row.TableSpec;
+import io.pawl.domain.machine.Rows;
+import io.pawl.domain.machine.StatePage;
+import io.pawl.domain.machine.TableSpec;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.Merge;

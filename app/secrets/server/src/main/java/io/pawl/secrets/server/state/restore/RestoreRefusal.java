@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.state.restore;
 
-import static io.pawl.domain.refusal.RefusalCode.code;
+import static io.pawl.domain.machine.RefusalCode.code;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.refusal.RefusalCode;
-import io.pawl.domain.refusal.RefusalCode.Format;
-import io.pawl.domain.refusal.RefusalCode.Layout;
+import io.pawl.domain.machine.RefusalCode;
+import io.pawl.domain.machine.RefusalCode.Format;
+import io.pawl.domain.machine.RefusalCode.Layout;
 import io.pawl.secrets.api.error.AdminError;
 
 /** The refusals of a restore's commands, and of the commands that it holds back. */

@@ -1,23 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.state.restore;
 
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.keyring.KekChange;
-import io.pawl.domain.keyring.KeyChange;
-import io.pawl.domain.keyring.KeyTable;
-import io.pawl.domain.log.Refusal;
+import io.pawl.domain.key.EnvelopeOwner;
+import io.pawl.domain.key.KekChange;
+import io.pawl.domain.key.KeyChange;
+import io.pawl.domain.key.KeyTable;
+import io.pawl.domain.machine.BoundEnvelope;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.ExpireResults;
 import io.pawl.domain.machine.Noop;
+import io.pawl.domain.machine.Refusal;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.TableSpec;
 import io.pawl.domain.machine.Upgrade;
-import io.pawl.domain.reencryption.EnvelopeOwner;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.registry.Register;
-import io.pawl.domain.row.TableSpec;
-import io.pawl.domain.seal.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.RestoreSurvivor;
 import io.pawl.secrets.server.state.restore.Restore.Phase;

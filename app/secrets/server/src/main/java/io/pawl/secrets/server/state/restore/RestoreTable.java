@@ -3,9 +3,9 @@ package io.pawl.secrets.server.state.restore;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.TableSpec;
+import io.pawl.domain.machine.TableSpec;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;

@@ -4,7 +4,7 @@ package io.pawl.secrets.server.state.restore;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
-import io.pawl.domain.row.TableSpec;
+import io.pawl.domain.machine.TableSpec;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.token.PersonChange;
 import java.util.List;

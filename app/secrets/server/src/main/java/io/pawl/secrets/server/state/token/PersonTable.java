@@ -2,9 +2,9 @@
 package io.pawl.secrets.server.state.token;
 
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.Rows;
-import io.pawl.domain.row.TableSpec;
+import io.pawl.domain.machine.TableSpec;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.mount.MountTable;
 import io.pawl.secrets.server.state.policy.PolicyName;

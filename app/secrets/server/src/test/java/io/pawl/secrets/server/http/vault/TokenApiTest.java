@@ -4,7 +4,7 @@ package io.pawl.secrets.server.http.vault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.machine.State;
-import io.pawl.domain.row.StatePage;
+import io.pawl.domain.machine.StatePage;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.AccessFixtures;
 import io.pawl.secrets.server.http.InMemoryApi;

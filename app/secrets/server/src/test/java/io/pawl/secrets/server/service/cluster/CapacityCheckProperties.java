@@ -4,11 +4,11 @@ package io.pawl.secrets.server.service.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.node.capacity.CapacityCheck;
-import io.pawl.domain.log.RequestId;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Extension.Guard;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.RequestId;
+import io.pawl.domain.machine.Result;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.RowCount;
 import io.pawl.secrets.api.OperatorWording;

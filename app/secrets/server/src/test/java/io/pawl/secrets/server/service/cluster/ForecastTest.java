@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.arbitrary.Edit;
 import io.pawl.domain.arbitrary.InMemoryMachine;
-import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.RequestId;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.WriteLimits;
-import io.pawl.domain.row.Rows;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.stream.IntStream;

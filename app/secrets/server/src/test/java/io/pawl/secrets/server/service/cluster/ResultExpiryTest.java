@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.log.Result;
 import io.pawl.domain.machine.Noop;
+import io.pawl.domain.machine.Result;
 import io.pawl.secrets.server.InMemoryMember;
 import io.pawl.secrets.server.ScriptedFollower;
 import io.pawl.secrets.server.http.InMemoryApi;

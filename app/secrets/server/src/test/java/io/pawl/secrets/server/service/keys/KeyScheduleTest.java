@@ -3,7 +3,7 @@ package io.pawl.secrets.server.service.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.keyring.KeyTable;
+import io.pawl.domain.key.KeyTable;
 import io.pawl.secrets.server.http.InMemoryApi;
 import java.time.Duration;
 import java.util.List;

@@ -4,15 +4,15 @@ package io.pawl.secrets.server.state.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.pawl.domain.log.RequestId;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.RequestId;
 import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
-import io.pawl.domain.row.OrderedBytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.secrets.server.service.access.ReservedPaths;
 import io.pawl.secrets.server.state.TestState;

@@ -9,7 +9,7 @@ import static io.pawl.secrets.server.state.policy.Permission.PUBLIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.pawl.domain.writer.NodeName;
+import io.pawl.domain.registry.NodeName;
 import io.pawl.secrets.server.state.TestState;
 import java.util.EnumSet;
 import java.util.List;

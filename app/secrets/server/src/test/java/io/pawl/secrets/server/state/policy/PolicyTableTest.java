@@ -3,9 +3,9 @@ package io.pawl.secrets.server.state.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.log.Result;
-import io.pawl.domain.log.Result.Done;
-import io.pawl.domain.log.Result.Refused;
+import io.pawl.domain.machine.Result;
+import io.pawl.domain.machine.Result.Done;
+import io.pawl.domain.machine.Result.Refused;
 import io.pawl.secrets.server.state.TestState;
 import java.util.List;
 import org.junit.jupiter.api.Test;

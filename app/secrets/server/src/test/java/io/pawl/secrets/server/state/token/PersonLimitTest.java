@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSortedSet;
 import io.pawl.domain.arbitrary.Edit;
-import io.pawl.domain.log.Result;
+import io.pawl.domain.machine.Result;
 import io.pawl.secrets.server.Server;
 import io.pawl.secrets.server.state.TestState;
 import io.pawl.secrets.server.state.policy.Identity;

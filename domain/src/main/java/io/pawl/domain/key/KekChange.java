@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.key;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Lists;
+import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.CoreRefusal;
+import io.pawl.domain.machine.Refusal;
+import io.pawl.domain.machine.StoredResult;
+import io.pawl.domain.wire.ByteWriter;
+import java.util.List;
+import java.util.Optional;
+
+/** The steps of replacing the KEK (ADR 0108). {@link KeyChangeCodec} describes the encoding. */
+public sealed interface KekChange extends Command {
+
+  /**
+   * Rewraps every key, and records the KEK that has done so. A cluster that has been upgraded
+   * records its first KEK by replacing it with itself.
+   *
+   * @param from the id of the old KEK, as the members are configured with it. That can differ from
+   *     the recorded id, because a key service's id changes with its URL
+   */
+  record Replace(KekId from, KekId to, Rewrap rewrap) implements KekChange {
+    static final int OPCODE = 0x23;
+
+    @Override
+    public StoredResult decide(CommandTransaction tx) {
+      KekHistory history =
+          KeyTable.ring(tx).flatMap(KeyRing::kek).orElseGet(() -> KekHistory.startingWith(from));
+      if (history.former().contains(to)) {
+        return Refusal.of(CoreRefusal.KEK_CHANGED);
+      }
+      KekHistory next =
+          history.current().equals(to) ? history : history.replacedBy(from).replacedBy(to);
+      return rewrap.applyWith(tx, Optional.of(next));
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) {
+      rewrap.writeTo(to.writeTo(from.writeTo(CommandHeader.write(out, OPCODE))));
+    }
+
+    @Override
+    public ClusterVersion since() {
+      return ClusterVersion.V6;
+    }
+  }
+
+  /**
+   * Records that no member needs a former KEK. The proposer must first have every member erase its
+   * old files, because a command cannot read them.
+   *
+   * @param current the ring's KEK before that erasure began
+   */
+  record Release(KekId current) implements KekChange {
+    static final int OPCODE = 0x24;
+
+    @Override
+    public StoredResult decide(CommandTransaction tx) {
+      Optional<KeyRing> ring =
+          KeyTable.ring(tx).filter(it -> it.currentKek().equals(Optional.of(current)));
+      if (ring.isEmpty()) {
+        return Refusal.of(CoreRefusal.KEK_CHANGED);
+      }
+      KeyTable.put(tx, ring.get().withKek(ring.get().kek().map(KekHistory::withAllReleased)));
+      return tx.done();
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) {
+      current.writeTo(CommandHeader.write(out, OPCODE));
+    }
+
+    @Override
+    public ClusterVersion since() {
+      return ClusterVersion.V6;
+    }
+  }
+
+  /**
+   * Replaces the wrapped bytes of every key. The keys themselves and all registrations are
+   * unchanged. From cluster version 6, members propose it only as part of a {@link Replace}.
+   *
+   * @param keys every key in the ring, in id order
+   */
+  record Rewrap(CreatedAt createdAt, List<WrappedKey> keys) implements KekChange {
+    static final int SUBTAG = 2;
+
+    public Rewrap {
+      keys = List.copyOf(keys);
+      checkArgument(
+          keys.size() >= 2 && keys.size() <= KeyRing.MAX_KEYS,
+          "A key ring must have 2 to %s keys.",
+          KeyRing.MAX_KEYS);
+    }
+
+    @Override
+    public StoredResult decide(CommandTransaction tx) {
+      return KeyTable.ring(tx).flatMap(KeyRing::kek).isPresent()
+          ? Refusal.of(CoreRefusal.KEK_CHANGED)
+          : applyWith(tx, Optional.empty());
+    }
+
+    private StoredResult applyWith(CommandTransaction tx, Optional<KekHistory> kek) {
+      List<WrappedDek> wrapped = Lists.transform(keys, WrappedKey::wrapped);
+      Optional<KeyRing> ring = KeyTable.ring(tx);
+      if (ring.isEmpty()) {
+        return Refusal.of(CoreRefusal.NOT_BOOTSTRAPPED);
+      }
+      KeyRing existing = ring.get();
+      if (!Lists.transform(existing.keys(), RingKey::id)
+          .equals(Lists.transform(keys, WrappedKey::id))) {
+        return Refusal.of(CoreRefusal.KEY_RING_CHANGED, wrapped.size(), existing.keys().size());
+      }
+      for (WrappedKey key : keys) {
+        if (key.wrapped().isEmpty()) {
+          return Refusal.of(CoreRefusal.KEY_EMPTY, key.id().value());
+        }
+      }
+      if (ImmutableSet.copyOf(wrapped).size() < wrapped.size()) {
+        return Refusal.of(CoreRefusal.REWRAP_DUPLICATE);
+      }
+      KeyTable.put(tx, existing.rewrapped(wrapped).withKek(kek));
+      return tx.done();
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) {
+      KeyChangeCodec.writeHeader(out.u8(KeyChange.Rotate.OPCODE), createdAt);
+      out.u8(SUBTAG).u32(keys.size());
+      keys.forEach(key -> KeyChangeCodec.write(out, key));
+    }
+  }
+}

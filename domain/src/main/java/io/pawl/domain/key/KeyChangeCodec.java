@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.key;
+
+import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.registry.DekId;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
+import java.util.Optional;
+
+/**
+ * Encodes the fields that the commands of the key ring share. {@link Registration} encodes a
+ * writer.
+ *
+ * <pre>
+ * 04 bootstrap  version u8 = 2 | created_at_ms u64 | dek_id u32 | len u32 | wrapped   for storage
+ *                 | dek_id u32 | len u32 | wrapped                                    for raft
+ *                 | count u32 | writers
+ * 05 rotate     version u8 = 2 | created_at_ms u64 | kind u8 = 1 | dek_id u32 | purpose u8
+ *                 | len u32 | wrapped | writer
+ *    rewrap     version u8 = 2 | created_at_ms u64 | kind u8 = 2
+ *                 | count u32 | each: dek_id u32 | len u32 | wrapped
+ * 13 retire     version u8 = 2 | dek_id u32
+ * 14 schedule   version u8 = 2 | period_ms u64
+ * 15 automatic  version u8 = 2 | dek_id u32 of the key to replace | rotate, with its opcode
+ * 17 initialize cluster_version u16, at least 2 | bootstrap, without its opcode
+ * 22 under KEK  version u8 = 2 | kek_id u32 | initialize or rotate, with its opcode
+ * 23 replace    version u8 = 2 | kek_id u32 of the old KEK | kek_id u32 | rewrap, with its opcode
+ * 24 release    version u8 = 2 | kek_id u32
+ * </pre>
+ */
+final class KeyChangeCodec {
+  /** Precedes a command that adds keys, and names the KEK that has wrapped them. */
+  static final int UNDER_KEK = 0x22;
+
+  private KeyChangeCodec() {}
+
+  static void writeKek(ByteWriter out, Optional<KekId> kek) {
+    kek.ifPresent(id -> id.writeTo(CommandHeader.write(out, UNDER_KEK)));
+  }
+
+  /** Writes the format version and the time. */
+  static void writeHeader(ByteWriter out, CreatedAt createdAt) {
+    out.u8(2).u64(createdAt.unixMillis());
+  }
+
+  static CreatedAt readHeader(ByteReader in) {
+    return new CreatedAt(CommandHeader.requireCurrentFormat(in).u64("created_at_ms"));
+  }
+
+  static void write(ByteWriter out, WrappedKey key) {
+    out.u32(key.id().value()).blob(key.wrapped().bytes());
+  }
+
+  static WrappedKey readKey(ByteReader in) {
+    return new WrappedKey(DekId.read(in), new WrappedDek(in.blob("wrapped")));
+  }
+}

@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.machine;
+
+import io.pawl.domain.wire.Bytes;
+
+/**
+ * An envelope and its <em>context</em>: the associated data, such as a row's key, that must be
+ * supplied to decrypt it.
+ *
+ * @param owner tells an operator what the envelope encrypts
+ */
+public record BoundEnvelope(String owner, Bytes envelope, Bytes context) {}

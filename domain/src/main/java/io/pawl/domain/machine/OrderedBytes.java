@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.machine;
+
+import io.pawl.domain.visibility.Api;
+import io.pawl.domain.visibility.Audience;
+import io.pawl.domain.wire.Bytes;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+
+/** A read-only ordered map of bytes. Keys are compared as unsigned bytes. */
+@Api(Audience.ADAPTERS)
+public interface OrderedBytes {
+
+  OrderedBytes EMPTY =
+      new OrderedBytes() {
+        @Override
+        public Optional<Bytes> get(Bytes key) {
+          return Optional.empty();
+        }
+
+        @Override
+        public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+          // Nothing to visit.
+        }
+      };
+
+  Optional<Bytes> get(Bytes key);
+
+  /**
+   * Visits the rows in order, until the visitor returns false. The first key is {@code from} or, if
+   * that does not exist, the next higher one. The scan reads a consistent snapshot and does not see
+   * later commits.
+   *
+   * <p>The layer that encrypts a store gives a weaker guarantee: unless the scan starts at the
+   * empty key, it may read different tables from different snapshots.
+   */
+  void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor);
+
+  /**
+   * Like {@link #scan}, but ends before the key {@code to}. In a command's transaction, it also
+   * sees the writes of the current log entry, so a command can safely base its decision on the
+   * result.
+   */
+  default void scanRange(Bytes from, Bytes to, BiPredicate<Bytes, Bytes> visitor) {
+    scan(from, (key, row) -> key.compareTo(to) < 0 && visitor.test(key, row));
+  }
+}

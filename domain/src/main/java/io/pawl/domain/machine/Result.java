@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.machine;
+
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import java.util.Optional;
+
+/** The result of a request: done, refused or unknown. */
+public sealed interface Result {
+
+  /**
+   * The request took effect.
+   *
+   * @param revision the revision at which it took effect
+   * @param version the version of whatever the command changed, or 0 if that has none
+   * @param attachment what else the command has to report
+   */
+  record Done(long revision, long version, Optional<Attachment> attachment)
+      implements Result, StoredResult {
+    public Done(long revision, long version) {
+      this(revision, version, Optional.empty());
+    }
+
+    @Override
+    public Result toResult() {
+      return this;
+    }
+
+    @Override
+    public Bytes encode() {
+      ByteWriter out = new ByteWriter();
+      return attachment
+          .map(it -> out.u8(it.kind()).u64(revision).bytes(it.content()))
+          .orElseGet(() -> out.u8(1).u64(revision).u64(version))
+          .toBytes();
+    }
+  }
+
+  /**
+   * A command's own part of its result, which is stored in place of the version.
+   *
+   * @param kind the first byte of the {@link StoredResult}
+   */
+  record Attachment(int kind, Bytes content) {}
+
+  /** The request changed nothing. The detail is a human-readable message, and is never stored. */
+  record Refused(Sentinel sentinel, String detail) implements Result {}
+
+  /**
+   * The request may or may not take effect, because the leader changed or its response was lost. It
+   * is safe to retry with the same id, on any member.
+   */
+  record Unknown() implements Result {}
+
+  /**
+   * Returns this result if it is {@link Done}.
+   *
+   * @throws Fault if the request was refused, or its outcome is unknown
+   */
+  default Done orThrow() {
+    if (this instanceof Done done) {
+      return done;
+    }
+    throw this instanceof Refused refused
+        ? new Fault(refused.sentinel(), refused.detail())
+        : CoreError.OUTCOME_UNKNOWN.fault("No member responded in time.");
+  }
+}

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.machine;
+
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.wire.Decoded;
+import java.util.function.Function;
+
+/** Helpers for the keys and rows of tables. */
+public final class Rows {
+  private Rows() {}
+
+  /** The smallest key that is greater than this one. */
+  public static Bytes successor(Bytes key) {
+    return key.concat(Bytes.ofHex("00"));
+  }
+
+  /** Decodes a row. A malformed row is reported as corruption, and never treated as missing. */
+  public static <T> T parse(Bytes row, Function<ByteReader, T> parser) {
+    return Decoded.parse(row, CoreError.STORED_VALUE_MALFORMED, parser).orElseThrow();
+  }
+
+  public static String string(Bytes utf8) {
+    return parse(utf8, in -> in.remainingString("name"));
+  }
+
+  public static long number(Bytes row) {
+    return parse(row, in -> in.u64("number"));
+  }
+
+  public static Bytes u64(long number) {
+    return new ByteWriter().u64(number).toBytes();
+  }
+}

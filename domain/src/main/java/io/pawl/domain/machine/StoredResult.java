@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.machine;
+
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.machine.Result.Done;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.wire.Decoded;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The result of a command, in the form that the state keeps for retries. Unlike a {@link Result},
+ * it cannot hold a message, so members that word their errors differently store the same bytes.
+ *
+ * <pre>
+ * done      01 | revision u64 | version u64
+ * refused   02 | code u16 | names, each: length u16 | UTF-8 | numbers, each: u64
+ * inserted  03 | revision u64 | the writer's row
+ * advanced  04 | revision u64 | the writer's row
+ * replayed  05 | revision u64 | the writer's row
+ * </pre>
+ */
+public sealed interface StoredResult permits Done, Refusal {
+
+  /** Returns the result for the client, with the message of a refusal rendered. */
+  Result toResult();
+
+  Bytes encode();
+
+  /** Decodes a result. A refusal whose code is not among the known ones is malformed. */
+  static Decoded<StoredResult> decode(Bytes bytes, Stream<? extends RefusalCode> known) {
+    return Decoded.parse(bytes, CoreError.STORED_VALUE_MALFORMED, in -> read(in, known));
+  }
+
+  private static StoredResult read(ByteReader in, Stream<? extends RefusalCode> known) {
+    int kind = in.u8("kind");
+    return switch (kind) {
+      case 1 -> new Done(in.u64("revision"), in.u64("version"));
+      case 2 -> Refusal.read(in, known);
+      case 3, 4, 5 -> readWithAttachment(in, kind);
+      default -> throw CoreError.STORED_VALUE_MALFORMED.fault("Unknown result kind %s.", kind);
+    };
+  }
+
+  private static Done readWithAttachment(ByteReader in, int kind) {
+    long revision = in.u64("revision");
+    Bytes content = in.bytes(in.remaining(), "attachment");
+    return new Done(revision, 0, Optional.of(new Result.Attachment(kind, content)));
+  }
+}

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.registry;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * The name that an operator gives to a node. It must be well-formed Unicode, because UTF-8 encodes
+ * every lone surrogate as a question mark, which could give two names the same id.
+ *
+ * <p>A writer also has 31 fallback names, such as {@code alpha#1}, for use after a slot collision.
+ */
+public record NodeName(String value) {
+  /** The number of names per writer, including its fallback names. */
+  public static final int MAX_NAMES = 32;
+
+  public NodeName {
+    checkArgument(!value.isEmpty(), "A node name must not be empty.");
+    checkArgument(isUnicode(value), "A node name must be well-formed Unicode.");
+  }
+
+  /**
+   * The name to use after the given number of slot collisions: {@code alpha}, then {@code alpha#1},
+   * {@code alpha#2}, {@code alpha#4} and so on.
+   *
+   * <p>The suffix doubles because FNV preserves patterns: if {@code alpha#1} collides with {@code
+   * pod-1}, then {@code alpha#2} to {@code alpha#99} collide with {@code pod-2} to {@code pod-99}.
+   */
+  public NodeName afterCollisions(int collisions) {
+    checkArgument(
+        collisions >= 0 && collisions < MAX_NAMES,
+        "A writer has %s names, so there is no fallback name %s.",
+        MAX_NAMES,
+        collisions);
+    return collisions == 0 ? this : new NodeName(value + "#" + (1 << (collisions - 1)));
+  }
+
+  ByteBuffer utf8() {
+    return StandardCharsets.UTF_8.encode(value);
+  }
+
+  private static boolean isUnicode(String value) {
+    return StandardCharsets.UTF_8.newEncoder().canEncode(CharBuffer.wrap(value));
+  }
+}

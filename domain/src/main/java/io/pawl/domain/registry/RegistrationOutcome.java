@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.registry;
+
+import io.pawl.domain.machine.CoreRefusal;
+import io.pawl.domain.machine.RefusalCode;
+
+/**
+ * How the writer registry classifies a {@link Registration}.
+ *
+ * <p>There are four basic cases: {@link Inserted}, {@link Advanced}, {@link EpochRollback} and
+ * {@link SlotCollision}. An epoch that equals the stored one is a fifth, and the {@link
+ * Incarnation} splits it into {@link Replayed} and {@link Cloned}.
+ */
+public sealed interface RegistrationOutcome {
+
+  /** The slot's row after the decision. */
+  WriterRow row();
+
+  /** The writer may use the epoch. */
+  sealed interface Accepted extends RegistrationOutcome {
+    Acceptance acceptance();
+  }
+
+  /** Names the accepted outcomes, so that a switch over them is exhaustive. */
+  enum Acceptance {
+    INSERTED,
+    ADVANCED,
+    REPLAYED
+  }
+
+  /** Using the epoch could repeat a nonce. The row is unchanged. */
+  sealed interface Denied extends RegistrationOutcome {
+    RefusalCode code();
+  }
+
+  /** The slot was free under this key, and now belongs to the node. */
+  record Inserted(WriterRow row) implements Accepted {
+    @Override
+    public Acceptance acceptance() {
+      return Acceptance.INSERTED;
+    }
+  }
+
+  /** The slot's owner registered a higher epoch, typically after a restart. */
+  record Advanced(WriterRow row) implements Accepted {
+    @Override
+    public Acceptance acceptance() {
+      return Acceptance.ADVANCED;
+    }
+  }
+
+  /** The process that registered the latest epoch retried its registration. */
+  record Replayed(WriterRow row) implements Accepted {
+    @Override
+    public Acceptance acceptance() {
+      return Acceptance.REPLAYED;
+    }
+  }
+
+  /** The slot's owner requested an epoch below its latest, typically after a restore. */
+  record EpochRollback(WriterRow row) implements Denied {
+    @Override
+    public RefusalCode code() {
+      return CoreRefusal.EPOCH_ROLLBACK;
+    }
+  }
+
+  /** The slot belongs to another node, whose id has the same low 16 bits. */
+  record SlotCollision(WriterRow row) implements Denied {
+    @Override
+    public RefusalCode code() {
+      return CoreRefusal.SLOT_TAKEN;
+    }
+  }
+
+  /** Another process with the same node id has already registered this epoch. */
+  record Cloned(WriterRow row) implements Denied {
+    @Override
+    public RefusalCode code() {
+      return CoreRefusal.WRITER_CLONED;
+    }
+  }
+}

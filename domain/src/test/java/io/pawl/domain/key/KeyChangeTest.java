@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.key;
+
+import static io.pawl.domain.arbitrary.KeyFixtures.RAFT;
+import static io.pawl.domain.arbitrary.KeyFixtures.STORAGE;
+import static io.pawl.domain.arbitrary.KeyFixtures.TIME;
+import static io.pawl.domain.arbitrary.KeyFixtures.bootstrap;
+import static io.pawl.domain.arbitrary.KeyFixtures.key;
+import static io.pawl.domain.arbitrary.KeyFixtures.registration;
+import static io.pawl.domain.arbitrary.KeyFixtures.rotation;
+import static java.util.Collections.nCopies;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+import io.pawl.domain.arbitrary.InMemoryMachine;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.key.KekChange.Rewrap;
+import io.pawl.domain.key.KeyChange.AutoRotate;
+import io.pawl.domain.key.KeyChange.Bootstrap;
+import io.pawl.domain.key.KeyChange.Rotate;
+import io.pawl.domain.key.KeyChange.ScheduleRotation;
+import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.CoreRefusal;
+import io.pawl.domain.machine.Refusal;
+import io.pawl.domain.machine.Result.Refused;
+import io.pawl.domain.machine.StoredResult;
+import io.pawl.domain.registry.DekId;
+import io.pawl.domain.registry.Registration;
+import io.pawl.domain.registry.WriterTable;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Test;
+
+/** The key commands and cases that {@code RegistryProperties} leaves out to stay small. */
+class KeyChangeTest {
+  private static final DekId NEXT = new DekId(9);
+  private static final WrappedKey EMPTY_RAFT = new WrappedKey(RAFT, WrappedDek.EMPTY);
+  private static final WrappedKey RAFT_AS_STORAGE = new WrappedKey(RAFT, key(STORAGE).wrapped());
+
+  private final InMemoryMachine machine = InMemoryMachine.withRegistry();
+
+  @Test
+  void a_bootstrap_sets_the_version_and_registers_its_cohort_once() {
+    Registration writer = registration(RAFT, 1);
+
+    machine
+        .execute(
+            new Bootstrap(
+                TIME,
+                key(STORAGE),
+                key(RAFT),
+                List.of(writer),
+                ClusterVersion.V5,
+                Optional.empty()))
+        .orThrow();
+
+    assertThat(machine.view().clusterVersion()).isEqualTo(ClusterVersion.V5);
+    assertThat(WriterTable.get(machine.view(), writer.rowKey())).isPresent();
+    assertRefused(bootstrap(NEXT, RAFT), CoreRefusal.ALREADY_BOOTSTRAPPED, 7, 8);
+  }
+
+  @Test
+  void an_invalid_bootstrap_leaves_no_key_ring() {
+    assertRefused(bootstrap(RAFT, RAFT), CoreRefusal.KEY_ID_IN_USE, 8);
+    assertRefused(
+        new Bootstrap(
+            TIME, key(STORAGE), EMPTY_RAFT, List.of(), ClusterVersion.INITIAL, Optional.empty()),
+        CoreRefusal.KEY_EMPTY,
+        8);
+    assertRefused(
+        new Bootstrap(
+            TIME,
+            key(STORAGE),
+            RAFT_AS_STORAGE,
+            List.of(),
+            ClusterVersion.INITIAL,
+            Optional.empty()),
+        CoreRefusal.KEY_BYTES_IN_USE,
+        8,
+        7);
+    assertRefused(
+        new Bootstrap(
+            TIME,
+            key(STORAGE),
+            key(RAFT),
+            List.of(registration(NEXT, 1)),
+            ClusterVersion.INITIAL,
+            Optional.empty()),
+        CoreRefusal.WRITER_KEY_NOT_ADDED,
+        0xabcd,
+        9);
+
+    assertRefused(rotation(Purpose.RAFT, NEXT), CoreRefusal.NOT_BOOTSTRAPPED);
+    assertRefused(rewrap(key(RAFT)), CoreRefusal.NOT_BOOTSTRAPPED);
+  }
+
+  @Test
+  void a_rewrap_needs_distinct_bytes_for_exactly_the_keys_in_the_ring() {
+    machine.execute(bootstrap(STORAGE, RAFT));
+
+    assertRefused(rewrap(key(NEXT)), CoreRefusal.KEY_RING_CHANGED, 2, 2);
+    assertRefused(rewrap(EMPTY_RAFT), CoreRefusal.KEY_EMPTY, 8);
+    assertRefused(rewrap(RAFT_AS_STORAGE), CoreRefusal.REWRAP_DUPLICATE);
+    machine.execute(rewrap(new WrappedKey(RAFT, key(NEXT).wrapped()))).orThrow();
+
+    assertThat(KeyTable.get(machine.view(), RAFT).map(RingKey::wrapped))
+        .contains(key(NEXT).wrapped());
+  }
+
+  @Test
+  void racing_automatic_rotations_add_one_key() {
+    machine.execute(bootstrap(STORAGE, RAFT));
+
+    machine.execute(new AutoRotate(RAFT, rotation(Purpose.RAFT, NEXT))).orThrow();
+
+    assertRefused(
+        new AutoRotate(RAFT, rotation(Purpose.RAFT, new DekId(10))),
+        CoreRefusal.KEY_ALREADY_ROTATED,
+        8);
+  }
+
+  @Test
+  void a_rotation_period_is_at_least_an_hour() {
+    machine.execute(new ScheduleRotation(3_600_000)).orThrow();
+
+    assertThat(KeyTable.rotationPeriod(machine.view())).isEqualTo(3_600_000);
+    assertThatIllegalArgumentException().isThrownBy(() -> new ScheduleRotation(3_599_999));
+  }
+
+  @Test
+  void only_the_active_storage_key_takes_new_data() {
+    assertThat(KeyTable.refusalUnlessActive(machine.view(), STORAGE)).isPresent();
+
+    machine.execute(bootstrap(STORAGE, RAFT));
+    machine.execute(rotation(Purpose.STORAGE, NEXT));
+
+    assertThat(KeyTable.refusalUnlessActive(machine.view(), NEXT)).isEmpty();
+    assertThat(KeyTable.refusalUnlessActive(machine.view(), STORAGE).map(StoredResult::toResult))
+        .contains(
+            new Refused(CoreError.KEY_REPLACED, "Encrypted under key 7, but key 9 is active."));
+  }
+
+  /** Envelopes are bound to the cluster that generated their key, however many restores ago. */
+  @Test
+  void a_key_keeps_its_origin_across_repeated_restores() {
+    ClusterId first = new ClusterId(1, 2);
+    ClusterId second = new ClusterId(3, 4);
+    machine.execute(bootstrap(STORAGE, RAFT));
+
+    machine.restore(bootstrap(NEXT, new DekId(10)), first);
+    machine.restore(bootstrap(new DekId(11), new DekId(12)), second);
+
+    assertThat(KeyTable.ring(machine.view()).orElseThrow().keys())
+        .extracting(key -> key.origin().orElse(null))
+        .containsExactly(first, first, second, second, null, null);
+  }
+
+  @Test
+  void commands_are_limited_in_size() {
+    assertSizes(2, 4096, size -> new Rewrap(TIME, nCopies(size, key(STORAGE))));
+    assertSizes(
+        0,
+        16_384,
+        size ->
+            new Bootstrap(
+                TIME,
+                key(STORAGE),
+                key(RAFT),
+                nCopies(size, registration(STORAGE, 1)),
+                ClusterVersion.INITIAL,
+                Optional.empty()));
+  }
+
+  @Test
+  void a_rotation_needs_a_wrapped_key() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(
+            () ->
+                new Rotate(
+                    TIME, Purpose.RAFT, EMPTY_RAFT, registration(RAFT, 1), Optional.empty()));
+  }
+
+  @Test
+  void a_key_change_names_the_raft_key_that_it_adds() {
+    Rotate rotation = rotation(Purpose.RAFT, RAFT);
+
+    assertThat(
+            List.of(
+                new Bootstrap(
+                    TIME,
+                    key(STORAGE),
+                    key(RAFT),
+                    List.of(),
+                    ClusterVersion.INITIAL,
+                    Optional.empty()),
+                rotation,
+                new KeyChange.AutoRotate(STORAGE, rotation)))
+        .map(change -> change.addedRaftKey().orElseThrow().id())
+        .containsOnly(RAFT);
+    assertThat(rotation(Purpose.STORAGE, STORAGE).addedRaftKey()).isEmpty();
+  }
+
+  @Test
+  void only_the_bootstrap_bypasses_a_full_queue() {
+    assertThat(bootstrap(STORAGE, RAFT).priority().bypassesFullQueue()).isTrue();
+    assertThat(rotation(Purpose.RAFT, NEXT).priority().bypassesFullQueue()).isFalse();
+  }
+
+  private static void assertSizes(int min, int max, IntFunction<Command> constructor) {
+    assertThatNoException().isThrownBy(() -> constructor.apply(min));
+    assertThatNoException().isThrownBy(() -> constructor.apply(max));
+    assertThatIllegalArgumentException().isThrownBy(() -> constructor.apply(max + 1));
+    if (min > 0) {
+      assertThatIllegalArgumentException().isThrownBy(() -> constructor.apply(min - 1));
+    }
+  }
+
+  private static Rewrap rewrap(WrappedKey second) {
+    return new Rewrap(TIME, List.of(key(STORAGE), second));
+  }
+
+  private void assertRefused(Command command, CoreRefusal code, long... arguments) {
+    assertThat(machine.execute(command)).isEqualTo(Refusal.of(code, arguments).toResult());
+  }
+}

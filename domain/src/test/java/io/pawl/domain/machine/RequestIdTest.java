@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.machine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RequestIdTest {
+  @Test
+  void a_request_id_is_scoped_to_its_principal() {
+    RequestId id = RequestId.of("alice", "17-f81d4fae");
+
+    assertThat(id.seenRevision()).isEqualTo(17);
+    assertThat(RequestId.of("alice", "17-f81d4fae")).isEqualTo(id);
+    assertThat(RequestId.of("bob", "17-f81d4fae")).isNotEqualTo(id);
+    assertThat(RequestId.of("alice", "17-f81d4faf")).isNotEqualTo(id);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "17", "17-short", "-1-f81d4fae", "x-f81d4fae", "17-f81d 4fae"})
+  void a_malformed_request_id_is_rejected(String text) {
+    assertThatIllegalArgumentException().isThrownBy(() -> RequestId.of("", text));
+  }
+}
