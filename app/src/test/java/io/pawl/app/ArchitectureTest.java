@@ -344,7 +344,7 @@ class ArchitectureTest {
   private static boolean proposesDirectly(AccessTarget target) {
     JavaClass owner = target.getOwner();
     return owner.getPackageName().equals("io.pawl.core")
-        || owner.getPackageName().equals("io.pawl.core.internal.replica.database")
+        || owner.getPackageName().equals("io.pawl.core.internal.replica.call")
         || (target.getName().equals("propose")
             && (owner.isAssignableTo(ReplicatedLog.class) || owner.isEquivalentTo(Replica.class)));
   }

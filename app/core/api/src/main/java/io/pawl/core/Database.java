@@ -3,9 +3,9 @@ package io.pawl.core;
 
 import static java.util.Objects.requireNonNull;
 
-import io.pawl.core.internal.replica.database.Calls;
-import io.pawl.core.internal.replica.database.ClusterCalls;
-import io.pawl.core.internal.replica.database.KeyCalls;
+import io.pawl.core.internal.replica.call.Calls;
+import io.pawl.core.internal.replica.call.ClusterCalls;
+import io.pawl.core.internal.replica.call.KeyCalls;
 import io.pawl.domain.fault.Fault;
 import java.time.Duration;
 import java.util.List;

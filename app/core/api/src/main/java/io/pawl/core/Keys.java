@@ -5,7 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Lists;
-import io.pawl.core.internal.replica.database.KeyCalls;
+import io.pawl.core.internal.replica.call.KeyCalls;
 import io.pawl.core.internal.replica.keys.KeyLifecycle.KeyUsage;
 import io.pawl.core.internal.replica.keys.Rekey;
 import io.pawl.domain.key.KekHistory;

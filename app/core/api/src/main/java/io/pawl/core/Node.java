@@ -4,7 +4,7 @@ package io.pawl.core;
 import io.pawl.core.internal.node.RunningNode;
 import io.pawl.core.internal.node.monitor.RowUsage;
 import io.pawl.core.internal.node.monitor.Vitals;
-import io.pawl.core.internal.replica.database.TransactionCounts;
+import io.pawl.core.internal.replica.transaction.TransactionCounts;
 import io.pawl.domain.fault.Fault;
 import java.nio.file.Path;
 import java.time.Duration;

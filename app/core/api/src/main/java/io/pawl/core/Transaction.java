@@ -2,7 +2,7 @@
 package io.pawl.core;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.core.internal.replica.database.TransactionLimits;
+import io.pawl.core.internal.replica.transaction.TransactionLimits;
 import java.util.List;
 import java.util.Optional;
 

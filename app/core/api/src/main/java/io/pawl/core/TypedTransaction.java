@@ -3,7 +3,7 @@ package io.pawl.core;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.core.internal.replica.database.Run;
+import io.pawl.core.internal.replica.transaction.Run;
 import io.pawl.domain.machine.Rows;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;

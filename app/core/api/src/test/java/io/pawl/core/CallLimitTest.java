@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.TestStates;
-import io.pawl.core.internal.replica.database.Calls;
+import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.Wording;
 import java.util.ArrayDeque;

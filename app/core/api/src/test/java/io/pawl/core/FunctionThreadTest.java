@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.TestStates;
-import io.pawl.core.internal.replica.database.Calls;
+import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.Wording;
 import java.util.ArrayDeque;

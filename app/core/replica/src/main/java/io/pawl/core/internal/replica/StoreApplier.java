@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.pawl.core.internal.replica.snapshot.KeyUnwrapper;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.core.internal.replica.store.BatchWriter;
+import io.pawl.core.internal.replica.transaction.Readers;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;

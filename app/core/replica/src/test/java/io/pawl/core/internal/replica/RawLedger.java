@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica;
 
-import io.pawl.core.internal.replica.database.Calls;
+import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.domain.commit.SealedRows;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;

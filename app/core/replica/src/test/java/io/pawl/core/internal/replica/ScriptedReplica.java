@@ -4,10 +4,10 @@ package io.pawl.core.internal.replica;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.pawl.core.internal.replica.call.Calls;
+import io.pawl.core.internal.replica.call.KeyCalls;
 import io.pawl.core.internal.replica.clock.ClockComparison;
 import io.pawl.core.internal.replica.clock.TrustedClock;
-import io.pawl.core.internal.replica.database.Calls;
-import io.pawl.core.internal.replica.database.KeyCalls;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.core.internal.replica.keys.StoreEraser;
 import io.pawl.domain.fault.Wording;

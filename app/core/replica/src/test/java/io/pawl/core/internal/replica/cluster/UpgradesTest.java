@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.TestStates;
-import io.pawl.core.internal.replica.database.ClusterCalls;
+import io.pawl.core.internal.replica.call.ClusterCalls;
 import io.pawl.domain.commit.Commit;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.KeyChange;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.core.internal.replica.database;
+package io.pawl.core.internal.replica.transaction;
 
 /**
  * Makes a function that recurses too deeply overflow its stack before it enters the store. An
@@ -7,14 +7,14 @@ package io.pawl.core.internal.replica.database;
  * applier for good. Java cannot ask how much stack is left, so this class probes the stack with a
  * recursion of its own.
  */
-final class StackReserve {
+public final class StackReserve {
   /** At least 32 KiB, because even a compiled frame holds six longs and a return address. */
   private static final int FRAMES = 600;
 
   private StackReserve() {}
 
   /** Throws {@link StackOverflowError} unless this thread has enough stack left for a read. */
-  static void require() {
+  public static void require() {
     var unused = descend(FRAMES, new long[6]);
   }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.core.internal.replica.database;
+package io.pawl.core.internal.replica.transaction;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
@@ -9,7 +9,7 @@ import java.util.concurrent.Semaphore;
  * Limits the heap that a node's transactions hold together. Nothing here waits: a run that finds no
  * room is discarded, and its call tries again after a backoff. Thread-safe.
  */
-final class TransactionMemory {
+public final class TransactionMemory {
   /**
    * The memory that a run may use without reserving it, so that slow, large runs cannot starve
    * small ones.
@@ -32,14 +32,14 @@ final class TransactionMemory {
     return 2 * commitBytes + readBytes;
   }
 
-  Share newShare() {
+  public Share newShare() {
     return new Share();
   }
 
   /**
    * What the current run of one call holds. A method that finds no room throws {@code OVERLOADED}.
    */
-  final class Share {
+  public final class Share {
     private int running;
     private int pending;
     private int reservedAtStart;
@@ -82,7 +82,7 @@ final class TransactionMemory {
     }
 
     /** Keeps only what the run needs while it waits for the log. */
-    synchronized void startCommit(int commitBytes) {
+    public synchronized void startCommit(int commitBytes) {
       if (isClosed || !pendingBytes.tryAcquire(commitBytes)) {
         throw LogError.OVERLOADED.fault("Too many writes are waiting for the log.");
       }
@@ -92,7 +92,7 @@ final class TransactionMemory {
       running = kept;
     }
 
-    synchronized void release() {
+    public synchronized void release() {
       runBytes.release(running);
       pendingBytes.release(pending);
       running = 0;
@@ -100,7 +100,7 @@ final class TransactionMemory {
     }
 
     /** Releases the share for good, even if its function never returns. */
-    synchronized void close() {
+    public synchronized void close() {
       isClosed = true;
       release();
     }

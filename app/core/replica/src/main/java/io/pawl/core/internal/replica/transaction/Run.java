@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.core.internal.replica.database;
+package io.pawl.core.internal.replica.transaction;
 
 import static com.google.common.base.Preconditions.checkState;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import io.pawl.core.internal.replica.Readers;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.keys.StorageCipher;
 import io.pawl.domain.commit.SealedRows;
@@ -55,7 +54,7 @@ public final class Run {
    * @param result what the function has returned or thrown
    * @param toCommit empty if the function has thrown, or has written nothing
    */
-  record Finished<T>(CompletableFuture<T> result, Optional<ReadWriteSet> toCommit) {}
+  public record Finished<T>(CompletableFuture<T> result, Optional<ReadWriteSet> toCommit) {}
 
   private Run(
       Readers.Reader reader,
@@ -73,7 +72,7 @@ public final class Run {
    *
    * @throws Fault if a read has failed, memory is short, or the run is already known to conflict
    */
-  static <T> Finished<T> of(
+  public static <T> Finished<T> of(
       Function<T> function,
       Supplier<Readers.Reader> newReader,
       StorageCipher cipher,
@@ -87,7 +86,7 @@ public final class Run {
     }
   }
 
-  static void requireNoneOnThisThread() {
+  public static void requireNoneOnThisThread() {
     checkState(
         ON_THIS_THREAD.get() == null,
         "Transactions cannot be nested. Pass the current one to the inner code, or start the second after the first has completed.");

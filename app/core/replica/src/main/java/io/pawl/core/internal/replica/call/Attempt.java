@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.core.internal.replica.database;
+package io.pawl.core.internal.replica.call;
+
 
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.jobs.Proposer;

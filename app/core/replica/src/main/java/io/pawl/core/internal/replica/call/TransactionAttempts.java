@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.core.internal.replica.database;
+package io.pawl.core.internal.replica.call;
 
 import static com.google.common.base.Preconditions.checkState;
 import static java.util.Objects.requireNonNull;
 
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.transaction.ReadWriteSet;
+import io.pawl.core.internal.replica.transaction.Run;
+import io.pawl.core.internal.replica.transaction.TransactionCounts;
+import io.pawl.core.internal.replica.transaction.TransactionMemory;
 import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.CoreError;

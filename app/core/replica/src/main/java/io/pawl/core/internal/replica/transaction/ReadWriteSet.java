@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.core.internal.replica.database;
+package io.pawl.core.internal.replica.transaction;
 
-import io.pawl.core.internal.replica.Readers;
 import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.Read;
 import io.pawl.domain.commit.Write;
@@ -25,7 +24,7 @@ import java.util.stream.Stream;
  * {@link TransactionLimits}. If a method throws, the recorded reads and writes are unchanged. Not
  * thread-safe.
  */
-final class ReadWriteSet {
+public final class ReadWriteSet {
   private final Map<Bytes, Read> lookups = new TreeMap<>();
   private final List<Read> scans = new ArrayList<>();
 
@@ -99,12 +98,12 @@ final class ReadWriteSet {
   }
 
   /** An upper bound on the size of the encoded reads and writes. */
-  int commitBytes() {
+  public int commitBytes() {
     return commitBytes;
   }
 
   /** Encrypts the writes. Each call uses new nonces. */
-  Commit toCommit(Sealer sealer) {
+  public Commit toCommit(Sealer sealer) {
     List<Write> encrypted = new ArrayList<>();
     writes.forEach(
         (key, plaintext) ->

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.core.internal.replica.database;
+package io.pawl.core.internal.replica.transaction;
 
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.domain.fault.CoreError;
@@ -15,14 +15,12 @@ public final class TransactionCounts {
   private final LongAdder commits = new LongAdder();
   private final LongAdder conflicts = new LongAdder();
 
-  TransactionCounts() {}
-
-  void countCommit() {
+  public void countCommit() {
     commits.increment();
   }
 
   /** Takes the failure of an attempt, or null if it has succeeded. */
-  void countIfConflict(@Nullable Throwable thrown) {
+  public void countIfConflict(@Nullable Throwable thrown) {
     if (thrown != null
         && Threads.causeOf(thrown) instanceof Fault fault
         && fault.sentinel() == CoreError.TRANSACTION_CONFLICT) {

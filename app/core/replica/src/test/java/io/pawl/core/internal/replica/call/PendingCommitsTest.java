@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.core.internal.replica.database;
+package io.pawl.core.internal.replica.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.core.internal.replica.RawLedger;
 import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.TestStates;
+import io.pawl.core.internal.replica.transaction.Run;
+import io.pawl.core.internal.replica.transaction.TransactionCounts;
+import io.pawl.core.internal.replica.transaction.TransactionLimits;
+import io.pawl.core.internal.replica.transaction.TransactionMemory;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Wording;
@@ -17,11 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-final class TransactionMemoryTest {
-  private static final int MODEST_BYTES = 100_000;
+final class PendingCommitsTest {
+
   private static final Run.Function<Boolean> PUT =
       run -> {
         run.put(RawLedger.storedKey("key"), Bytes.utf8("value"), () -> {});
@@ -29,23 +31,6 @@ final class TransactionMemoryTest {
       };
 
   private final ScriptedReplica member = ScriptedReplica.bootstrapped(CommitSlice.CATALOG);
-
-  @Test
-  void modest_runs_that_a_spike_has_refused_all_fit_afterwards() {
-    TransactionMemory memory = new TransactionMemory();
-    List<TransactionMemory.Share> spike = Stream.generate(memory::newShare).limit(2).toList();
-    List<TransactionMemory.Share> modest = Stream.generate(memory::newShare).limit(50).toList();
-    spike.forEach(
-        it -> it.growTo(TransactionLimits.MAX_COMMIT_BYTES, TransactionLimits.MAX_READ_BYTES));
-    for (TransactionMemory.Share share : modest) {
-      assertThatThrownBy(() -> share.growTo(0, MODEST_BYTES)).hasMessageStartingWith("OVERLOADED");
-      assertThatThrownBy(share::startRun).hasMessageStartingWith("OVERLOADED");
-    }
-
-    spike.forEach(TransactionMemory.Share::close);
-
-    assertThatNoException().isThrownBy(() -> modest.forEach(TransactionMemory.Share::startRun));
-  }
 
   @Test
   void small_runs_count_while_they_wait_for_one_of_pawls_threads() {

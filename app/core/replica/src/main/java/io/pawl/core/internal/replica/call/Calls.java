@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.core.internal.replica.database;
+package io.pawl.core.internal.replica.call;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import com.google.common.collect.Comparators;
 import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.transaction.Run;
+import io.pawl.core.internal.replica.transaction.StackReserve;
+import io.pawl.core.internal.replica.transaction.TransactionCounts;
+import io.pawl.core.internal.replica.transaction.TransactionMemory;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.core.internal.replica.database;
+package io.pawl.core.internal.replica.transaction;
 
 /** The limits that keep a commit within one log entry, and bound the work of applying it. */
 public final class TransactionLimits {

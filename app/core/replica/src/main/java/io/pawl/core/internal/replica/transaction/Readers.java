@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.core.internal.replica;
+package io.pawl.core.internal.replica.transaction;
 
 import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
@@ -38,16 +38,14 @@ public final class Readers {
   /** The open readers that are not stale. */
   private final Set<Reader> current = ConcurrentHashMap.newKeySet();
 
-  Readers() {}
-
-  Reader open(OrderedBytes rows) {
+  public Reader open(OrderedBytes rows) {
     Reader reader = new Reader(rows);
     current.add(reader);
     return reader;
   }
 
   /** Runs a change to the rows with these keys. */
-  void change(Set<Bytes> keys, Runnable change) {
+  public void change(Set<Bytes> keys, Runnable change) {
     change(reader -> keys.stream().anyMatch(reader.keysRead::contains), change);
   }
 
@@ -62,7 +60,7 @@ public final class Readers {
   }
 
   /** Runs a change that may affect any row. */
-  void changeAll(Runnable change) {
+  public void changeAll(Runnable change) {
     change(reader -> true, change);
   }
 
