@@ -78,6 +78,7 @@
               <includes>
                 <include>**/Ledger.class</include>
                 <include>**/Thief.class</include>
+                <include>**/Wordings.class</include>
                 <include>**/EngineFiles*.class</include>
               </includes>
             </configuration>

@@ -82,7 +82,13 @@ public final class OriginalFormat {
   }
 
   private static void translateRotation(ByteReader in, ByteWriter out) {
-    out.u8(in.u8("kind")).u32(in.u32("dek_id")).u8(in.u8("purpose")).blob(in.blob("wrapped"));
+    int kind = in.u8("kind");
+    in.require(
+        kind == 1 || kind == 4 || kind == 5,
+        CoreError.ENTRY_SUBTAG_UNKNOWN,
+        "Unknown kind %02x.",
+        kind);
+    out.u8(kind).u32(in.u32("dek_id")).u8(in.u8("purpose")).blob(in.blob("wrapped"));
     translateWriter(in, out);
   }
 

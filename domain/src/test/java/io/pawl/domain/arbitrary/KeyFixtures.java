@@ -27,7 +27,7 @@ public final class KeyFixtures {
 
   public static Bootstrap bootstrap(DekId storage, DekId raft) {
     return new Bootstrap(
-        TIME, key(storage), key(raft), List.of(), ClusterVersion.INITIAL, Optional.empty());
+        TIME, key(storage), key(raft), List.of(), ClusterVersion.MINIMUM, Optional.empty());
   }
 
   public static WrappedKey key(DekId id) {

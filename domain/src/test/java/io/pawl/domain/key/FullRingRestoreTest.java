@@ -28,7 +28,7 @@ class FullRingRestoreTest {
   private static final String COUNT = "!sealed-total|";
   private static final String COUNT_OF_PAWL_3 = "!sealed-count:notes|";
 
-  private final InMemoryMachine machine = InMemoryMachine.withRegistry(new CommitSlice());
+  private final InMemoryMachine machine = new InMemoryMachine(CommitSlice.CATALOG);
 
   @ParameterizedTest
   @CsvSource({"4094, 0", "4095, 1", "4096, 2"})
@@ -67,7 +67,7 @@ class FullRingRestoreTest {
     fillRing(KeyRing.MAX_KEYS, id -> true);
 
     assertThatThrownBy(() -> restore(FIRST_NEW_ID))
-        .hasMessageContainingAll("KEY_RING_FULL", "a backup from before the key ring was full");
+        .hasMessageContainingAll("KEY_RING_FULL", "no room for its own keys");
   }
 
   /** Numbers the keys from 1, by age. The last one is the only raft key. */

@@ -139,9 +139,9 @@ public final class StoreApplier implements Applier {
     requireNonNull(nextCommit.getAndSet(new CompletableFuture<>())).complete(null);
   }
 
-  /** A cluster gets its first version together with its first keys. */
+  /** A state with keys but no version is from Pawl 1.0, whereas one with neither is still empty. */
   private void adoptVersionOf(State state) {
-    if (state.get(KeyRingCodec.KEY).isPresent()) {
+    if (state.get(KeyRingCodec.KEY).isPresent() || state.get(State.CLUSTER_VERSION).isPresent()) {
       adopt(state.clusterVersion());
     }
   }

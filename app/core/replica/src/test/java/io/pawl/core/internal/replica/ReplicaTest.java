@@ -11,6 +11,7 @@ import com.google.common.reflect.Reflection;
 import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.keys.StoreEraser;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
@@ -107,7 +108,7 @@ final class ReplicaTest {
 
   @Test
   void nothing_is_encrypted_without_keys_or_without_a_registered_epoch() {
-    assertFails(() -> encryptOn(second), LogError.NO_LEADER);
+    assertFails(() -> encryptOn(second), ClusterError.NODE_NOT_READY);
 
     bootstrap();
     first.close();

@@ -7,7 +7,6 @@ import static io.pawl.secrets.features.TestFeatures.LOGIN;
 import static io.pawl.secrets.features.TestFeatures.OIDC;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.Iterables;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.secrets.features.SynchronousProviders;
 import io.pawl.secrets.features.login.io.ProviderFixture;
@@ -111,10 +110,11 @@ class OidcAttackTest extends ProviderFixture {
   @Test
   void no_code_is_redeemed_for_a_conflict_from_an_old_backup_until_it_is_resolved() {
     enable("oidc", partner, OTHER_PORT);
+    int loser = api.proposals().size();
     api.beforeNextProposal(() -> enable("corporate", corporate, CLI));
     allow("oidc/role/people", CLI, OTHER_PORT).expect(400);
     // Pawl 2.0 accepted the command that has lost this race.
-    api.commit(List.of(Iterables.getLast(api.proposals()).command()));
+    api.commit(List.of(api.proposals().get(loser).command()));
     String pending = callback("oidc", partner, CLI);
 
     proxy().get(pending).expect(400, "different providers");

@@ -127,7 +127,7 @@ final class PipelineTest {
 
     assertThat(resultOf(runWhileInstalling(ANONYMOUS, Permission.PUBLIC))).isEqualTo("served");
     assertThat(resultOf(runWhileInstalling(peer, Permission.AUTHENTICATED))).isEqualTo("served");
-    assertFails(runWhileInstalling(APP, Permission.AUTHENTICATED), LogError.NO_LEADER);
+    assertFails(runWhileInstalling(APP, Permission.AUTHENTICATED), ClusterError.NODE_NOT_READY);
   }
 
   private Outcome<String> runWhileInstalling(Caller caller, Permission permission) {

@@ -250,7 +250,7 @@ final class LifecycleTest {
     leader.launch();
     leader.advance(Simulation.TO_COMPLETION);
     assertThat(leader.lifecycle().refusal().detail())
-        .contains("was copied", "call `NodeBuilder.recover`");
+        .contains("was copied", "`NodeBuilder.recover`");
 
     handle(node, new Event.Initialize(Optional.empty(), List.of()));
     failWith(LogError.LOG_ENTRY_ALTERED);

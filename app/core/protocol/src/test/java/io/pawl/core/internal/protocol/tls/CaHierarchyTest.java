@@ -109,7 +109,7 @@ final class CaHierarchyTest {
   void a_node_that_lists_only_the_root_warns_until_its_issuer_is_added() throws IOException {
     Path membersCa = bundle(root.file());
     MemberCredentials node = load(membersCa, clients.file());
-    assertThat(node.warning().orElseThrow()).contains("must itself be in the CA file");
+    assertThat(node.warning().orElseThrow()).contains("must itself be one of the members' CAs");
 
     Files.move(bundle(root.file(), members.file()), membersCa, ATOMIC_MOVE);
 

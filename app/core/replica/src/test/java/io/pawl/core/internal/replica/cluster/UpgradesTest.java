@@ -7,8 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.call.ClusterCalls;
-import io.pawl.domain.commit.Commit;
 import io.pawl.domain.fault.StoreError;
+import io.pawl.domain.key.KekChange;
+import io.pawl.domain.key.KekId;
 import io.pawl.domain.key.KeyChange;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.LogPosition;
@@ -68,15 +69,19 @@ final class UpgradesTest {
   /** A member of the old release would halt on it. */
   @Test
   void a_new_command_reaches_the_log_only_after_the_upgrade() {
-    Proposal commit = new Proposal(new RequestId(0, 0, 0), new Commit(List.of(), List.of(), 0));
+    KekId kek = new KekId(1);
+    Proposal newer = new Proposal(new RequestId(0, 0, 0), new KekChange.Release(kek));
     LogPosition before = member.state().applied();
 
-    assertThat(member.replica.propose(commit).join()).isInstanceOf(Result.Refused.class);
+    assertThat(member.replica.propose(newer).join()).isInstanceOf(Result.Refused.class);
     assertThat(member.state().applied()).isEqualTo(before);
 
     upgrade();
     member.log.catchUp();
-    assertThat(member.replica.propose(commit).join()).isInstanceOf(Result.Done.class);
+    var unused = member.replica.propose(newer).join();
+    assertThat(member.state().applied().index())
+        .as("after the upgrade and the command")
+        .isEqualTo(before.index() + 2);
   }
 
   private Upgrades.Upgraded upgrade() {

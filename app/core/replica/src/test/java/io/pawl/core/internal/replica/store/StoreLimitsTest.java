@@ -154,7 +154,7 @@ final class StoreLimitsTest {
     StrictStore target = new StrictStore();
 
     new StoreApplier(catalog, CLUSTER, target, KEK::unwrap)
-        .restore(backup, tx -> {}, StoreLimitsTest::newKeys);
+        .restore(backup, tx -> tx.removeCommitted(prefix), StoreLimitsTest::newKeys);
 
     assertThat(TestStates.rows(target).keySet()).noneMatch(key -> key.startsWith(prefix));
     assertThat(target.largestCommit).isLessThan(credentials);

@@ -65,7 +65,7 @@ class LoginTableTest {
     Stream.generate(this::nextSweep).limit(10).flatMap(Optional::stream).forEach(this::execute);
 
     assertThat(nextSweep()).isEmpty();
-    assertThat(List.of("!role", "!login", "!secret-id"))
+    assertThat(List.of("!role", "!login-config", "!login-bytes", "!secret-id"))
         .allSatisfy(table -> assertThat(state.rows(table)).isEmpty());
   }
 }
