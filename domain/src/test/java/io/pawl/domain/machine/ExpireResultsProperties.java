@@ -24,6 +24,7 @@ class ExpireResultsProperties {
   @BeforeTry
   void start() {
     machine = InMemoryMachine.withRegistry();
+    machine.execute(new Noop());
   }
 
   /** The bounds may decrease or lie in the future, as if several confused leaders chose them. */
