@@ -28,11 +28,11 @@ final class BankControlsTest {
   /** Not a bug on its own. One round of faults rarely loses just the response to a commit. */
   private static final Patch LOST_RESPONSES =
       Patch.of(
-          "database/Call",
-          "if (result instanceof Result.Refused refused) {",
+          "call/Attempt",
+          "call.afterChange(doubts -> doubts.afterResponse(result, before));",
           """
-          if (Math.random() < 0.5) throw CoreError.OUTCOME_UNKNOWN.fault("");
-          if (result instanceof Result.Refused refused) {
+          if (Math.random() < 0.5) throw io.pawl.domain.fault.CoreError.OUTCOME_UNKNOWN.fault("");
+          call.afterChange(doubts -> doubts.afterResponse(result, before));
           """);
 
   static Stream<Arguments> bugs() {
@@ -44,10 +44,7 @@ final class BankControlsTest {
             "The total of the balances"),
         argumentSet(
             "a read skips its barrier",
-            Patch.of(
-                "database/Call",
-                "return member.orElseThrow().catchUp();",
-                "return completedFuture(null);"),
+            Patch.of("call/Call", ".catchUp()", ".ports().scheduler().after(Duration.ZERO)"),
             "bank,3,steady-state,partition,follower",
             "Acknowledged transfers that are missing"),
         argumentSet(
@@ -57,7 +54,7 @@ final class BankControlsTest {
             "took effect more than once"),
         argumentSet(
             "an unknown outcome is reported as a failure",
-            Patch.of("database/Call", "unsettled.isPresent() || mayHaveStepped", "false")
+            Patch.of("Doubts", "proposal.isEmpty() && !membershipChange", "true")
                 .and(LOST_RESPONSES),
             NO_OUTAGE,
             "Failed transfers that took effect"),
@@ -68,7 +65,7 @@ final class BankControlsTest {
             "The unique emails"),
         argumentSet(
             "a removal is dropped",
-            Patch.of("database/Run", "recorded.addWrite(key, Optional.empty());", ""),
+            Patch.of("transaction/Run", "recorded.addWrite(key, Optional.empty());", ""),
             NO_OUTAGE,
             "The index on"),
         argumentSet(
@@ -78,7 +75,8 @@ final class BankControlsTest {
             "Retired keys in the key ring"),
         argumentSet(
             "a retired key stays in a snapshot",
-            Patch.of("KeyCalls", "member.erasure().eraseAll(call)", "completedFuture(List.of())"),
+            Patch.of(
+                "KeyCalls", "replica.erasure().eraseAll(attempt)", "completedFuture(List.of())"),
             RETIREMENT,
             "Retired keys in the snapshot"),
         argumentSet(

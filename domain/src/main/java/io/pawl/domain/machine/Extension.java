@@ -7,6 +7,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,7 +19,8 @@ public interface Extension {
   Extension NONE = new Extension() {};
 
   static Extension of(Slices slices) {
-    return Iterables.getOnlyElement(slices.implementing(Extension.class), NONE);
+    List<Extension> extensions = slices.implementing(Extension.class);
+    return extensions.isEmpty() ? NONE : Iterables.getOnlyElement(extensions);
   }
 
   /**

@@ -30,7 +30,7 @@ final class HistoryControlsTest {
             "Not linearizable"),
         argumentSet(
             "a write's authorization is not checked when it is applied",
-            Patch.of("StateMachine", "proposal.guard().holdsIn(state)", "true"),
+            Patch.of("SecretStoreExtension", "access.holdsIn(state)", "true"),
             "A revoked or expired credential was accepted"),
         argumentSet(
             "a member that lags denies a new token",

@@ -20,9 +20,11 @@ import net.jqwik.api.constraints.Size;
 /** The decisions of a call, without a cluster, a thread or a timer. */
 final class RetriesProperties {
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
-  private static final Fault NO_LEADER = LogError.NO_LEADER.fault("n1 is down.");
-  private static final Fault CONFLICT = CoreError.TRANSACTION_CONFLICT.fault("A row has changed.");
+
   private static final RequestId ID = new RequestId(0, 0, 1);
+
+  private final Fault noLeader = LogError.NO_LEADER.fault("n1 is down.");
+  private final Fault conflict = CoreError.TRANSACTION_CONFLICT.fault("A row has changed.");
 
   @Property
   void transient_failures_are_retried_until_the_timeout_with_a_growing_but_bounded_delay(
@@ -32,11 +34,11 @@ final class RetriesProperties {
     long expectedDelay = 2;
     for (int millis : millisPerAttempt) {
       elapsed = elapsed.plusMillis(millis);
-      Retries.Decision decision = retries.afterFailure(NO_LEADER, 7 + elapsed.toNanos());
+      Retries.Decision decision = retries.afterFailure(noLeader, 7 + elapsed.toNanos());
       if (elapsed.compareTo(TIMEOUT) >= 0) {
         assertThat(((Retries.GiveUp) decision).cause())
             .hasMessageStartingWith("TRANSACTION_TIMED_OUT: Gave up after " + elapsed.toMillis())
-            .hasCause(NO_LEADER);
+            .hasCause(noLeader);
         return;
       }
       Retries.Retry retry = (Retries.Retry) decision;
@@ -52,7 +54,7 @@ final class RetriesProperties {
 
     assertThat(retries(Duration.ZERO).afterFailure(refusal, 7))
         .isEqualTo(new Retries.GiveUp(refusal));
-    assertThat(retries(Duration.ZERO).afterFailure(CONFLICT, 7)).isInstanceOf(Retries.Retry.class);
+    assertThat(retries(Duration.ZERO).afterFailure(conflict, 7)).isInstanceOf(Retries.Retry.class);
   }
 
   @Example
@@ -62,8 +64,8 @@ final class RetriesProperties {
 
     assertThat(retries.timeLeft(late)).contains(TIMEOUT);
     assertThat(retries.timeLeft(late + TIMEOUT.toNanos())).isEmpty();
-    assertThat(retries.afterFailure(NO_LEADER, late)).isEqualTo(new Retries.GiveUp(NO_LEADER));
-    assertThat(retries.extendedAt(late).afterFailure(NO_LEADER, late))
+    assertThat(retries.afterFailure(noLeader, late)).isEqualTo(new Retries.GiveUp(noLeader));
+    assertThat(retries.extendedAt(late).afterFailure(noLeader, late))
         .isInstanceOf(Retries.Retry.class);
   }
 
@@ -89,7 +91,7 @@ final class RetriesProperties {
 
     boolean isUnknown =
         responses.lastIndexOf(Response.LOST) > responses.lastIndexOf(Response.CONFLICT);
-    assertThat(doubts.report(NO_LEADER))
+    assertThat(doubts.report(noLeader))
         .hasMessageStartingWith(isUnknown ? "OUTCOME_UNKNOWN" : "NO_LEADER");
   }
 
