@@ -520,7 +520,7 @@ paths:
           description: The status.
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/Member'}
+              schema: {$ref: '#/components/schemas/MemberReport'}
         default: {$ref: '#/components/responses/Error'}
   /v1/revision:
     get:
@@ -1402,8 +1402,8 @@ components:
       type: object
       required: [members]
       properties:
-        members: {type: array, items: {$ref: '#/components/schemas/Member'}}
-    Member:
+        members: {type: array, items: {$ref: '#/components/schemas/MemberReport'}}
+    MemberReport:
       description: The status of a member. One that is down has only the required fields and `detail`.
       type: object
       required: [name, id, address, listen, state]

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.ExitCode;
 import io.pawl.core.Wordings;
-import io.pawl.domain.fault.Advice;
+import io.pawl.domain.fault.Recommendations;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Sentinels;
 import io.pawl.secrets.api.OperatorWording;
@@ -45,7 +45,7 @@ class ErrorReferenceTest {
 
   private static String remedies(Sentinel error) {
     return error.remedy()
-        + Advice.forError(error)
+        + Recommendations.forError(error)
             .map(
                 advice ->
                     "<br>**Secret store:** %s<br>**Application:** %s"

@@ -106,7 +106,7 @@ public final class Samples {
             key(STORAGE, 1),
             key(RAFT, 2),
             List.of(writer(STORAGE, 0)),
-            ClusterVersion.INITIAL,
+            ClusterVersion.MINIMUM,
             Optional.empty()),
         new Register(writer(STORAGE, 1)),
         new Register(writer(STORAGE, 0)),

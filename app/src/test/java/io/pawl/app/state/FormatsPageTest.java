@@ -110,9 +110,9 @@ class FormatsPageTest {
     Stream.of("!person|", "!people-bytes|", "!people-adopted")
         .forEach(key -> state.putCounter(key, 1));
     // These rows never exist all at once, and a restore holds other commands back.
-    Stream.of("state", "batch|", "batches", "envelopes", "taken", "cursor", "kept", "fence")
+    Stream.of("state", "batch|", "batches", "envelopes", "taken", "cursor", "kept")
         .forEach(table -> state.putCounter("!restore-" + table, 1));
-    Stream.of("!restored", "!predecessors", "!successor").forEach(key -> state.putCounter(key, 1));
+    state.putCounter("!restored", 1);
     String layouts = String.join("\n", layoutsLinkedFrom(page()));
     assertThat(new TreeSet<>(findAll("(?m)^\"(![a-z|-]+)\"", layouts)))
         .isEqualTo(

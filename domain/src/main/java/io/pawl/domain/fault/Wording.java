@@ -21,7 +21,9 @@ public interface Wording {
 
   /** An error's remedy, and how to carry it out. */
   default String remedyOf(Sentinel error) {
-    return Advice.forError(error).map(it -> append(error.remedy(), it)).orElse(error.remedy());
+    return Recommendations.forError(error)
+        .map(it -> append(error.remedy(), it))
+        .orElse(error.remedy());
   }
 
   /** Returns a fault whose detail and remedy include its advice. Idempotent. */

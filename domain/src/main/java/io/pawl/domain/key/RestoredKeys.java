@@ -4,6 +4,7 @@ package io.pawl.domain.key;
 import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Recommendations;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
 import java.util.ArrayList;
@@ -35,7 +36,8 @@ public final class RestoredKeys {
     int excess = Math.max(0, keys.size() - KeyRing.MAX_KEYS);
     List<RingKey> unused = unusedKeys(tx, inherited).limit(excess).toList();
     if (unused.size() < excess) {
-      throw Advice.RESTORE_WITHOUT_NEW_KEYS.attachTo(
+      throw Recommendations.add(
+          Advice.RESTORE_WITHOUT_NEW_KEYS,
           CoreError.KEY_RING_FULL.fault(
               "Every storage key still encrypts data, so a new cluster has no room for its own keys."));
     }

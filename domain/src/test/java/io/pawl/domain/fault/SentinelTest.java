@@ -69,7 +69,7 @@ class SentinelTest {
     Fault original = CoreError.KEY_RING_FULL.fault(new Exception(), "It has %s keys.", 2);
     original.addSuppressed(new Exception());
 
-    Fault worded = wording.applyTo(Advice.REWRAP.attachTo(original));
+    Fault worded = wording.applyTo(Recommendations.add(Advice.REWRAP, original));
 
     assertThat(worded)
         .hasMessage("KEY_RING_FULL: It has 2 keys. REWRAP. Retire old keys. RETIRE_KEYS.")

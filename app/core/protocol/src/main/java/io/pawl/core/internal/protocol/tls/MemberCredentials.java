@@ -6,6 +6,7 @@ import static io.pawl.domain.fault.RequestError.CERTIFICATE_UNUSABLE;
 import com.google.common.collect.Comparators;
 import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Recommendations;
 import io.pawl.domain.registry.NodeName;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -161,7 +162,8 @@ public final class MemberCredentials {
   private static void checkUntrusted(Collection<X509Certificate> publicChain, TlsIdentity trust) {
     if (authorityKeys(trust).stream()
         .anyMatch(key -> publicChain.stream().anyMatch(it -> TrustedCas.isSignedBy(it, key)))) {
-      throw Advice.SEPARATE_PUBLIC_CA.attachTo(
+      throw Recommendations.add(
+          Advice.SEPARATE_PUBLIC_CA,
           CERTIFICATE_UNUSABLE.fault(
               "The CA of the public certificate, or of one that this process loaded earlier, is also"
                   + " trusted for clients or members, so it could issue an operator's or a member's"
@@ -179,7 +181,8 @@ public final class MemberCredentials {
           files.certificate(), members.name().value(), name.value());
     }
     if (!Collections.disjoint(authorityKeys(members), authorityKeys(clients))) {
-      throw Advice.SEPARATE_MEMBERS_CA.attachTo(
+      throw Recommendations.add(
+          Advice.SEPARATE_MEMBERS_CA,
           CERTIFICATE_UNUSABLE.fault(
               "Members and clients share a CA, so any client could join the cluster and read"
                   + " everything."));

@@ -10,6 +10,7 @@ import io.pawl.core.internal.replica.jobs.Proposer;
 import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Recommendations;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.KeyChange;
 import io.pawl.domain.key.KeyRing;
@@ -77,7 +78,8 @@ public record Rekey(
         .thenApply(
             awaitsRewrap -> {
               if (awaitsRewrap) {
-                throw Advice.REWRAP.attachTo(
+                throw Recommendations.add(
+                    Advice.REWRAP,
                     ClusterError.MEMBERS_NOT_READY.fault(
                         "The old KEK would wrap the new keys, so finish replacing it first."));
               }

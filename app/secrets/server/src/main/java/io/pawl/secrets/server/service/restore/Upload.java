@@ -16,6 +16,7 @@ import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.error.AdminError;
+import io.pawl.secrets.server.backup.BackupReader;
 import io.pawl.secrets.server.state.policy.PolicyTable;
 import io.pawl.secrets.server.state.restore.RestoreChange.Stage;
 import io.pawl.secrets.server.state.restore.RestoreTable;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.server.service.restore;
+package io.pawl.secrets.server.backup;
 
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
@@ -8,6 +8,7 @@ import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
+import io.pawl.domain.fault.Recommendations;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.machine.BoundEnvelope;
@@ -28,7 +29,7 @@ import java.util.function.BiConsumer;
  * Reads a {@link SnapshotFile} that arrives in parts, without storing it. Every row that it yields
  * is authentic, but the rows are known to be complete only after the last part. Not thread-safe.
  */
-final class BackupReader implements AutoCloseable {
+public final class BackupReader implements AutoCloseable {
   private static final String NAME = "the backup";
   private static final Bytes END = Bytes.wrap(new byte[Integer.BYTES]);
 
@@ -50,7 +51,7 @@ final class BackupReader implements AutoCloseable {
    * @param firstPart must contain the header, and is then also passed to {@link #read}
    * @throws Fault like {@link SnapshotFile#verify}
    */
-  BackupReader(Bytes firstPart, UnwrappedKeys memberKeys) {
+  public BackupReader(Bytes firstPart, UnwrappedKeys memberKeys) {
     SnapshotHeader header = SnapshotHeader.decode(NAME, firstPart);
     decrypter = header.cipher(NAME, memberKeys.kek()::unwrap).new Decrypter();
     headerLength = header.encode().length();
@@ -58,7 +59,7 @@ final class BackupReader implements AutoCloseable {
   }
 
   /** Passes the rows that a part completes to the visitor, in order. */
-  void read(Bytes part, boolean isLast, BiConsumer<Bytes, Bytes> visitor) {
+  public void read(Bytes part, boolean isLast, BiConsumer<Bytes, Bytes> visitor) {
     ByteBuffer in;
     try {
       Bytes plaintext = decrypter.update(part.suffix(headerLength), isLast);
@@ -108,7 +109,7 @@ final class BackupReader implements AutoCloseable {
    * it again. May block on the KEK: a key is unwrapped when it is first needed, because a ring may
    * hold thousands that encrypt nothing.
    */
-  Bytes reseal(BoundEnvelope envelope, Sealer sealer) {
+  public Bytes reseal(BoundEnvelope envelope, Sealer sealer) {
     ring.flatMap(it -> it.find(Envelope.keyOf(envelope))).ifPresent(keys::load);
     byte[] plaintext = {};
     try {
@@ -116,7 +117,8 @@ final class BackupReader implements AutoCloseable {
       return Bytes.wrap(sealer.seal(plaintext, envelope.context().toArray()));
     } catch (Fault fault) {
       throw fault.sentinel() == CoreError.INTEGRITY
-          ? Advice.RESTORE_AROUND_DAMAGE.attachTo(
+          ? Recommendations.add(
+              Advice.RESTORE_AROUND_DAMAGE,
               CoreError.INTEGRITY.fault(
                   "A version of %s in the backup is damaged.", envelope.owner()))
           : fault;
