@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.transcript;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static io.pawl.domain.arbitrary.KeyFixtures.RAFT;
+import static io.pawl.domain.arbitrary.KeyFixtures.STORAGE;
+
+import io.pawl.domain.arbitrary.InMemoryMachine;
+import io.pawl.domain.arbitrary.KeyFixtures;
+import io.pawl.domain.machine.Result;
+import io.pawl.domain.registry.Incarnation;
+import io.pawl.domain.registry.LocalEpoch;
+import io.pawl.domain.registry.NodeId;
+import io.pawl.domain.registry.NodeName;
+import io.pawl.domain.registry.Register;
+import io.pawl.domain.registry.Registration;
+import io.pawl.domain.registry.RegistrationResults;
+import io.pawl.domain.registry.WriterRow;
+import io.pawl.domain.registry.WriterTable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Runs a transcript against the real state machine. All writers register under the same key.
+ *
+ * <pre>
+ * register NAME epoch=N incarnation=N   applies a {@link Register} command, as a new request
+ * rows                                  lists the registry's rows
+ * </pre>
+ */
+public final class RegistryRunner {
+  private static final Pattern REGISTER =
+      Pattern.compile("register (\\S+) epoch=(\\d+) incarnation=(\\d+)");
+
+  private final InMemoryMachine machine = InMemoryMachine.withRegistry();
+
+  /** The registry stores only the hash of a name. */
+  private final Map<NodeId, String> names = new HashMap<>();
+
+  private RegistryRunner() {
+    machine.execute(KeyFixtures.bootstrap(STORAGE, RAFT)).orThrow();
+  }
+
+  /** Checks a transcript, starting with an empty registry. */
+  public static void check(Transcript transcript) {
+    transcript.check(new RegistryRunner()::respond);
+  }
+
+  private List<String> respond(String command) {
+    if (command.equals("rows")) {
+      return rows();
+    }
+    Matcher arguments = REGISTER.matcher(command);
+    checkArgument(arguments.matches(), "Unknown command: %s", command);
+    return List.of(
+        register(
+            arguments.group(1),
+            new LocalEpoch(Integer.parseInt(arguments.group(2))),
+            new Incarnation(0, Long.parseLong(arguments.group(3)))));
+  }
+
+  private String register(String name, LocalEpoch epoch, Incarnation incarnation) {
+    NodeId node = NodeId.of(new NodeName(name));
+    names.put(node, name);
+    Result result =
+        machine.execute(new Register(new Registration(STORAGE, node, epoch, incarnation)));
+    return result instanceof Result.Refused refused
+        ? "refused: " + refused.sentinel().name()
+        : "accepted: " + RegistrationResults.outcomeOf(result.orThrow()).acceptance();
+  }
+
+  private List<String> rows() {
+    return WriterTable.list(machine.view(), STORAGE, Optional.empty()).items().stream()
+        .map(stored -> describe(stored.row()))
+        .toList();
+  }
+
+  private String describe(WriterRow row) {
+    return "slot %s: owner=%s last-epoch=%s incarnation=%s"
+        .formatted(
+            row.owner().slot(), names.get(row.owner()), row.lastEpoch(), row.incarnation().low());
+  }
+}

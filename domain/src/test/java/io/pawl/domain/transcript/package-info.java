@@ -1,0 +1,7 @@
+// SPDX-License-Identifier: Apache-2.0
+
+/** Runs transcripts: text files of commands and their expected responses. */
+@NullMarked
+package io.pawl.domain.transcript;
+
+import org.jspecify.annotations.NullMarked;
