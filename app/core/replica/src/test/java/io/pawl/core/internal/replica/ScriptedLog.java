@@ -40,7 +40,7 @@ public class ScriptedLog implements RunningLog {
   /** Proposals take no virtual time, so an endless retry would hang instead of timing out. */
   private static final int MAX_REFUSALS_IN_A_ROW = 20;
 
-  public final InMemoryStore leaderStore = new InMemoryStore();
+  public final InMemoryStore leaderStore;
   public final StoreApplier leader;
 
   /** Handlers for the next proposals, one each. Without a handler, a proposal just commits. */
@@ -49,12 +49,22 @@ public class ScriptedLog implements RunningLog {
   public boolean hasQuorum = true;
   public int barriers;
 
-  private final List<List<Proposal>> log = new ArrayList<>();
+  private final List<List<Proposal>> log;
   private Applier applier;
   private int refusalsInARow;
 
   public ScriptedLog(Catalog catalog) {
+    log = new ArrayList<>();
+    leaderStore = new InMemoryStore();
     leader = new StoreApplier(catalog, TestStates.CLUSTER, leaderStore, TestStates.KEK::unwrap);
+    applier = leader;
+  }
+
+  /** Creates another follower's log, which has the same leader and the same entries. */
+  protected ScriptedLog(ScriptedLog other) {
+    log = other.log;
+    leaderStore = other.leaderStore;
+    leader = other.leader;
     applier = leader;
   }
 

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.isolation;
+
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.ScriptedLog;
+import io.pawl.core.internal.replica.ScriptedPeers;
+import io.pawl.core.internal.replica.TestStates;
+import io.pawl.core.internal.replica.call.Calls;
+import io.pawl.core.internal.replica.clock.ClockComparison;
+import io.pawl.core.internal.replica.clock.TrustedClock;
+import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.keys.StoreEraser;
+import io.pawl.domain.commit.Commit;
+import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.fault.Wording;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Result;
+import io.pawl.domain.registry.NodeName;
+import io.pawl.ports.testkit.InMemoryStore;
+import io.pawl.ports.testkit.VirtualTime;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/**
+ * A production {@link Replica} that lags as much as the log's contract allows. It applies entries,
+ * even its own, only when it passes a read barrier or is told to {@link #catchUp}.
+ */
+final class Follower implements AutoCloseable {
+  private final VirtualTime time;
+  private final ScriptedLog log;
+  private final Replica replica;
+
+  /**
+   * Starts a member, and initializes the cluster if it is the first.
+   *
+   * @param shared the log of all members
+   * @param report receives the outcome of each commit that this member proposes
+   */
+  Follower(String name, ScriptedLog shared, VirtualTime time, Consumer<String> report) {
+    this.time = time;
+    this.log = new ReportingLog(shared, report);
+    boolean isFirstMember = shared.leader.revision() == 0;
+    TrustedClock clock = new TrustedClock(time);
+    clock.observe(new ClockComparison(List.of(), 0), time.millis());
+    ScriptedPeers peers = new ScriptedPeers();
+    Replica.Settings settings =
+        new Replica.Settings(
+            CommitSlice.CATALOG,
+            TestStates.CLUSTER,
+            new NodeName(name),
+            isFirstMember,
+            new Replica.Ports(TestStates.KEK, peers, TestStates.ENTROPY, time, clock),
+            /* reservedBytes= */ 0,
+            version -> {},
+            peers.n1::status,
+            StoreEraser.NONE,
+            () -> {},
+            failure -> {});
+    replica =
+        Replica.open(settings, new InMemoryStore(), context -> log.deliverTo(context.applier()));
+    if (isFirstMember) {
+      log.commitElsewhere(replica.generator().bootstrap(replica.state()));
+    }
+
+    // Unwrap the storage key and register an epoch now, so that all later entries are commits.
+    log.catchUp();
+    time.await(replica.cipher().sealer(Threads.DIRECT));
+  }
+
+  /** Returns an entry point for transactions, which runs their functions on this executor. */
+  Calls calls(Executor functionThreads) {
+    return new Calls(
+        () -> replica, time, TestStates.ENTROPY, functionThreads, Runnable::run, Wording.NONE);
+  }
+
+  /** The number of committed entries that this member has not applied. */
+  long lag() {
+    return log.leader.applied().index() - replica.applier().applied().index();
+  }
+
+  void catchUp() {
+    log.catchUp();
+  }
+
+  @Override
+  public void close() {
+    replica.close();
+  }
+
+  private static final class ReportingLog extends ScriptedLog {
+    private final Consumer<String> report;
+
+    ReportingLog(ScriptedLog shared, Consumer<String> report) {
+      super(shared);
+      this.report = report;
+    }
+
+    @Override
+    public Result commit(Proposal proposal) {
+      Result result = super.commit(proposal);
+      if (proposal.command() instanceof Commit) {
+        report.accept(
+            result instanceof Result.Refused refused
+                ? "commit refused: " + refused.sentinel().name()
+                : "commit accepted");
+      }
+      return result;
+    }
+  }
+}
