@@ -76,6 +76,7 @@
             </goals>
             <configuration>
               <includes>
+                <include>**/DataDirectories.class</include>
                 <include>**/Ledger.class</include>
                 <include>**/Thief.class</include>
                 <include>**/Wordings.class</include>

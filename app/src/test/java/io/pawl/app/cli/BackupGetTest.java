@@ -140,7 +140,7 @@ final class BackupGetTest {
   }
 
   @ParameterizedTest
-  @MethodSource("io.pawl.app.state.GoldenHistories#frozenVersions")
+  @MethodSource("io.pawl.core.internal.replica.GoldenStates#frozenVersions")
   void reads_the_backups_of_every_release(int version) throws IOException {
     GoldenFiles golden = GoldenFiles.of(version);
     // Overwriting a generated KEK keeps the file's permissions private.

@@ -4,7 +4,7 @@ package io.pawl.app.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.harness.Jvm;
-import io.pawl.app.harness.Programs;
+import io.pawl.core.internal.replica.Programs;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.pawl.app.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.harness.DataDirectories;
+import io.pawl.core.DataDirectories;
 import io.pawl.core.internal.node.directory.DataDirectory;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.domain.wire.Bytes;

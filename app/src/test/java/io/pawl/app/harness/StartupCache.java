@@ -9,6 +9,7 @@ import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.common.io.Resources;
 import io.pawl.app.cli.Pawl;
+import io.pawl.core.internal.replica.Programs;
 import io.pawl.core.internal.replica.TestDirectories;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -192,22 +192,6 @@ public final class TestCluster implements AutoCloseable {
     Background.forEach(nodes, TestNode::stop);
   }
 
-  /**
-   * Leaves the files of the running members as a kill would, by copying them before they stop. No
-   * request may be in progress.
-   */
-  public void crashAll() throws IOException {
-    List<TestNode> running = nodes.stream().filter(TestNode::isRunning).toList();
-    running.forEach(TestNode::awaitSettled);
-    for (TestNode node : running) {
-      TestDirectories.copy(node.memberDirectory(), node.data.resolveSibling("crashed"));
-    }
-    stopAll();
-    for (TestNode node : running) {
-      TestDirectories.copy(node.data.resolveSibling("crashed"), node.memberDirectory());
-    }
-  }
-
   public void kill(int i) {
     nodes.get(i).kill();
   }

@@ -16,6 +16,7 @@ import io.pawl.core.internal.node.directory.Engines;
 import io.pawl.core.internal.node.settings.Address;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.node.settings.NodeSettings.Limits;
+import io.pawl.core.internal.replica.Programs;
 import io.pawl.core.internal.replica.store.EncryptedEngine;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
@@ -175,12 +176,6 @@ public final class TestNode implements AutoCloseable {
     awaitReady();
     awaitAccepted();
     Deadline.await(() -> data + " has finished its repair", this::hasOnlyCurrentFiles);
-  }
-
-  /** Waits until the cluster next confirms the member, which then deletes any leftover upload. */
-  public void awaitConfirmation() throws IOException {
-    Path leftover = Files.createFile(data.resolve("pawl.internal/source"));
-    Deadline.await(() -> data + " is confirmed", () -> Files.notExists(leftover));
   }
 
   private boolean hasOnlyCurrentFiles() {

@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.state;
 
-import com.google.common.hash.Hasher;
-import com.google.common.hash.Hashing;
 import io.pawl.app.Features;
-import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.core.internal.replica.GoldenStates;
 import io.pawl.domain.machine.OrderedBytes;
-import io.pawl.domain.wire.Bytes;
 import java.nio.file.Path;
-import java.util.stream.IntStream;
 
 /**
  * Recorded runs of the model and of the scripts, one file per cluster version. Together, its runs
@@ -24,37 +20,15 @@ import java.util.stream.IntStream;
  * </pre>
  */
 public final class GoldenHistories {
-  /** The highest cluster version that has been released. The formats of a later one may change. */
-  private static final ClusterVersion FROZEN = ClusterVersion.V5;
 
   private GoldenHistories() {}
-
-  /** The released cluster versions that this release can run, which must have golden files. */
-  public static IntStream frozenVersions() {
-    return IntStream.rangeClosed(ClusterVersion.MINIMUM.value(), FROZEN.value());
-  }
-
-  /** The released cluster versions, each of which must have a golden backup. */
-  public static IntStream releasedVersions() {
-    return IntStream.rangeClosed(1, FROZEN.value());
-  }
 
   static Path file(int clusterVersion) {
     return Path.of("src/test/golden/v%s.txt.gz".formatted(clusterVersion));
   }
 
-  /** The running digest, which covers every intermediate write, and a hash of the final rows. */
+  /** The {@linkplain GoldenStates#fingerprint fingerprint} of a state of the secret store. */
   public static String fingerprint(OrderedBytes rows) {
-    Hasher hash = Hashing.sha256().newHasher();
-    rows.scan(
-        Bytes.EMPTY,
-        (key, row) -> {
-          hash.putInt(key.length())
-              .putBytes(key.toArray())
-              .putInt(row.length())
-              .putBytes(row.toArray());
-          return true;
-        });
-    return "%016x/%s".formatted(Features.CATALOG.state(rows).digest(), hash.hash());
+    return GoldenStates.fingerprint(Features.CATALOG, rows);
   }
 }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
 import io.pawl.app.Features;
+import io.pawl.core.internal.replica.GoldenStates;
 import io.pawl.domain.key.KeyChange;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.ClusterVersion;
@@ -46,7 +47,7 @@ class GoldenHistoriesTest {
       ImmutableSet.of("!predecessors", "!restore-fence", "!successor");
 
   static IntStream clusterVersions() {
-    return GoldenHistories.frozenVersions();
+    return GoldenStates.frozenVersions();
   }
 
   @Test

@@ -3,7 +3,7 @@ package io.pawl.app.campaign.cluster;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.app.harness.Background;
-import io.pawl.app.harness.Programs;
+import io.pawl.core.internal.replica.Programs;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -93,25 +93,6 @@ final class ReplicationTest {
         .isEqualTo(cluster.size());
   }
 
-  @Test
-  void a_write_survives_the_loss_of_any_member_and_requests_wait_for_failover() throws IOException {
-    int first = cluster.leader();
-    for (int i = 0; i < cluster.size(); i++) {
-      int lost = (first + i) % cluster.size();
-      String name = "survives/" + i;
-      assertThat(cluster.member(lost).put(name, SECRET + i).statusCode()).isEqualTo(204);
-      cluster.stop(lost);
-      for (int other = 0; other < cluster.size(); other++) {
-        if (other != lost) {
-          assertThat(cluster.member(other).get("/v1/values/" + name).body()).isEqualTo(SECRET + i);
-          assertThat(cluster.member(other).put("any", SECRET).statusCode()).isEqualTo(204);
-        }
-      }
-      cluster.start(lost);
-      cluster.awaitReady();
-    }
-  }
-
   @Tag("faults")
   @Test
   void a_retry_is_applied_once_across_a_failover_and_a_full_restart() throws IOException {

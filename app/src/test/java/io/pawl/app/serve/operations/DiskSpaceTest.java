@@ -4,12 +4,12 @@ package io.pawl.app.serve.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.Output;
-import io.pawl.app.harness.SmallDisk;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
 import io.pawl.core.internal.node.settings.NodeSettings.Limits;
 import io.pawl.core.internal.protocol.json.Json;
+import io.pawl.core.internal.replica.SmallDisk;
 import io.pawl.ports.peers.RowCount;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;

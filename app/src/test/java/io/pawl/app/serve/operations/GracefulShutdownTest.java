@@ -6,7 +6,6 @@ import static java.util.concurrent.CompletableFuture.runAsync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
 import io.pawl.ports.testkit.Deadline;
@@ -52,23 +51,14 @@ final class GracefulShutdownTest {
 
   @Test
   @Tag("faults")
-  void a_leader_fails_its_probes_and_hands_over_while_it_still_serves() throws IOException {
-    try (TestCluster cluster =
-        new TestCluster(directory, TestCluster.Kind.IN_PROCESS, "mvstore", "mvstore", "mvstore")) {
-      TestNode leader = cluster.node(cluster.leader());
-      TestHttpClient http = leader.http();
-      leader.shutdownDelay = Duration.ofSeconds(10);
+  void a_stopping_node_fails_its_probes_while_it_still_serves() {
+    try (TestNode node = new TestNode(directory).start()) {
+      TestHttpClient http = node.http();
+      node.shutdownDelay = Duration.ofSeconds(10);
 
-      CompletableFuture<Void> stopped = stop(leader);
+      CompletableFuture<Void> stopped = stop(node);
 
-      Deadline.await(
-          () -> "it follows another member",
-          () ->
-              http.status()
-                  .leader()
-                  .filter(name -> !name.isEmpty() && !name.equals(leader.name))
-                  .isPresent());
-      assertThat(http.notReadyReason()).contains("shutting down");
+      Deadline.await(() -> http.notReadyReason().contains("shutting down"));
       assertThat(http.get("/v1/sys/health?standbyok=true").statusCode()).isEqualTo(503);
       assertThat(http.get("/v1/sys/health?sealedcode=299").statusCode()).isEqualTo(299);
       assertThat(http.get("/healthz").statusCode()).isEqualTo(200);

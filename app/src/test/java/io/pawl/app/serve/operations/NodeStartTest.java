@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.common.hash.HashCode;
+import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.wire.Bytes;
@@ -22,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -197,6 +198,29 @@ final class NodeStartTest {
     assertValue("a");
   }
 
+  @Test
+  @Tag("faults")
+  void a_denial_that_was_deleted_from_a_store_is_restored() throws IOException {
+    TestHttpClient member = node.start().http();
+    String[] token = {"X-Vault-Token", member.createToken("mallory").token()};
+    assertThat(member.send("DELETE", "/v1/access/mallory", "").statusCode()).isEqualTo(200);
+    String denied = member.send("GET", "/v1/values/a", "", token).body();
+    assertThat(denied).contains("pawl deny");
+    node.stop();
+    try (WriterRegistryStore store = node.openRawStore()) {
+      // The denial is among the rows with secret keys.
+      Bytes secret = Bytes.utf8("!!secret|");
+      List<Bytes> keys = new ArrayList<>();
+      store.scan(secret, (key, row) -> key.startsWith(secret) && keys.add(key));
+      assertThat(keys).isNotEmpty();
+      keys.forEach(key -> store.commit(Map.of(key, Optional.empty())));
+    }
+
+    node.start();
+
+    assertThat(member.send("GET", "/v1/values/a", "", token).body()).isEqualTo(denied);
+  }
+
   private static Bytes tokenKey(String secret) {
     return Bytes.utf8("!token|").concat(Token.digestOf(secret));
   }
@@ -218,39 +242,6 @@ final class NodeStartTest {
 
     assertValue("a");
     assertValue("b");
-  }
-
-  @Test
-  void a_node_with_the_wrong_kek_fails_to_start_and_leaves_its_log_untouched() throws IOException {
-    node.start();
-    put("a");
-    node.stop();
-    Map<Path, HashCode> before = TestDirectories.hashes(node.memberDirectory().resolve("log"));
-    Path originalKek = node.kek;
-
-    node.kek = TestNode.newKek(directory.resolve("other"));
-    Fault startFailure = startFailure();
-    node.kek = originalKek;
-
-    assertThat(startFailure.sentinel()).isEqualTo(KekError.KEK_MISMATCH);
-    assertThat(startFailure.detail()).contains("Cannot unwrap key");
-    assertThat(TestDirectories.hashes(node.memberDirectory().resolve("log"))).isEqualTo(before);
-    node.start();
-    assertValue("a");
-  }
-
-  /** Such a member could never lead, but would still count toward the quorum. */
-  @Test
-  void a_node_with_the_wrong_kek_does_not_join() throws IOException {
-    node.start();
-    try (TestNode second = new TestNode(Files.createDirectories(directory.resolve("second")))) {
-      second.name = "n2";
-      second.join = List.of(node.httpAddress());
-      second.launch();
-
-      assertThat(second.awaitHalt().sentinel()).isEqualTo(KekError.KEK_MISMATCH);
-    }
-    assertThat(node.http().get("/v1/members").body()).doesNotContain("\"n2\"");
   }
 
   @Test

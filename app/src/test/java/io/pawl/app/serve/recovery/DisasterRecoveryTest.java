@@ -11,10 +11,6 @@ import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.TestDirectories;
-import io.pawl.domain.fault.ClusterError;
-import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.api.KeyApi;
 import io.pawl.secrets.client.PawlClient;
@@ -29,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Restoring a backup, recovering from the loss of a quorum, and detecting diverged state. */
+/** Restoring a backup, and recovering from the loss of a quorum. */
 @SuppressWarnings("NullAway.Init") // NullAway does not know that start() runs first.
 @Execution(ExecutionMode.CONCURRENT)
 final class DisasterRecoveryTest {
@@ -135,21 +131,5 @@ final class DisasterRecoveryTest {
         () -> "the old member reports no leader: " + cluster.member(1).notReadyReason(),
         () -> cluster.member(1).notReadyReason().contains("No leader is known"));
     assertThat(cluster.member(2).members()).hasSize(2);
-  }
-
-  @Test
-  void a_member_whose_state_has_diverged_halts() throws IOException {
-    start("rocksdb", "mvstore", "rocksdb");
-    int diverged = (cluster.leader() + 1) % 3;
-    TestNode node = cluster.node(diverged);
-    ClusterId id = node.clusterId();
-    node.stop();
-    try (WriterRegistryStore store = node.openStore(id)) {
-      store.commit(Map.of(Bytes.utf8("!revision"), Optional.of(Bytes.ofHex("0000000000000063"))));
-    }
-    node.launch();
-    assertThat(cluster.member(cluster.leader()).put("b", SECRET).statusCode()).isEqualTo(204);
-
-    assertThat(node.awaitHalt().sentinel()).isEqualTo(ClusterError.HISTORY_DIVERGED);
   }
 }

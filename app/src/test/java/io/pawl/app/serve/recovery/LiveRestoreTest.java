@@ -209,7 +209,7 @@ final class LiveRestoreTest {
   }
 
   @ParameterizedTest
-  @MethodSource("io.pawl.app.state.GoldenHistories#frozenVersions")
+  @MethodSource("io.pawl.core.internal.replica.GoldenStates#frozenVersions")
   @Tag("faults")
   void a_backup_of_an_earlier_release_restores_after_its_keys_have_been_retired(int version)
       throws IOException {

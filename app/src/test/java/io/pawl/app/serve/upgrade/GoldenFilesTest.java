@@ -19,6 +19,7 @@ import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.node.directory.CopyMarker;
 import io.pawl.core.internal.node.directory.VersionMarker;
 import io.pawl.core.internal.protocol.json.Json;
+import io.pawl.core.internal.replica.GoldenStates;
 import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.core.internal.replica.keys.RaftCipher;
@@ -60,7 +61,7 @@ final class GoldenFilesTest {
   @TempDir Path directory;
 
   static Stream<GoldenFiles> versions() {
-    return GoldenHistories.frozenVersions().mapToObj(GoldenFiles::of);
+    return GoldenStates.frozenVersions().mapToObj(GoldenFiles::of);
   }
 
   @ParameterizedTest
@@ -127,7 +128,7 @@ final class GoldenFilesTest {
   }
 
   static Stream<GoldenFiles> backups() {
-    return GoldenHistories.releasedVersions().mapToObj(GoldenFiles::of);
+    return GoldenStates.releasedVersions().mapToObj(GoldenFiles::of);
   }
 
   @ParameterizedTest

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.harness;
+package io.pawl.core;
 
 import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.RatisEngine;

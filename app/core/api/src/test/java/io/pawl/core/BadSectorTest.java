@@ -1,18 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.serve.corruption;
+package io.pawl.core;
 
 import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.adapters.ratis.disk.SyncMark;
-import io.pawl.app.cli.command.ExitCode;
-import io.pawl.app.harness.TestCluster;
-import io.pawl.app.harness.TestNode;
 import io.pawl.core.internal.replica.FileDamage;
 import io.pawl.core.internal.replica.TestDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -45,11 +44,11 @@ final class BadSectorTest {
 
   /** Starts a single node, with one value in its snapshot and another in its log. */
   private void prepare(String engine) throws IOException {
-    cluster = new TestCluster(directory, TestCluster.Kind.IN_PROCESS, engine);
+    cluster = new TestCluster(directory, engine);
     node = cluster.node(0);
     disk = new FaultyDisk(node);
     put("a");
-    takeSnapshot();
+    node.takeSnapshot();
     put("b");
   }
 
@@ -60,22 +59,17 @@ final class BadSectorTest {
   }
 
   private void put(String name) {
-    assertThat(node.http().put(name, CONTENT).statusCode()).isEqualTo(204);
+    node.put(name, CONTENT);
   }
 
-  private void takeSnapshot() {
-    assertThat(node.http().send("POST", "/v1/snapshot", "").statusCode()).isEqualTo(200);
-  }
-
-  private void restartOnFaultyDisk(String... arguments) {
+  private void restartOnFaultyDisk() {
     node.stop();
-    node.arguments = List.of(arguments);
-    node.launch();
+    node.start();
     node.awaitReady();
   }
 
   private Path file(String name) throws IOException {
-    return TestDirectories.largestFile(node.data, name);
+    return TestDirectories.largestFile(node.data(), name);
   }
 
   private void loseSectorOf(String name) throws IOException {
@@ -88,8 +82,8 @@ final class BadSectorTest {
 
   private static void assertServesEverything(TestNode member) {
     member.awaitSettled();
-    assertThat(member.http().get("/v1/values/a").body()).isEqualTo(CONTENT);
-    assertThat(member.http().get("/v1/values/b").body()).isEqualTo(CONTENT);
+    assertThat(member.get("a")).isEqualTo(CONTENT);
+    assertThat(member.get("b")).isEqualTo(CONTENT);
   }
 
   @ParameterizedTest
@@ -105,7 +99,7 @@ final class BadSectorTest {
     node.stop();
     loseSectorOf(name);
 
-    node.launch();
+    node.start();
 
     assertServesEverything(node);
     assertThat(node.output()).contains("is unreadable").doesNotContain("torn write");
@@ -122,9 +116,9 @@ final class BadSectorTest {
   }
 
   private void assertStartsSuspended() {
-    node.launch();
-    await(node::output, () -> node.http().isUp() || !node.isRunning());
-    assertThat(node.http().notReadyReason()).as(node::output).contains("pawl recover");
+    node.start();
+    assertThat(node.isSuspended()).as(node::output).isTrue();
+    assertThat(node.notReadyReason()).as(node::output).contains("NodeBuilder.recover");
   }
 
   @Test
@@ -146,12 +140,12 @@ final class BadSectorTest {
     Files.write(file("sync-mark"), new byte[] {-1}); // As if it were unreadable too.
     disk.loseEverySector(file(SEGMENT));
 
-    node.launch();
-    await(node::output, () -> node.http().isUp() || !node.isRunning());
+    node.start();
     node.kill();
     disk.close();
 
-    assertServesEverything(node.start());
+    node.start();
+    assertServesEverything(node);
   }
 
   @Test
@@ -160,7 +154,7 @@ final class BadSectorTest {
     cluster.crashAll();
     disk.loseSector(file(SEGMENT), FileDamage.usedLength(file(SEGMENT)) + 2L * FaultyDisk.SECTOR);
 
-    node.launch();
+    node.start();
 
     assertServesEverything(node);
     assertThat(node.output()).contains("is unreadable").doesNotContain("torn write");
@@ -170,7 +164,8 @@ final class BadSectorTest {
   @CsvSource({"rocksdb," + TABLE + "," + SEGMENT, "mvstore,rows.mv," + SNAPSHOT})
   void the_scrub_starts_a_repair(String engine, String store, String other) throws IOException {
     prepare(engine);
-    restartOnFaultyDisk("--scrub-interval=1s");
+    node.config.scrubInterval = Duration.ofSeconds(1);
+    restartOnFaultyDisk();
 
     for (String name : List.of(store, other, "sync-mark")) {
       int from = node.output().length();
@@ -183,14 +178,14 @@ final class BadSectorTest {
   }
 
   @Test
-  void a_request_starts_a_repair() throws IOException {
+  void a_backup_starts_a_repair() throws IOException {
     prepare("rocksdb");
     restartOnFaultyDisk();
     List.of("c", "d", "e", "f").forEach(this::put);
-    takeSnapshot(); // Writes a table that is not in the block cache.
+    node.takeSnapshot(); // Writes a table that is not in the block cache.
     loseSectorOf(TABLE);
 
-    assertThat(node.http().send("POST", "/v1/backup", "").body()).contains("STORE_CORRUPTED");
+    assertThatThrownBy(node::backUp).hasMessageContaining("STORE_CORRUPTED");
 
     assertServesEverything(node);
   }
@@ -212,7 +207,7 @@ final class BadSectorTest {
     restartOnFaultyDisk();
     // Enough to evict the first segment from Ratis' cache, but not for another snapshot.
     for (int i = 0; i < 30; i++) {
-      assertThat(node.http().put("large", CONTENT.repeat(5)).statusCode()).isEqualTo(204);
+      node.put("large", CONTENT.repeat(5));
     }
     loseSectorOf("log_\\d-\\d\\d");
 
@@ -228,7 +223,7 @@ final class BadSectorTest {
     cluster.crashAll(); // The store must be rebuilt from the snapshot.
     disk.failSector(file(SNAPSHOT), CONTENT.length() / 2, 1, 3);
 
-    node.launch();
+    node.start();
 
     assertServesEverything(node);
   }
@@ -236,19 +231,20 @@ final class BadSectorTest {
   @Test
   void a_disk_that_has_failed_as_a_whole_loses_no_file() throws IOException {
     prepare("rocksdb");
-    restartOnFaultyDisk("--scrub-interval=1s");
+    node.config.scrubInterval = Duration.ofSeconds(1);
+    restartOnFaultyDisk();
     node.awaitSettled();
-    List<Path> files = TestDirectories.listRecursively(node.data);
+    List<Path> files = TestDirectories.listRecursively(node.data());
 
     disk.failEveryRead();
     awaitOutput(0, "The scrub could not read");
     node.kill();
-    node.launch();
 
-    assertThat(node.awaitExit()).isEqualTo(ExitCode.DISK.code());
+    assertThatThrownBy(node::start).hasMessageFindingMatch("Fault: (LOG_FAILED|STORE_UNAVAILABLE)");
     assertThat(node.output()).doesNotContain(REPAIR, "is unreadable");
-    assertThat(TestDirectories.listRecursively(node.data)).hasSameElementsAs(files);
+    assertThat(TestDirectories.listRecursively(node.data())).hasSameElementsAs(files);
     disk.close();
-    assertServesEverything(node.start());
+    node.start();
+    assertServesEverything(node);
   }
 }

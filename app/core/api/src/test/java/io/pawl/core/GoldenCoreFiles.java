@@ -1,25 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.serve.upgrade;
+package io.pawl.core;
 
 import static io.pawl.ports.testkit.Deadline.join;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.adapters.ratis.OfflineLog;
-import io.pawl.app.state.GoldenHistories;
-import io.pawl.core.Codec;
-import io.pawl.core.Database;
-import io.pawl.core.KekSource;
-import io.pawl.core.KeyRange;
-import io.pawl.core.Node;
-import io.pawl.core.NodeBuilder;
-import io.pawl.core.Pair;
-import io.pawl.core.Row;
-import io.pawl.core.Table;
-import io.pawl.core.Transaction;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.node.directory.Engines;
 import io.pawl.core.internal.protocol.json.Json;
+import io.pawl.core.internal.replica.GoldenStates;
 import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.core.internal.replica.keys.RaftCipher;
@@ -61,7 +51,7 @@ record GoldenCoreFiles(Path root) {
           new Row<>(Pair.of("a", 1L << 40), 4),
           new Row<>(Pair.of("a\0é", 0L), Integer.MAX_VALUE));
 
-  /** The {@linkplain GoldenHistories#fingerprint fingerprint} of the state in each file. */
+  /** The {@linkplain GoldenStates#fingerprint fingerprint} of the state in each file. */
   record Fingerprints(String log, String store, String snapshot, String backup) {}
 
   static GoldenCoreFiles of(int clusterVersion) {
@@ -149,8 +139,8 @@ record GoldenCoreFiles(Path root) {
               new StoreApplier(CATALOG, cluster, replayed, kek::unwrap),
               RaftCipher.of(CATALOG, keys, CATALOG.state(replayed)));
       return new Fingerprints(
-          GoldenHistories.fingerprint(replayed),
-          GoldenHistories.fingerprint(store),
+          GoldenStates.fingerprint(CATALOG, replayed),
+          GoldenStates.fingerprint(CATALOG, store),
           fingerprint(snapshot(), cluster, kek),
           fingerprint(backup(), cluster, kek));
     }
@@ -159,6 +149,6 @@ record GoldenCoreFiles(Path root) {
   private static String fingerprint(Path snapshot, ClusterId cluster, Kek kek) {
     InMemoryStore loaded = new InMemoryStore();
     new StoreApplier(CATALOG, cluster, loaded, kek::unwrap).readSnapshot(snapshot);
-    return GoldenHistories.fingerprint(loaded);
+    return GoldenStates.fingerprint(CATALOG, loaded);
   }
 }

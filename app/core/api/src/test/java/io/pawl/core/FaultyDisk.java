@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.serve.corruption;
+package io.pawl.core;
 
-import io.pawl.app.harness.Programs;
-import io.pawl.app.harness.TestNode;
+import io.pawl.core.internal.replica.Programs;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Map;
 
 /**
  * Makes a node's reads fail with {@code EIO}, including those of native code. It has one fault at a
@@ -24,17 +23,19 @@ final class FaultyDisk implements AutoCloseable {
 
   /** Takes effect at the node's next start, which is in a child process. */
   FaultyDisk(TestNode node) throws IOException {
-    Path home = Files.createTempDirectory(node.data.resolve("..").normalize(), "faulty-disk");
+    Path home = Files.createTempDirectory(node.home(), "faulty-disk");
     Path library = Programs.compileLibrary("faulty-disk.c", home);
     this.node = node;
     this.rule = home.resolve("rule");
-    node.jvmOptions = List.of("-Djava.io.tmpdir=" + home);
-    node.wrapper =
-        List.of(
-            "env",
-            "LD_PRELOAD=" + library,
-            "FAULTY_DISK_ROOT=" + node.data.toRealPath(),
-            "FAULTY_DISK_RULE=" + rule);
+    node.runsInChildProcess = true;
+    node.environment =
+        Map.of(
+            "LD_PRELOAD",
+            library.toString(),
+            "FAULTY_DISK_ROOT",
+            node.data().toRealPath().toString(),
+            "FAULTY_DISK_RULE",
+            rule.toString());
   }
 
   /** Makes the sector at an offset unreadable, until the file is replaced. */
@@ -77,7 +78,7 @@ final class FaultyDisk implements AutoCloseable {
   public void close() throws IOException {
     heal();
     pinned.close();
-    node.jvmOptions = null;
-    node.wrapper = List.of();
+    node.runsInChildProcess = false;
+    node.environment = Map.of();
   }
 }

@@ -1,24 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.serve.corruption;
+package io.pawl.core;
 
 import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.Ascii;
-import io.pawl.app.harness.TestCluster;
-import io.pawl.app.harness.TestHttpClient;
 import io.pawl.core.internal.replica.FileDamage;
 import io.pawl.core.internal.replica.TestDirectories;
-import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.store.WriterRegistryStore;
-import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,18 +35,18 @@ final class BitRotTest {
 
   private TestCluster start(int size) throws IOException {
     String[] engines = IntStream.range(0, size).mapToObj(i -> "rocksdb").toArray(String[]::new);
-    return new TestCluster(directory, TestCluster.Kind.IN_PROCESS, engines);
+    return new TestCluster(directory, engines);
   }
 
   /** Writes through a member, and returns a place in the first of the entries in its log. */
   private static Place write(TestCluster cluster, int member, String prefix) throws IOException {
     cluster.node(member).awaitReady();
-    assertThat(cluster.member(member).put(prefix, "").statusCode()).isEqualTo(204);
-    assertThat(cluster.member(member).get("/v1/values/" + prefix).statusCode()).isEqualTo(200);
-    Path segment = TestDirectories.largestFile(cluster.node(member).data, "log_inprogress_.*");
+    cluster.node(member).put(prefix, "");
+    assertThat(cluster.node(member).get(prefix)).isEmpty();
+    Path segment = TestDirectories.largestFile(cluster.node(member).data(), "log_inprogress_.*");
     Place place = new Place(segment, FileDamage.usedLength(segment) + 60);
     for (int i = 0; i < WRITES; i++) {
-      assertThat(cluster.member(member).put(prefix + i, "v").statusCode()).isEqualTo(204);
+      cluster.node(member).put(prefix + i, "v");
     }
     return place;
   }
@@ -62,16 +55,16 @@ final class BitRotTest {
     cluster.awaitReady();
     for (int member = 0; member < cluster.size(); member++) {
       for (int i = 0; i < WRITES; i++) {
-        assertThat(cluster.member(member).get("/v1/values/" + prefix + i).body()).isEqualTo("v");
+        assertThat(cluster.node(member).get(prefix + i)).isEqualTo("v");
       }
     }
   }
 
-  /** Waits for the member to make up its mind, and checks that it is suspended. */
-  private static String awaitSuspended(TestHttpClient member) {
-    await(() -> member.notReadyReason().matches("(?s)|.*MEMBER_SUSPENDED.*"));
-    assertThat(member.notReadyReason()).contains("MEMBER_SUSPENDED");
-    return member.notReadyReason();
+  /** Waits until the member is ready or suspended, and checks that it is suspended. */
+  private static String awaitSuspended(TestNode node) {
+    await(() -> node.isSuspended() || node.notReadyReason().isEmpty());
+    assertThat(node.isSuspended()).isTrue();
+    return node.notReadyReason();
   }
 
   @Test
@@ -85,13 +78,12 @@ final class BitRotTest {
 
       cluster.start(0);
 
-      assertThat(awaitSuspended(cluster.member(0)))
-          .contains("The Raft log is corrupt", "pawl recover --force");
-      try (PawlClient pawl = cluster.client(0)) {
-        var unusedCluster = pawl.cluster().forceRecovery();
-      }
+      assertThat(awaitSuspended(cluster.node(0)))
+          .contains("The Raft log is corrupt", "a forced `NodeBuilder.recover`");
+      cluster.node(0).recover(/* force= */ true);
+      cluster.start(0);
       assertHasWrites(cluster, "before");
-      cluster.node(0).awaitAccepted();
+      cluster.node(0).awaitSettled();
       assertThat(place.segment()).as("the entries that were cut off").hasBinaryContent(damaged);
     }
   }
@@ -104,14 +96,16 @@ final class BitRotTest {
       place.flip();
       cluster.start(0);
       cluster.start(1);
-      var unused = awaitSuspended(cluster.member(0));
-      String force = "/v1/cluster?from=data&force=true";
+      var unused = awaitSuspended(cluster.node(0));
 
-      assertThat(cluster.member(0).send("POST", force, "").body()).contains("Recover on n2");
-      assertThat(cluster.member(1).send("POST", force, "").statusCode()).isEqualTo(200);
+      assertThatThrownBy(() -> cluster.node(0).recover(/* force= */ true))
+          .hasMessageContaining("Recover on n2");
+      cluster.start(0);
+      cluster.node(1).recover(/* force= */ true);
+      cluster.start(1);
 
       cluster.node(1).awaitReady();
-      assertThat(cluster.member(1).get("/v1/values/k" + (WRITES - 1)).body()).isEqualTo("v");
+      assertThat(cluster.node(1).get("k" + (WRITES - 1))).isEqualTo("v");
     }
   }
 
@@ -125,7 +119,7 @@ final class BitRotTest {
 
       cluster.start(2);
       cluster.start(1);
-      var unused = awaitSuspended(cluster.member(1));
+      var unused = awaitSuspended(cluster.node(1));
       cluster.start(0);
 
       assertHasWrites(cluster, "k");
@@ -137,8 +131,7 @@ final class BitRotTest {
     try (TestCluster cluster = start(3)) {
       List<Place> places =
           List.of(write(cluster, 0, "a"), write(cluster, 1, "b"), write(cluster, 2, "c"));
-      List<String> ids =
-          IntStream.range(0, 3).mapToObj(i -> cluster.member(i).status().id()).toList();
+      List<String> ids = IntStream.range(0, 3).mapToObj(i -> cluster.node(i).memberId()).toList();
       cluster.stopAll();
       for (Place place : places) {
         Path open = place.segment();
@@ -151,11 +144,11 @@ final class BitRotTest {
 
       for (int i = 0; i < 3; i++) {
         cluster.start(i);
-        assertThat(cluster.member(i).notReadyReason()).doesNotContain("MEMBER_SUSPENDED");
+        assertThat(cluster.node(i).isSuspended()).isFalse();
       }
 
       List.of("a", "b", "c").forEach(prefix -> assertHasWrites(cluster, prefix));
-      assertThat(IntStream.range(0, 3).mapToObj(i -> cluster.member(i).status().id()))
+      assertThat(IntStream.range(0, 3).mapToObj(i -> cluster.node(i).memberId()))
           .containsExactlyElementsOf(ids);
     }
   }
@@ -165,7 +158,7 @@ final class BitRotTest {
     try (TestCluster cluster = start(3)) {
       var unused = write(cluster, 2, "k");
       cluster.stop(2);
-      TestDirectories.corrupt(cluster.node(2).data.resolve("pawl.internal/node"), 3);
+      TestDirectories.corrupt(cluster.node(2).data().resolve("pawl.internal/node"), 3);
 
       cluster.start(2);
 
@@ -178,10 +171,12 @@ final class BitRotTest {
   void a_member_whose_cluster_id_has_changed_case_is_still_confirmed() throws IOException {
     try (TestCluster cluster = start(1)) {
       var unused = write(cluster, 0, "k");
-      cluster.node(0).awaitAccepted();
-      String id = cluster.node(0).clusterId().toString();
+      cluster.node(0).awaitSettled();
+      String id = cluster.node(0).embedded().status().orElseThrow().cluster().toString();
       cluster.stop(0);
-      cluster.node(0).editManifest(json -> json.replace(id, Ascii.toUpperCase(id)));
+      Path manifest = cluster.node(0).data().resolve("pawl.internal/node");
+      String withoutChecksum = Files.readAllLines(manifest).get(0);
+      Files.writeString(manifest, withoutChecksum.replace(id, Ascii.toUpperCase(id)));
 
       cluster.start(0);
 
@@ -196,14 +191,12 @@ final class BitRotTest {
     try (TestCluster cluster = start(1)) {
       var unused = write(cluster, 0, "k");
       cluster.stop(0);
-      Files.delete(cluster.node(0).data.resolve("pawl.internal/node"));
+      Files.delete(cluster.node(0).data().resolve("pawl.internal/node"));
+
+      assertThatThrownBy(cluster.node(0)::create).hasMessageStartingWith("ALREADY_INITIALIZED");
+      cluster.node(0).recover(/* force= */ false);
 
       cluster.start(0);
-
-      assertThat(cluster.member(0).send("POST", "/v1/cluster?from=new", "").body())
-          .contains("ALREADY_INITIALIZED");
-      assertThat(cluster.member(0).send("POST", "/v1/cluster?from=data", "").statusCode())
-          .isEqualTo(200);
       assertHasWrites(cluster, "k");
     }
   }
@@ -211,40 +204,15 @@ final class BitRotTest {
   /** After a crash, MVStore cannot show that the KEK is right. */
   @Test
   void a_flipped_bit_in_the_key_of_a_snapshot_does_not_pass_for_a_wrong_kek() throws IOException {
-    try (TestCluster cluster = new TestCluster(directory, TestCluster.Kind.IN_PROCESS, "mvstore")) {
-      assertThat(cluster.member(0).send("POST", "/v1/snapshot", "").statusCode()).isEqualTo(200);
+    try (TestCluster cluster = new TestCluster(directory, "mvstore")) {
+      cluster.node(0).takeSnapshot();
       cluster.crashAll();
       TestDirectories.corrupt(
-          TestDirectories.largestFile(cluster.node(0).data, "snapshot\\.[0-9_]+"), 50);
+          TestDirectories.largestFile(cluster.node(0).data(), "snapshot\\.[0-9_]+"), 50);
 
       cluster.start(0);
 
-      assertThat(cluster.member(0).notReadyReason()).contains("MEMBER_SUSPENDED", "snapshot");
-    }
-  }
-
-  @Test
-  void a_denial_that_was_deleted_from_a_store_is_restored() throws IOException {
-    try (TestCluster cluster = start(1)) {
-      TestHttpClient member = cluster.member(0);
-      String[] token = {"X-Vault-Token", member.createToken("mallory").token()};
-      assertThat(member.send("DELETE", "/v1/access/mallory", "").statusCode()).isEqualTo(200);
-      String denied = member.send("GET", "/v1/values/a", "", token).body();
-      assertThat(denied).contains("pawl deny");
-      cluster.stop(0);
-      try (WriterRegistryStore store = cluster.node(0).openRawStore()) {
-        // The denial is among the rows with secret keys.
-        Bytes secret = Bytes.utf8("!!secret|");
-        List<Bytes> keys = new ArrayList<>();
-        store.scan(secret, (key, row) -> key.startsWith(secret) && keys.add(key));
-        assertThat(keys).isNotEmpty();
-        keys.forEach(key -> store.commit(Map.of(key, Optional.empty())));
-      }
-
-      cluster.start(0);
-
-      cluster.awaitReady();
-      assertThat(member.send("GET", "/v1/values/a", "", token).body()).isEqualTo(denied);
+      assertThat(awaitSuspended(cluster.node(0))).contains("snapshot");
     }
   }
 }

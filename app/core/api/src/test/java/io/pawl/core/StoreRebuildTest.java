@@ -1,21 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.serve.recovery;
+package io.pawl.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.harness.SmallDisk;
-import io.pawl.app.harness.TestCluster;
-import io.pawl.app.harness.TestHttpClient;
-import io.pawl.app.harness.TestNode;
 import io.pawl.core.internal.replica.FileDamage;
+import io.pawl.core.internal.replica.SmallDisk;
 import io.pawl.core.internal.replica.TestDirectories;
-import io.pawl.domain.key.Purpose;
 import io.pawl.ports.testkit.Deadline;
-import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,20 +27,23 @@ final class StoreRebuildTest {
   @ValueSource(strings = {"rocksdb", "mvstore"})
   void a_killed_member_starts_without_room_for_a_second_store(String engine) throws IOException {
     try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), 150);
-        TestNode node = new TestNode(directory)) {
-      node.data = disk.root().resolve("data");
-      node.engine = engine;
-      node.jvmOptions = List.of();
-      node.arguments = List.of("--reserve=5m");
-      write(node.start().http(), 24);
+        TestCluster cluster = new TestCluster(directory, node -> placeOn(disk, node), engine)) {
+      TestNode node = cluster.node(0);
+      write(node, 24);
       disk.fillLeaving(16);
       node.kill();
 
-      node.launch();
+      node.start();
 
       node.awaitReady();
-      assertHasWrites(node.http());
+      assertHasWrites(node);
     }
+  }
+
+  private static void placeOn(SmallDisk disk, TestNode node) {
+    node.config.data = disk.root().resolve("data").toString();
+    node.config.reserve = 5 << 20;
+    node.runsInChildProcess = true;
   }
 
   @Test
@@ -60,7 +57,7 @@ final class StoreRebuildTest {
 
       cluster.node(0).awaitReady();
       assertThat(old).doesNotExist();
-      assertHasWrites(cluster.member(0));
+      assertHasWrites(cluster.node(0));
     }
   }
 
@@ -68,14 +65,14 @@ final class StoreRebuildTest {
   @ValueSource(strings = {"snapshot\\.[0-9_]+", "log_inprogress_.*"})
   void the_old_store_is_kept_if_its_replacement_is_damaged(String damaged) throws IOException {
     try (TestCluster cluster = crashedNode()) {
-      Path data = cluster.node(0).data;
+      Path data = cluster.node(0).data();
       byte[] rows = Files.readAllBytes(TestDirectories.largestFile(data, "rows.mv"));
       Path file = TestDirectories.largestFile(data, damaged);
       TestDirectories.corrupt(file, FileDamage.usedLength(file) - CONTENT.length() / 2);
 
       for (int starts = 0; starts < 2; starts++) {
         cluster.start(0);
-        Deadline.await(() -> cluster.member(0).notReadyReason().contains("restore a backup"));
+        Deadline.await(() -> cluster.node(0).notReadyReason().contains("restore a backup"));
         cluster.stop(0);
       }
 
@@ -86,30 +83,24 @@ final class StoreRebuildTest {
   }
 
   private TestCluster crashedNode() throws IOException {
-    TestCluster cluster = new TestCluster(directory, TestCluster.Kind.IN_PROCESS, "mvstore");
-    write(cluster.member(0), 1);
+    TestCluster cluster = new TestCluster(directory, "mvstore");
+    write(cluster.node(0), 1);
     cluster.crashAll();
     return cluster;
   }
 
   /** Leaves values in the snapshot, and one in the log, after a rotation of its key. */
-  private static void write(TestHttpClient http, int values) {
+  private static void write(TestNode node, int values) {
     for (int i = 0; i < values; i++) {
-      put(http, "v" + i);
+      node.put("v" + i, CONTENT);
     }
-    try (PawlClient pawl = http.pawlClient()) {
-      var unusedSnapshot = pawl.cluster().takeSnapshot();
-      var unusedKey = pawl.rotateKey(Purpose.RAFT);
-    }
-    put(http, "last");
+    node.takeSnapshot();
+    node.run(it -> Deadline.join(it.database().keys().rotate(DataKey.Purpose.RAFT)));
+    node.put("last", CONTENT);
   }
 
-  private static void put(TestHttpClient http, String name) {
-    Deadline.await(() -> name + " is stored", () -> http.put(name, CONTENT).statusCode() == 204);
-  }
-
-  private static void assertHasWrites(TestHttpClient http) {
-    assertThat(http.get("/v1/values/v0").body()).isEqualTo(CONTENT);
-    assertThat(http.get("/v1/values/last").body()).isEqualTo(CONTENT);
+  private static void assertHasWrites(TestNode node) {
+    assertThat(node.get("v0")).isEqualTo(CONTENT);
+    assertThat(node.get("last")).isEqualTo(CONTENT);
   }
 }

@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.serve.upgrade;
+package io.pawl.core;
 
 import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.core.DataKey;
-import io.pawl.core.Database;
-import io.pawl.core.Node;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.TestDirectories;

@@ -1,15 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.serve.corruption;
+package io.pawl.core;
 
 import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.harness.TestCluster;
-import io.pawl.app.harness.TestHttpClient;
-import io.pawl.app.harness.TestNode;
 import io.pawl.core.internal.replica.FileDamage;
 import io.pawl.core.internal.replica.TestDirectories;
-import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
@@ -93,7 +89,7 @@ final class DiskDamageProperties {
     int victim = random.nextInt(2);
     int other = (victim + 1 + random.nextInt(2)) % 3;
     int intact = 3 - victim - other;
-    String id = members.member(victim).status().id();
+    String id = members.node(victim).memberId();
     write(members, victim, trial.part() == Part.SNAPSHOT, random);
     if (random.nextBoolean()) {
       members.stop(other);
@@ -103,14 +99,14 @@ final class DiskDamageProperties {
 
     members.start(other);
     members.start(victim);
-    await(() -> damage, () -> isReadyOrSuspended(members.member(victim)));
+    await(() -> damage, () -> isReadyOrSuspended(members.node(victim)));
     members.start(intact);
 
     members.awaitMembers(0, 1, 2);
     assertHasEveryWrite(members, damage);
-    boolean hasRejoined = !members.member(victim).status().id().equals(id);
+    boolean hasRejoined = !members.node(victim).memberId().equals(id);
     Statistics.collect(
-        members.node(victim).engine, trial.part(), hasRejoined ? "rejoined" : "kept");
+        members.node(victim).config.engine, trial.part(), hasRejoined ? "rejoined" : "kept");
   }
 
   @Property(shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
@@ -126,7 +122,7 @@ final class DiskDamageProperties {
     String refusal = start(single, damage);
 
     Statistics.collect(
-        single.node(0).engine, trial.part(), refusal.isEmpty() ? "served" : "refused");
+        single.node(0).config.engine, trial.part(), refusal.isEmpty() ? "served" : "refused");
     if (refusal.isEmpty()) {
       assertHasEveryWrite(single, damage);
     } else {
@@ -147,21 +143,19 @@ final class DiskDamageProperties {
     } catch (Fault fault) {
       throw new AssertionError("The node offers no way forward after " + damage, fault);
     }
-    await(() -> damage, () -> isReadyOrSuspended(single.member(0)));
-    return single.member(0).notReadyReason();
+    await(() -> damage, () -> isReadyOrSuspended(single.node(0)));
+    return single.node(0).notReadyReason();
   }
 
-  private static boolean isReadyOrSuspended(TestHttpClient member) {
-    String reason = member.notReadyReason();
-    return reason.isEmpty()
-        || (reason.contains(ClusterError.MEMBER_SUSPENDED.name())
-            && reason.contains("pawl recover"));
+  private static boolean isReadyOrSuspended(TestNode node) {
+    String reason = node.notReadyReason();
+    return reason.isEmpty() || (node.isSuspended() && reason.contains("NodeBuilder.recover"));
   }
 
   private TestCluster cluster(String... engines) throws IOException {
     if (cluster == null) {
       home = Files.createTempDirectory("pawl-damage");
-      cluster = new TestCluster(home, TestCluster.Kind.IN_PROCESS, engines);
+      cluster = new TestCluster(home, engines);
     }
     return cluster;
   }
@@ -170,14 +164,13 @@ final class DiskDamageProperties {
   private void write(TestCluster members, int member, boolean needsSnapshot, Random random) {
     members.node(member).awaitReady();
     if (needsSnapshot || random.nextInt(4) == 0) {
-      assertThat(members.member(member).send("POST", "/v1/snapshot", "").statusCode())
-          .isEqualTo(200);
+      members.node(member).takeSnapshot();
     }
     for (int i = random.nextInt(10); i >= 0; i--) {
       String name = "v" + random.nextInt(NAMES);
       String value =
           TestCluster.SECRET + Long.toString(random.nextLong()).repeat(random.nextInt(99));
-      assertThat(members.member(member).put(name, value).statusCode()).isEqualTo(204);
+      members.node(member).put(name, value);
       acknowledged.put(name, value);
     }
   }
@@ -190,7 +183,7 @@ final class DiskDamageProperties {
       members.stopAll();
     }
     List<Path> all =
-        TestDirectories.listRecursively(members.node(victim).data).stream()
+        TestDirectories.listRecursively(members.node(victim).data()).stream()
             .filter(Files::isRegularFile)
             .sorted()
             .toList();
@@ -222,7 +215,7 @@ final class DiskDamageProperties {
               members.node(i).awaitSettled();
               acknowledged.forEach(
                   (name, value) ->
-                      assertThat(members.member(i).get("/v1/values/" + name).body())
+                      assertThat(members.node(i).get(name))
                           .as("%s on member %s, after %s", name, i, damage)
                           .isEqualTo(value));
             });

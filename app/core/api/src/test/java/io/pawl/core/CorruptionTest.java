@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.serve.corruption;
+package io.pawl.core;
 
 import static io.pawl.ports.testkit.Deadline.await;
+import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.io.MoreFiles;
-import io.pawl.app.harness.TestCluster;
-import io.pawl.app.harness.TestCluster.Kind;
-import io.pawl.core.internal.node.settings.NodeSettings.Limits;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.secrets.client.PawlClient;
+import io.pawl.ports.log.MemberRole;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -44,11 +44,9 @@ final class CorruptionTest {
   private void start(int size) throws IOException {
     cluster =
         new TestCluster(
-            directory,
-            Kind.IN_PROCESS,
-            IntStream.range(0, size).mapToObj(i -> "rocksdb").toArray(String[]::new));
+            directory, IntStream.range(0, size).mapToObj(i -> "rocksdb").toArray(String[]::new));
     for (int i = 0; i < VALUES; i++) {
-      assertThat(cluster.member(0).put("v" + i, CONTENT).statusCode()).isEqualTo(204);
+      cluster.node(0).put("v" + i, CONTENT);
     }
   }
 
@@ -57,14 +55,8 @@ final class CorruptionTest {
     cluster.close();
   }
 
-  /** Also flushes the store to its files. */
-  private void takeSnapshot(int member) {
-    cluster.node(member).awaitReady();
-    assertThat(cluster.member(member).send("POST", "/v1/snapshot", "").statusCode()).isEqualTo(200);
-  }
-
   private Path corrupt(int member, String files) throws IOException {
-    Path file = TestDirectories.largestFile(cluster.node(member).data, files);
+    Path file = TestDirectories.largestFile(cluster.node(member).data(), files);
     // A segment ends with padding, so its middle may be unused.
     TestDirectories.corrupt(
         file, files.startsWith("log_") ? CONTENT.length() / 2 : Files.size(file) / 2);
@@ -73,69 +65,90 @@ final class CorruptionTest {
 
   /** Corrupts both the snapshot and the store, which the scan for a backup then runs into. */
   private void damageBeyondLocalRepair(int member) throws IOException {
-    takeSnapshot(member);
+    cluster.node(member).takeSnapshot();
     corrupt(member, SNAPSHOT);
     corrupt(member, STORE);
-    assertThat(cluster.member(member).send("POST", "/v1/backup", "").statusCode()).isEqualTo(503);
+    assertThatThrownBy(cluster.node(member)::backUp).hasMessageContaining("STORE_CORRUPTED");
   }
 
-  /** Reads the values lazily and without retries, and returns the statuses. */
-  private IntStream read(int member) {
-    return IntStream.range(0, VALUES)
-        .map(i -> cluster.member(member).get("/v1/values/v" + i).statusCode());
+  /**
+   * Reads the values, and asserts that the read fails and the member stops. The read is not
+   * repeated after the repair, because that would fill the engine's cache.
+   */
+  private void assertReadStopsMember(int member) {
+    ObservedNode node = cluster.node(member).embedded();
+    int stops = node.memberStops();
+    CompletableFuture<Boolean> succeeded = new CompletableFuture<>();
+    CompletableFuture<Void> call =
+        node.database()
+            .run(
+                tx -> {
+                  try {
+                    for (int i = 0; i < VALUES && !succeeded.isDone(); i++) {
+                      assertThat(tx.get(Ledger.ENTRIES, "v" + i)).contains(CONTENT);
+                    }
+                    succeeded.complete(true);
+                  } finally {
+                    succeeded.complete(false);
+                  }
+                });
+
+    assertThat(join(succeeded)).isFalse();
+    await(() -> "the member stops", () -> node.memberStops() > stops);
+    call.cancel(false);
   }
 
   private void assertServesEverything(int member) {
-    await(() -> "all values are readable", () -> read(member).allMatch(status -> status == 200));
-    assertThat(cluster.member(member).get("/v1/values/v0").body()).isEqualTo(CONTENT);
+    for (int i = 0; i < VALUES; i++) {
+      assertThat(cluster.node(member).get("v" + i)).isEqualTo(CONTENT);
+    }
     cluster.node(member).awaitReady();
+  }
+
+  private long term(int member) {
+    return cluster.node(member).embedded().status().orElseThrow().log().term();
   }
 
   @Test
   void a_leader_that_reads_a_corrupt_row_steps_down_and_rebuilds_its_store() throws IOException {
     start(3);
     int leader = cluster.leader();
-    String id = cluster.member(leader).status().id();
-    long term = cluster.member(leader).status().term().orElseThrow();
-    takeSnapshot(leader);
+    String id = cluster.node(leader).memberId();
+    long term = term(leader);
+    cluster.node(leader).takeSnapshot();
     corrupt(leader, STORE);
 
-    assertThat(read(leader).boxed().toList()).contains(503).isSubsetOf(200, 503);
+    assertReadStopsMember(leader);
 
-    try (PawlClient pawl = cluster.client(leader)) {
-      for (int i = 0; i < VALUES; i++) {
-        assertThat(pawl.get("secret/v" + i).orElseThrow().text()).isEqualTo(CONTENT);
-      }
-    }
     assertServesEverything(leader);
-    assertThat(cluster.member(leader).status().id()).isEqualTo(id);
-    assertThat(cluster.member(leader).status().term().orElseThrow()).isGreaterThan(term);
+    assertThat(cluster.node(leader).memberId()).isEqualTo(id);
+    assertThat(term(leader)).isGreaterThan(term);
     assertThat(cluster.node(leader).memberDirectory().resolve("corrupt-store")).doesNotExist();
   }
 
   @Test
   void a_leader_replaces_a_corrupt_snapshot_instead_of_sending_it() throws IOException {
     start(1);
-    takeSnapshot(0);
+    cluster.node(0).takeSnapshot();
     corrupt(0, SNAPSHOT);
 
     cluster.start(cluster.add("mvstore"));
 
     assertServesEverything(1);
-    assertThat(TestDirectories.listRecursively(cluster.node(1).data))
+    assertThat(TestDirectories.listRecursively(cluster.node(1).data()))
         .noneMatch(file -> file.toString().contains(".corrupt"));
   }
 
   @Test
   void a_member_that_cannot_repair_itself_rejoins_under_a_new_id() throws IOException {
     start(3);
-    String id = cluster.member(0).status().id();
+    String id = cluster.node(0).memberId();
     Path files = cluster.node(0).memberDirectory();
 
-    damageBeyondLocalRepair(0); // This node was started without --join.
+    damageBeyondLocalRepair(0); // This node lists no other node as its peer.
 
     assertServesEverything(0);
-    assertThat(cluster.member(0).status().id()).isNotEqualTo(id);
+    assertThat(cluster.node(0).memberId()).isNotEqualTo(id);
     assertThat(files).doesNotExist();
     cluster.awaitMembers(0, 1, 2);
   }
@@ -153,14 +166,14 @@ final class CorruptionTest {
 
     await(
         () -> "the member has given up",
-        () -> cluster.member(2).notReadyReason().contains("Replace its disk"));
+        () -> cluster.node(2).notReadyReason().contains("Replace its disk"));
     // By the time the leader has responded to another node, this one could have started to rejoin.
     cluster.start(cluster.add("rocksdb"));
     await(
         () -> "the leader has responded",
-        () -> cluster.member(3).notReadyReason().contains("MEMBERS_"));
+        () -> cluster.node(3).notReadyReason().contains("MEMBERS_"));
     cluster.stop(3);
-    assertThat(MoreFiles.listFiles(cluster.node(2).data))
+    assertThat(MoreFiles.listFiles(cluster.node(2).data()))
         .containsExactlyInAnyOrder(files, files.resolveSibling("pawl.internal"));
 
     cluster.stop(2);
@@ -173,14 +186,14 @@ final class CorruptionTest {
   void a_member_whose_disk_was_rolled_back_rejoins_under_a_new_id() throws IOException {
     start(3);
     int follower = (cluster.leader() + 1) % 3;
-    String id = cluster.member(follower).status().id();
+    String id = cluster.node(follower).memberId();
     Path files = cluster.node(follower).memberDirectory();
     cluster.stop(follower);
     TestDirectories.copy(files, directory.resolve("earlier"));
     cluster.start(follower);
     cluster.node(follower).awaitReady();
-    assertThat(cluster.member(follower).put("late", "acknowledged").statusCode()).isEqualTo(204);
-    assertThat(cluster.member(follower).get("/v1/values/late").body()).isEqualTo("acknowledged");
+    cluster.node(follower).put("late", "acknowledged");
+    assertThat(cluster.node(follower).get("late")).isEqualTo("acknowledged");
     cluster.stop(follower);
     TestDirectories.copy(directory.resolve("earlier"), files);
 
@@ -188,8 +201,8 @@ final class CorruptionTest {
 
     await(() -> "the rolled-back files are replaced", () -> !Files.exists(files));
     assertServesEverything(follower);
-    assertThat(cluster.member(follower).get("/v1/values/late").body()).isEqualTo("acknowledged");
-    assertThat(cluster.member(follower).status().id()).isNotEqualTo(id);
+    assertThat(cluster.node(follower).get("late")).isEqualTo("acknowledged");
+    assertThat(cluster.node(follower).memberId()).isNotEqualTo(id);
     cluster.awaitMembers(0, 1, 2);
   }
 
@@ -207,9 +220,16 @@ final class CorruptionTest {
     cluster.start(2);
     cluster.start(0);
 
-    assertThat(cluster.member(2).notReadyReason()).contains("MEMBER_SUSPENDED", "rejoins");
-    assertThat(cluster.member(0).members().get(2).role()).contains("damaged");
-    assertThat(cluster.member(0).get("/v1/values/v0").body()).contains("NO_LEADER");
+    assertThat(cluster.node(2).isSuspended()).isTrue();
+    assertThat(cluster.node(2).notReadyReason()).contains("rejoins");
+    ObservedNode intact = cluster.node(0).embedded();
+    assertThat(
+            join(intact.replica().cluster().memberStatuses())
+                .get(2)
+                .status()
+                .map(it -> it.log().role()))
+        .contains(MemberRole.DAMAGED);
+    assertThatThrownBy(() -> join(intact.replica().catchUp())).hasMessageContaining("NO_LEADER");
     assertThat(Bytes.wrap(Files.readAllBytes(segment))).isEqualTo(damaged);
 
     cluster.start(1);
@@ -223,7 +243,7 @@ final class CorruptionTest {
     start(1);
     // Enough to evict the first segment from Ratis' cache.
     for (int i = 0; i < 40; i++) {
-      assertThat(cluster.member(0).put("large", CONTENT.repeat(10)).statusCode()).isEqualTo(204);
+      cluster.node(0).put("large", CONTENT.repeat(10));
     }
     corrupt(0, "log_0-.*");
 
@@ -246,27 +266,21 @@ final class CorruptionTest {
   @Test
   void repairs_no_longer_count_once_a_member_has_stayed_healthy() throws IOException {
     start(1);
-    takeSnapshot(0);
+    cluster.node(0).takeSnapshot();
     cluster.stop(0);
-    cluster.node(0).limits =
-        new Limits(
-            Limits.DEFAULT_SNAPSHOT_EVERY,
-            -1,
-            Duration.ZERO,
-            Limits.DEFAULT.scrubInterval(),
-            Limits.DEFAULT.maxRows());
+    cluster.node(0).config.probation = Duration.ZERO;
     cluster.start(0);
     cluster.node(0).awaitReady();
     Path files = cluster.node(0).memberDirectory();
 
     for (int repairs = 0; repairs <= 3; repairs++) {
       TestDirectories.corrupt(TestDirectories.largestFile(files.resolve("store-rocksdb"), STORE));
-      assertThat(read(0).anyMatch(status -> status == 503)).isTrue();
+      assertReadStopsMember(0);
 
       await(
           () -> "the member is repaired",
           () -> {
-            String reason = cluster.member(0).notReadyReason();
+            String reason = cluster.node(0).notReadyReason();
             assertThat(reason).doesNotContain("restore a backup");
             return reason.isEmpty();
           });
@@ -277,16 +291,16 @@ final class CorruptionTest {
   @Test
   void a_member_stops_repairing_a_disk_that_keeps_corrupting_data() throws IOException {
     start(1);
-    takeSnapshot(0);
+    cluster.node(0).takeSnapshot();
     Path store = cluster.node(0).memberDirectory().resolve("store-rocksdb");
     for (int repairs = 0; repairs <= 3; repairs++) {
       cluster.node(0).awaitReady();
       TestDirectories.corrupt(TestDirectories.largestFile(store, STORE));
-      assertThat(read(0).anyMatch(status -> status == 503)).isTrue();
+      assertReadStopsMember(0);
     }
 
     await(
         () -> "the member stays suspended",
-        () -> cluster.member(0).notReadyReason().contains("restore a backup"));
+        () -> cluster.node(0).notReadyReason().contains("restore a backup"));
   }
 }

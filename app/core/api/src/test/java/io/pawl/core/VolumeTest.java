@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.serve.operations;
+package io.pawl.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 
-import io.pawl.app.cli.Shell;
-import io.pawl.app.harness.DataDirectories;
 import io.pawl.core.internal.node.directory.DataDirectory;
 import io.pawl.core.internal.node.directory.Engines;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
+import io.pawl.core.internal.replica.Programs;
 import io.pawl.domain.key.ClusterId;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -107,6 +105,6 @@ final class VolumeTest {
   }
 
   private void run(String script) {
-    new Shell(home, Map.of()).run("set -e; " + script);
+    Programs.run("sh", "-ec", "cd \"$0\"; " + script, home);
   }
 }

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.serve.upgrade;
+package io.pawl.core;
 
 import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.state.GoldenHistories;
-import io.pawl.core.Node;
-import io.pawl.core.NodeBuilder;
 import io.pawl.core.internal.protocol.json.Json;
+import io.pawl.core.internal.replica.GoldenStates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +23,7 @@ final class GoldenCoreFilesTest {
   @TempDir Path directory;
 
   static Stream<GoldenCoreFiles> versions() {
-    return GoldenHistories.frozenVersions().mapToObj(GoldenCoreFiles::of);
+    return GoldenStates.frozenVersions().mapToObj(GoldenCoreFiles::of);
   }
 
   @ParameterizedTest

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.net.HostAndPort;
+import io.pawl.adapters.ratis.RatisEngine;
+import io.pawl.core.internal.node.Build;
+import io.pawl.core.internal.node.directory.Engines;
+import io.pawl.core.internal.node.frontend.Frontend;
+import io.pawl.core.internal.node.settings.Address;
+import io.pawl.core.internal.node.settings.NodeSettings;
+import io.pawl.core.internal.node.settings.NodeSettings.Limits;
+import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.key.DatabaseId;
+import io.pawl.domain.registry.NodeName;
+import io.pawl.ports.testkit.InMemoryKek;
+import java.io.Serializable;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The configuration of a {@link TestNode}. It is serializable, so that a child process can use it.
+ */
+final class NodeConfig implements Serializable {
+  private static final long serialVersionUID = 1;
+
+  String name;
+  String data;
+  String engine;
+  String raft = Nodes.addresses(1).get(0);
+  String http = Nodes.addresses(1).get(0);
+  ImmutableList<String> peers = ImmutableList.of(http);
+
+  /** Null until the database has been created. */
+  @Nullable String database;
+
+  int kekSeed = 1;
+  long snapshotEvery = Limits.DEFAULT.snapshotEvery();
+  long reserve = Limits.DEFAULT.reserve();
+  Duration probation = Limits.DEFAULT.probation();
+  Duration scrubInterval = Limits.DEFAULT.scrubInterval();
+
+  NodeConfig(String name, Path data, String engine) {
+    this.name = name;
+    this.data = data.toString();
+    this.engine = engine;
+  }
+
+  InMemoryKek kek() {
+    return new InMemoryKek(kekSeed);
+  }
+
+  /** Assembles a node as {@link NodeBuilder} does, except that the caller chooses the frontend. */
+  Build build(Frontend.Factory frontend) {
+    return new Build(
+        "test",
+        CommitSlice.CATALOG,
+        new RatisEngine(),
+        this::kek,
+        frontend,
+        JavaWording.INSTANCE,
+        InstantSource.system());
+  }
+
+  NodeSettings settings() {
+    return new NodeSettings(
+        new NodeName(name),
+        Path.of(data),
+        Optional.ofNullable(database).map(DatabaseId::parse),
+        Engines.named(engine),
+        Address.of(HostAndPort.fromString(raft)),
+        Address.of(HostAndPort.fromString(http)),
+        peers.stream().map(HostAndPort::fromString).toList(),
+        /* tls= */ null,
+        new Limits(snapshotEvery, reserve, probation, scrubInterval, Limits.DEFAULT.maxRows()),
+        /* backups= */ null);
+  }
+}

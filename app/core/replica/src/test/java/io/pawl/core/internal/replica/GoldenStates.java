@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica;
+
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.domain.machine.OrderedBytes;
+import io.pawl.domain.wire.Bytes;
+import java.util.stream.IntStream;
+
+/** What the golden files of the core and of the secret store have in common. */
+public final class GoldenStates {
+  /** The highest cluster version that has been released. The formats of a later one may change. */
+  private static final ClusterVersion FROZEN = ClusterVersion.V5;
+
+  private GoldenStates() {}
+
+  /** The released cluster versions that this release can run, which must have golden files. */
+  public static IntStream frozenVersions() {
+    return IntStream.rangeClosed(ClusterVersion.MINIMUM.value(), FROZEN.value());
+  }
+
+  /** The released cluster versions, each of which must have a golden backup. */
+  public static IntStream releasedVersions() {
+    return IntStream.rangeClosed(1, FROZEN.value());
+  }
+
+  /** The running digest, which covers every intermediate write, and a hash of the final rows. */
+  public static String fingerprint(Catalog catalog, OrderedBytes rows) {
+    Hasher hash = Hashing.sha256().newHasher();
+    rows.scan(
+        Bytes.EMPTY,
+        (key, row) -> {
+          hash.putInt(key.length())
+              .putBytes(key.toArray())
+              .putInt(row.length())
+              .putBytes(row.toArray());
+          return true;
+        });
+    return "%016x/%s".formatted(catalog.state(rows).digest(), hash.hash());
+  }
+}
