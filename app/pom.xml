@@ -285,7 +285,7 @@
                 </goals>
                 <configuration>
                   <forkCount>1</forkCount>
-                  <groups>exclusive</groups>
+                  <groups>exclusive &amp; ${pawl.included.tags}</groups>
                   <reportNameSuffix>exclusive</reportNameSuffix>
                 </configuration>
               </execution>

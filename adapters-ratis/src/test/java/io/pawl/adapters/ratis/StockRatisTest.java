@@ -62,7 +62,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * news: it names a patch that may no longer be needed. A fix can also make a test block, hence the
  * timeout.
  */
-@Tag("faults")
+@Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 final class StockRatisTest {
   private static final Duration FREQUENT_HEARTBEATS = Duration.ofMillis(20);

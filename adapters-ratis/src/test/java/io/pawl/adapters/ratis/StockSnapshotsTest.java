@@ -39,7 +39,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * Reproduces the defects in Ratis' snapshot transfer. As in {@link StockRatisTest}, every test
  * asserts the <em>wrong</em> behavior.
  */
-@Tag("faults")
+@Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 final class StockSnapshotsTest {
   @TempDir Path directory;

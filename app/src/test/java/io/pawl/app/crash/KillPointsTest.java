@@ -51,7 +51,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  *
  * <p>By default, a run tries a sample of the points. {@code -Dpawl.kill.stride=1} tries them all.
  */
-@Tag("faults")
+@Tag("long")
 @Tag("exclusive")
 @EnabledOnOs(OS.LINUX)
 @Execution(ExecutionMode.CONCURRENT)

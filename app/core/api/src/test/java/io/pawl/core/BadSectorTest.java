@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An unreadable sector is repaired like a flipped bit, and no other read error is. */
-@Tag("faults")
+@Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 @SuppressWarnings("NullAway.Init") // Each test calls prepare().
 final class BadSectorTest {

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * Damages one file of one real member. Trials share a cluster, so that its files get a history of
  * terms, snapshots and earlier repairs. {@code -Dpawl.trials} sets their number per property.
  */
-@Tag("faults")
+@Tag("long")
 final class DiskDamageProperties {
   private static final int NAMES = 30;
 

@@ -145,7 +145,7 @@ final class ErasureTest {
   }
 
   /** Slow, because a member waits until the keys have been unchanged for 30 seconds. */
-  @Tag("faults")
+  @Tag("long")
   @Test
   void a_rotation_alone_replaces_the_store_key_in_the_background() throws Exception {
     Path data = home.resolve("data");

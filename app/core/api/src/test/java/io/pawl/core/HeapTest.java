@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@link LargestTransactions} in a JVM that exits if it exhausts its 512 MB heap. */
-@Tag("faults")
+@Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 final class HeapTest {
   @ParameterizedTest

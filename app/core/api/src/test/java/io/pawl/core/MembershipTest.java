@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Membership changes under write load. No write fails, is lost, or is applied twice. */
-@Tag("faults")
+@Tag("long")
 @SuppressWarnings("NullAway.Init") // Each test calls start().
 final class MembershipTest {
   @TempDir Path directory;

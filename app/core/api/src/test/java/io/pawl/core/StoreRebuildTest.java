@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A single node gives up its old store if, and only if, its snapshot and log can replace it. */
-@Tag("faults")
+@Tag("long")
 final class StoreRebuildTest {
   private static final String CONTENT = "x".repeat(1 << 20);
 

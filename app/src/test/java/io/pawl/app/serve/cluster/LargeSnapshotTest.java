@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A node joins a cluster with more data than it can receive in an instant. Set the amount with
  * {@code -Dpawl.snapshot.megabytes=3000}, and allow seven times as much disk space.
  */
-@Tag("faults")
+@Tag("long")
 @EnabledOnOs(value = LINUX, disabledReason = "Needs loopback addresses other than 127.0.0.1")
 final class LargeSnapshotTest {
   private static final int MEGABYTES = Integer.getInteger("pawl.snapshot.megabytes", 32);

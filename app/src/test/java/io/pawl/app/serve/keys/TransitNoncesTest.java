@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>The disk images and the backup are taken first, and members register further epochs under the
  * same version before any of them is put back. A member that trusted one would repeat a nonce.
  */
-@Tag("faults")
+@Tag("long")
 final class TransitNoncesTest {
   private static final int MEMBERS = 3;
 

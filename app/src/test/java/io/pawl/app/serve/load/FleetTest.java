@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Watches on a real process with TLS and a 512 MB heap. Needs 12,000 file descriptors. */
-@Tag("faults")
+@Tag("long")
 final class FleetTest {
   private static final int WATCHES = 10_000;
 

@@ -43,7 +43,7 @@ final class OverloadTest {
   @TempDir Path directory;
 
   @Test
-  @Tag("faults")
+  @Tag("long")
   @Tag("exclusive")
   void a_client_is_served_and_a_token_is_revoked_during_every_flood_at_once() throws IOException {
     var unused = surviveFlood();

@@ -132,7 +132,7 @@ final class DiskSpaceTest {
   }
 
   @Test
-  @Tag("faults")
+  @Tag("long")
   void a_follower_below_its_reserve_stops_writes_until_it_has_space_again() throws IOException {
     try (TestCluster cluster =
         new TestCluster(directory, TestCluster.Kind.IN_PROCESS, "mvstore", "mvstore", "mvstore")) {
@@ -157,7 +157,7 @@ final class DiskSpaceTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"rocksdb", "mvstore"})
-  @Tag("faults")
+  @Tag("long")
   void a_real_disk_recovers_after_purging_and_a_snapshot(String engine) throws IOException {
     try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), 400);
         TestNode node = new TestNode(directory)) {
@@ -178,7 +178,7 @@ final class DiskSpaceTest {
   }
 
   @Test
-  @Tag("faults")
+  @Tag("long")
   void a_snapshot_that_does_not_fit_advises_purging_more_and_then_succeeds() throws IOException {
     try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), 200);
         TestNode node = new TestNode(directory)) {

@@ -46,7 +46,7 @@ final class RollingUpgradeTest {
   }
 
   @Test
-  @Tag("faults")
+  @Tag("long")
   void an_upgrade_and_a_rollback_lose_no_write_and_fail_no_request() throws IOException {
     try (TestCluster cluster = newCluster();
         PawlClient operator = cluster.client(0)) {
@@ -86,7 +86,7 @@ final class RollingUpgradeTest {
   }
 
   @Test
-  @Tag("faults")
+  @Tag("long")
   void a_new_cluster_starts_at_the_version_of_its_release() {
     try (TestNode node = new TestNode(directory);
         PawlClient client = node.http().pawlClient()) {
