@@ -139,9 +139,13 @@ public final class StoreApplier implements Applier {
     requireNonNull(nextCommit.getAndSet(new CompletableFuture<>())).complete(null);
   }
 
-  /** A state with keys but no version is from Pawl 1.0, whereas one with neither is still empty. */
+  /**
+   * Adopts a state's version, if it has one. A state with keys but no version is from Pawl 1.0,
+   * unless it also lacks a position because a crash has interrupted the installation of a snapshot.
+   */
   private void adoptVersionOf(State state) {
-    if (state.get(KeyRingCodec.KEY).isPresent() || state.get(State.CLUSTER_VERSION).isPresent()) {
+    boolean isInUse = state.get(KeyRingCodec.KEY).isPresent() && state.applied().index() > 0;
+    if (isInUse || state.get(State.CLUSTER_VERSION).isPresent()) {
       adopt(state.clusterVersion());
     }
   }

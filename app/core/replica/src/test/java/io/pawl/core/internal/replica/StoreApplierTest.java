@@ -286,6 +286,16 @@ final class StoreApplierTest {
     assertThat(rows(applier.readableState())).isEqualTo(rows(source));
   }
 
+  @Test
+  void a_member_that_crashed_during_an_installation_can_start_and_install_again() {
+    applier.readSnapshot(snapshot);
+    failToInstall();
+
+    new StoreApplier(TestStates.CATALOG, CLUSTER, store, KEK::unwrap).readSnapshot(snapshot);
+
+    assertThat(rows(store)).isEqualTo(rows(source));
+  }
+
   private void failToInstall() {
     store.afterCommit =
         () -> {
