@@ -114,9 +114,31 @@ public record OfflineLog(Path directory, ClusterId cluster) implements LogFiles 
   }
 
   @Override
-  public void verifyRebuild(
-      Function<Path, AppliedEntry> verifySnapshot, LogCipher cipher, Consumer<Bytes> onEntry) {
-    files().verifyRebuild(verifySnapshot, cipher, onEntry);
+  public void verifyRebuild(Function<Path, AppliedEntry> verifySnapshot, LogCipher cipher) {
+    files().verifyRebuild(verifySnapshot, cipher);
+  }
+
+  @Override
+  public Optional<Path> latestSnapshot() {
+    try {
+      return latestSnapshot(group());
+    } catch (IOException e) {
+      throw failure("list the snapshots", e);
+    }
+  }
+
+  @Override
+  public void forEachEntry(LogCipher cipher, Consumer<Bytes> visitor) {
+    StoredLog log = StoredLog.of(this);
+    try {
+      var unused =
+          LogInspection.of(
+              log,
+              /* held= */ summarize().last().index(),
+              entry -> entry.open(log.group(), cipher).ifPresent(visitor));
+    } catch (IOException e) {
+      throw failure("read the log", e);
+    }
   }
 
   @Override

@@ -33,7 +33,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
@@ -82,8 +81,7 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
   }
 
   /** Implements {@link LogFiles#verifyRebuild}. */
-  void verifyRebuild(
-      Function<Path, AppliedEntry> verifySnapshot, LogCipher cipher, Consumer<Bytes> onEntry) {
+  void verifyRebuild(Function<Path, AppliedEntry> verifySnapshot, LogCipher cipher) {
     try {
       AtomicReference<AppliedEntry> start = new AtomicReference<>(AppliedEntry.NONE);
       Optional<Path> snapshot = new SnapshotDirectory(directory).newest();
@@ -91,8 +89,7 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
         SnapshotDirectory.read(snapshot.get(), file -> start.set(verify(file, verifySnapshot)));
       }
       LogAuthenticator authenticator = new LogAuthenticator(log(), cipher);
-      LogInspection.of(log(), snapshotIndex, entry -> authenticator.open(entry).ifPresent(onEntry))
-          .requireComplete(snapshotIndex);
+      LogInspection.of(log(), snapshotIndex, authenticator::open).requireComplete(snapshotIndex);
       authenticator.requireSameHistory(requireNonNull(start.get()));
     } catch (IOException e) {
       throw LogError.LOG_FAILED.fault(e, "Cannot read %s.", directory);
@@ -127,6 +124,9 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
     if (content.isPresent()) {
       LogPosition position = new LogPosition(entry.term(), entry.index());
       entry.link().checkApplicable(position, applier.lastApplied());
+      if (!position.isAfter(applier.lastApplied().position())) {
+        return; // The applier would ignore the entry, which may be too old to decode.
+      }
       List<Proposal> proposals = applier.catalog().decodeEntry(content.get()).orElseThrow();
       var unused = applier.apply(new Applier.Entry(position, entry.link().lineage(), proposals));
     }

@@ -6,6 +6,7 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.AppliedEntry;
 import io.pawl.domain.wire.Bytes;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -56,11 +57,19 @@ public interface LogFiles {
    *
    * @param verifySnapshot has the contract of {@link Snapshots#verifySnapshot}. It is called before
    *     the cipher is used, so it can supply the cipher's keys
-   * @param onEntry receives the plaintext of each entry with proposals
    * @throws Fault that names the damage, or a failure of the KEK
    */
-  void verifyRebuild(
-      Function<Path, AppliedEntry> verifySnapshot, LogCipher cipher, Consumer<Bytes> onEntry);
+  void verifyRebuild(Function<Path, AppliedEntry> verifySnapshot, LogCipher cipher);
+
+  Optional<Path> latestSnapshot();
+
+  /**
+   * Passes the plaintext of each entry with proposals to the visitor, without changing anything.
+   * Unlike {@link #verifyRebuild}, it does not check that the log is complete.
+   *
+   * @throws Fault if an entry cannot be authenticated
+   */
+  void forEachEntry(LogCipher cipher, Consumer<Bytes> visitor);
 
   /**
    * Authenticates the log, and applies the entries that the store is missing, committed or not.

@@ -57,7 +57,9 @@ final class EarlierReleaseTest {
               .data(data)
               .store("mvstore")
               .kek(new KekSource(() -> new InMemoryKek(1)));
-      assertThatThrownBy(standalone::start).hasMessageStartingWith("CLUSTER_TOO_OLD");
+      assertThatThrownBy(standalone::start)
+          .hasMessageStartingWith("CLUSTER_TOO_OLD")
+          .hasMessageContainingAll("Node.backUp", "empty data directory", "NodeBuilder.restore");
       assertThat(TestDirectories.listRecursively(data)).hasSameElementsAs(paths);
       assertThat(TestDirectories.hashes(data)).isEqualTo(hashes);
 

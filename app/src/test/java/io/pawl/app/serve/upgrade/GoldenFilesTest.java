@@ -2,6 +2,7 @@
 package io.pawl.app.serve.upgrade;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -210,6 +211,39 @@ final class GoldenFilesTest {
       joiner.join = List.of(node.httpAddress());
       joiner.launch();
       assertServes(UPGRADED, joiner, joined);
+    }
+  }
+
+  @Test
+  @Tag("upgrade")
+  void a_node_that_joins_the_previous_release_does_not_receive_its_older_entries(
+      @TempDir Path other) throws IOException {
+    try (TestNode node = nodeWithKekOf(UPGRADED);
+        TestNode joiner = new TestNode(other);
+        PawlClient joined = joiner.http().pawlClient()) {
+      installAsOriginal(UPGRADED, node);
+      node.jvmOptions = PreviousReleaseTest.JVM_OPTIONS;
+      node.release = Release.previous();
+      node.start();
+
+      joiner.name = "n2";
+      joiner.kek = node.kek;
+      joiner.join = List.of(node.httpAddress());
+      joiner.launch();
+
+      assertServes(UPGRADED, joiner, joined);
+    }
+  }
+
+  @Test
+  void a_damaged_snapshot_does_not_hide_the_older_entries() throws IOException {
+    try (TestNode node = nodeWithKekOf(UPGRADED)) {
+      installAsOriginal(UPGRADED, node);
+      Path segments = TestDirectories.largestFile(node.data, "raft-meta").getParent();
+      Path snapshots = Files.createDirectory(requireNonNull(segments).resolveSibling("sm"));
+      Files.writeString(snapshots.resolve("snapshot.1_5"), "damaged");
+
+      assertThatThrownBy(node::launch).hasMessageStartingWith("CLUSTER_TOO_OLD");
     }
   }
 

@@ -9,20 +9,14 @@ import io.pawl.core.internal.replica.keys.RaftCipher;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.core.internal.replica.store.RewritableStore;
-import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.machine.AppliedEntry;
-import io.pawl.domain.machine.ClusterVersion;
-import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.OrderedBytes;
-import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.seal.Keystore;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -45,14 +39,12 @@ record MemberStore(NodeResources node, MemberIdentity member) {
    * @throws Fault {@code STORE_CORRUPTED} if the store must be rebuilt, or {@code CLUSTER_TOO_OLD}
    */
   RewritableStore open(Consumer<Fault> onLoss) {
-    if (!node.directory().version().get().isAfter(ClusterVersion.MINIMUM)) {
-      requireNoOldEntries();
-    }
+    new OldEntryCheck(node, member).run();
     MemberFiles files = node.directory().filesOf(member);
     if (files.hasQuarantinedStore()) {
       // Delete the quarantined store before the rebuild, because the disk may not have room for two
       // stores.
-      verifyRebuild(/* onEntry= */ entry -> {});
+      verifyRebuild();
       files.deleteQuarantinedStore();
     }
     try {
@@ -70,35 +62,8 @@ record MemberStore(NodeResources node, MemberIdentity member) {
     }
   }
 
-  /**
-   * Refuses a log that still contains the upgrade to the minimum cluster version. This release
-   * cannot apply the entries before it, which a rebuild of the store or a new member could need.
-   * Once that entry has been purged, the snapshot is recent enough too.
-   */
-  private void requireNoOldEntries() {
-    try {
-      verifyRebuild(
-          entry -> {
-            if (entry.stream().map(Proposal::command).anyMatch(MemberStore::reachesMinimum)) {
-              throw CoreError.CLUSTER_TOO_OLD.fault(
-                  "The log in %s has entries from before cluster version %s.",
-                  node.settings().data(), ClusterVersion.MINIMUM);
-            }
-          });
-    } catch (Fault fault) {
-      // Starting the member meets any other problem again, and may be able to repair it.
-      if (fault.sentinel().isAnyOf(CoreError.CLUSTER_TOO_OLD, KekError.KEK_UNAVAILABLE)) {
-        throw fault;
-      }
-    }
-  }
-
-  private static boolean reachesMinimum(Command command) {
-    return command instanceof Upgrade upgrade && upgrade.target().equals(ClusterVersion.MINIMUM);
-  }
-
   /** Throws unless the snapshot and the log are authentic and complete. */
-  private void verifyRebuild(Consumer<List<Proposal>> onEntry) {
+  private void verifyRebuild() {
     AtomicReference<KeyRing> ring = new AtomicReference<>();
     Function<Path, AppliedEntry> verifySnapshot =
         file -> {
@@ -115,12 +80,7 @@ record MemberStore(NodeResources node, MemberIdentity member) {
               keys,
               () -> Optional.ofNullable(ring.get()),
               /* isRetired= */ id -> false);
-      node.directory()
-          .logOf(member)
-          .verifyRebuild(
-              verifySnapshot,
-              cipher,
-              entry -> onEntry.accept(node.catalog().decodeEntry(entry).orElse(old -> List.of())));
+      node.directory().logOf(member).verifyRebuild(verifySnapshot, cipher);
     }
   }
 

@@ -74,7 +74,7 @@ public final class DataDirectory implements AutoCloseable {
    *
    * @param precondition throws if the directory must not be used. It runs before anything is
    *     written, and again once the directory is locked
-   * @throws Fault {@code RELEASE_TOO_OLD}, {@code CLUSTER_TOO_OLD}, * {@code STORE_LOCKED}, {@code
+   * @throws Fault {@code RELEASE_TOO_OLD}, {@code CLUSTER_TOO_OLD}, {@code STORE_LOCKED}, {@code
    *     STATE_MISMATCH}, {@code SYMLINK_FOUND}, {@code DIRECTORY_UNWRITABLE} or {@code
    *     FILESYSTEM_UNSUPPORTED}
    */

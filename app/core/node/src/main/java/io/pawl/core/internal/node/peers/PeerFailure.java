@@ -22,7 +22,7 @@ public record PeerFailure(String reason) {
     for (Throwable cause : Throwables.getCausalChain(failure)) {
       if (cause instanceof Fault refusal) {
         if (refusal.sentinel() == ClusterError.NODE_NOT_READY) {
-          return new PeerFailure("creating a cluster");
+          return new PeerFailure("creating a cluster, or not ready yet");
         }
         return refusal.sentinel() == ClusterError.NOT_INITIALIZED
             ? NO_CLUSTER

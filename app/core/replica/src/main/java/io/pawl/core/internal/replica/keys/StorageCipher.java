@@ -78,7 +78,7 @@ public record StorageCipher(
         });
   }
 
-  /** Throws {@code NO_LEADER} until the first leader has committed the keys. */
+  /** Throws {@code NODE_NOT_READY} until the first leader has committed the keys. */
   public KeyRing ring() {
     return KeyTable.ring(state).orElseThrow(StorageCipher::noKeys);
   }
