@@ -22,12 +22,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The requests with which a node finds its cluster and joins it. Most methods block. */
 record JoinClient(NodeResources node) {
-  private static final Logger LOG = LoggerFactory.getLogger(JoinClient.class);
 
   /** Errors that are reported even if a node that is asked later fails for another reason. */
   private static final Set<Sentinel> MOST_TELLING =
@@ -58,7 +55,7 @@ record JoinClient(NodeResources node) {
 
   /**
    * Checks that this node supports a peer's cluster version and can unwrap its keys. Returns false
-   * if the peer is not serving, or its cluster cannot be joined yet.
+   * if the peer is not serving.
    *
    * @throws Fault if the version is unsupported, or a key cannot be unwrapped
    */
@@ -72,43 +69,13 @@ record JoinClient(NodeResources node) {
       }
       // Fetch the version again. The first status may have been stale, but the peer has passed a
       // read barrier to serve the key ring.
-      ClusterVersion version = node.peers().status(peer.member()).join().versions().cluster();
-      version.requireMinimum(subject);
+      node.peers().status(peer.member()).join().versions().cluster().requireMinimum(subject);
       keys.load(ring.get());
       keys.kekChoice().requireOrder(ring.get());
-      return !version.equals(ClusterVersion.MINIMUM) || compactPreviousRelease(peer);
+      return true;
     } catch (CompletionException unreachable) {
       return false;
     }
-  }
-
-  /**
-   * Has the members that run the previous release compact their logs, and returns whether they
-   * have. Such a log may start with entries that this release cannot apply. This node would become
-   * a voter once it had stored them, and would then halt, which could cost the cluster its quorum.
-   */
-  private boolean compactPreviousRelease(MemberStatus peer) {
-    List<MemberStatus> previous =
-        node.peers().members(peer.member().clientAddress()).join().members().stream()
-            .filter(member -> member.cluster().isPresent())
-            .map(MemberApi.MemberReport::toStatus)
-            .filter(
-                it ->
-                    !it.isSuspended()
-                        && ClusterVersion.SUPPORTED.isAfter(it.versions().supported()))
-            .toList();
-    for (MemberStatus member : previous) {
-      try {
-        var unused = node.peers().compact(member.member()).join();
-      } catch (CompletionException e) {
-        LOG.warn(
-            "Cannot join yet, because {} runs the previous release and has not compacted its log.",
-            member.member().node(),
-            e.getCause());
-        return false;
-      }
-    }
-    return true;
   }
 
   /**

@@ -43,6 +43,7 @@ final class Membership implements AutoCloseable {
   private final NodeResources node;
   private final Supervisor supervisor;
   private final JoinClient client;
+  private final LeaderCompaction compaction;
   private final Thread thread = new Thread(this::run, "pawl-membership");
 
   private volatile boolean isClosed;
@@ -57,6 +58,7 @@ final class Membership implements AutoCloseable {
     this.node = node;
     this.supervisor = supervisor;
     this.client = new JoinClient(node);
+    this.compaction = new LeaderCompaction(node);
     this.nextSurveyNanos = node.scheduler().nanos();
     thread.setDaemon(true);
   }
@@ -124,7 +126,10 @@ final class Membership implements AutoCloseable {
       Optional<MemberStatus> peer =
           peers.stream().filter(lifecycle::mayJoin).filter(client::verify).findFirst();
       if (peer.isPresent()) {
-        return new Event.Found(peer.get());
+        return compaction
+            .obstacleToJoining(peer.get())
+            .<Event>map(Event.NotFound::new)
+            .orElseGet(() -> new Event.Found(peer.get()));
       }
     } catch (Fault fault) {
       if (fault.sentinel() != KekError.KEK_UNAVAILABLE) {

@@ -53,9 +53,15 @@ record OldEntryCheck(NodeResources node, MemberIdentity member) {
       return node.directory()
           .logOf(member)
           .latestSnapshot()
-          .map(file -> SnapshotFile.verify(file, node.kek()::unwrap).ring());
+          .map(
+              file ->
+                  SnapshotFile.verify(file, node.kek()::unwrap)
+                      .requireOf(member.clusterId())
+                      .ring());
     } catch (Fault unreadable) {
-      if (unreadable.sentinel() == KekError.KEK_UNAVAILABLE) {
+      // Opening a store that does not exist would create it, perhaps under a wrong KEK.
+      if (unreadable.sentinel() == KekError.KEK_UNAVAILABLE
+          || !node.directory().filesOf(member).hasStore()) {
         throw unreadable;
       }
       try (WriterRegistryStore store = node.storage().openStore(member)) {

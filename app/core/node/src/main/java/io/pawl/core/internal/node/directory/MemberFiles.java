@@ -132,6 +132,10 @@ public final class MemberFiles {
     }
   }
 
+  public boolean hasStore() {
+    return Files.exists(store(engine.name()));
+  }
+
   public boolean hasQuarantinedStore() {
     return Files.exists(quarantine());
   }
