@@ -48,7 +48,10 @@ public interface Command {
     return ClusterVersion.MINIMUM;
   }
 
-  /** Decides whether a leader admits this command during a shortage, but never its outcome. */
+  /**
+   * Determines whether a leader admits this command during a shortage. It never affects the
+   * outcome.
+   */
   default Priority priority() {
     return Priority.ROUTINE;
   }

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Everything that the secret store adds to the core's rules, apart from its own commands. At most
- * one slice of a catalog implements it. An application's catalog has none, so for the core, the
- * default methods are all there is to know.
+ * What the secret store adds to the state machine, apart from its own commands. At most one slice
+ * of a catalog implements it. An application's catalog has none, so for the core, the default
+ * methods are all there is to know.
  */
 public interface Extension {
   Extension NONE = new Extension() {};

@@ -19,7 +19,7 @@ enum JavaWording implements Wording {
       case REWRAP -> "Call `Keys.rewrap`.";
       case UPGRADE -> "Call `Database.upgrade`.";
       case UPGRADE_AND_COMPACT ->
-          "On 4.0, call `Database.upgrade`, and then `Database.compact`. If the application still ran on"
+          "On 4.0, call `Database.upgrade`, and then `Database.compact`. If the application still runs on"
               + " Pawl 3.0, call `Node.backUp` on that release instead, and pass the backup to"
               + " `NodeBuilder.restore` on this one, with an empty data directory.";
       case LIST_MEMBERS -> "`Database.members` shows the state of each member.";

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.call;
 
-
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.jobs.Proposer;
 import io.pawl.core.internal.replica.jobs.Threads;
@@ -50,12 +49,14 @@ final class Attempt implements Proposer {
 
   /** Takes a step of a membership change, which may take effect even if it times out. */
   CompletableFuture<Void> changeMembers(Supplier<CompletableFuture<Void>> step) {
-    var unused = call.beforeChange(doubts -> doubts.withMembershipChange(true));
+    Doubts before = call.beforeChange(doubts -> doubts.withMembershipChange(true));
     return step.get()
         .whenComplete(
             (done, thrown) -> {
               boolean mayHaveTakenEffect =
-                  thrown == null || call.retries().policy().isTransient(Threads.causeOf(thrown));
+                  before.membershipChange()
+                      || thrown == null
+                      || call.retries().policy().isTransient(Threads.causeOf(thrown));
               call.afterChange(doubts -> doubts.withMembershipChange(mayHaveTakenEffect));
             });
   }

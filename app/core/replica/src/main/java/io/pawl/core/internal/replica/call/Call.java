@@ -19,8 +19,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Runs one of an application's calls. Attempts run one at a time, and each starts with a read
- * barrier. This class has the timers and the threads, whereas {@link Retries} and {@link Doubts}
- * make the decisions. Thread-safe.
+ * barrier. This class has the timers, whereas {@link Retries} and {@link Doubts} make the
+ * decisions. Thread-safe.
  */
 final class Call<T> {
   private final Host host;

@@ -4,6 +4,6 @@
  * API above adds tables and codecs. Start at {@link io.pawl.core.internal.replica.call.Calls}.
  */
 @NullMarked
-package io.pawl.core.internal.replica.database;
+package io.pawl.core.internal.replica.call;
 
 import org.jspecify.annotations.NullMarked;
