@@ -105,37 +105,6 @@ public final class CommandTransaction extends State {
     }
   }
 
-  /** Writes a row, and updates a counter that holds the total size of such rows and their keys. */
-  public void putCounted(Bytes key, Bytes row, Bytes counter) {
-    add(counter, key.length() + row.length() - sizeOf(key));
-    put(key, row);
-  }
-
-  public void removeCounted(Bytes key, Bytes counter) {
-    add(counter, -sizeOf(key));
-    remove(key);
-  }
-
-  private int sizeOf(Bytes key) {
-    return get(key).map(row -> key.length() + row.length()).orElse(0);
-  }
-
-  /**
-   * Removes every committed row with a key prefix. Only a restore may use this method, because its
-   * scan misses the writes of the current log entry.
-   */
-  public void removeCommitted(Bytes prefix) {
-    scan(
-        prefix,
-        (key, row) -> {
-          boolean matches = key.startsWith(prefix);
-          if (matches) {
-            remove(key);
-          }
-          return matches;
-        });
-  }
-
   /**
    * Advances the revision far beyond both the current revision and that of a backup. This
    * invalidates all earlier request ids and positions in the history.

@@ -4,7 +4,6 @@ package io.pawl.domain.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
-import io.pawl.domain.arbitrary.Edit;
 import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.wire.Bytes;
 import java.util.HashMap;
@@ -78,33 +77,6 @@ class StateTest {
 
     assertThat(seen)
         .isEqualTo(Map.of(keyOf("a"), Optional.of(Bytes.EMPTY), keyOf("c"), Optional.empty()));
-  }
-
-  @Property
-  void a_counter_follows_the_size_of_its_row_and_is_removed_with_it(
-      @ForAll @Size(max = 4) List<byte[]> rows) {
-    InMemoryMachine machine = InMemoryMachine.withRegistry();
-    Bytes counter = keyOf("size");
-    Bytes key = keyOf("a");
-
-    for (byte[] row : rows) {
-      machine.execute(new Edit(tx -> tx.putCounted(key, Bytes.copyOf(row), counter)));
-      assertThat(machine.view().counter(counter)).isEqualTo((long) key.length() + row.length);
-    }
-    machine.execute(new Edit(tx -> tx.removeCounted(key, counter)));
-
-    assertThat(machine.rows("m|")).isEmpty();
-  }
-
-  @Test
-  void removing_a_table_leaves_its_neighbors() {
-    InMemoryMachine machine = withRows(Set.of("a", "b"), Bytes.EMPTY);
-
-    machine.execute(new Edit(tx -> tx.removeCommitted(TABLE)));
-
-    assertThat(machine.rows())
-        .containsKeys(BEFORE, AFTER)
-        .doesNotContainKeys(keyOf("a"), keyOf("b"));
   }
 
   private static InMemoryMachine withRows(Set<String> names, Bytes row) {

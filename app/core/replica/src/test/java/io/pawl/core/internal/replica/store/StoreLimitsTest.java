@@ -154,7 +154,10 @@ final class StoreLimitsTest {
     StrictStore target = new StrictStore();
 
     new StoreApplier(catalog, CLUSTER, target, KEK::unwrap)
-        .restore(backup, tx -> tx.removeCommitted(prefix), StoreLimitsTest::newKeys);
+        .restore(
+            backup,
+            tx -> tx.all(prefix, (rest, row) -> prefix.concat(rest)).forEach(tx::remove),
+            StoreLimitsTest::newKeys);
 
     assertThat(TestStates.rows(target).keySet()).noneMatch(key -> key.startsWith(prefix));
     assertThat(target.largestCommit).isLessThan(credentials);

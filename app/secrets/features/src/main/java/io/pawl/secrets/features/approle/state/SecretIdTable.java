@@ -10,6 +10,7 @@ import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.approle.state.SecretId.StorageKey;
 import io.pawl.secrets.features.login.state.RoleName;
+import io.pawl.secrets.server.state.TableEdits;
 import io.pawl.secrets.server.state.token.Token;
 import java.util.List;
 import java.util.Optional;
@@ -149,14 +150,14 @@ public final class SecretIdTable {
   static void put(CommandTransaction tx, long group, SecretId secretId) {
     StorageKey key = new StorageKey(group, secretId.digest());
     Bytes row = SecretIdCodec.write(new ByteWriter(), secretId).toBytes();
-    tx.putCounted(rowKey(key), row, key(SIZES, group));
+    TableEdits.putCounted(tx, rowKey(key), row, key(SIZES, group));
     secretId.expiry().ifPresent(at -> tx.put(expiryKey(at, key), Bytes.EMPTY));
   }
 
   /** Removes a secret ID, if it exists. */
   static void remove(CommandTransaction tx, StorageKey key) {
     stored(tx, key).flatMap(SecretId::expiry).ifPresent(at -> tx.remove(expiryKey(at, key)));
-    tx.removeCounted(rowKey(key), key(SIZES, key.group()));
+    TableEdits.removeCounted(tx, rowKey(key), key(SIZES, key.group()));
     if (bytesOf(tx, key.group()) == 0) {
       tx.remove(key(DROPPED, key.group()));
     }

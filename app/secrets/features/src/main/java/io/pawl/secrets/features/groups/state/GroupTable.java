@@ -8,6 +8,7 @@ import io.pawl.domain.machine.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.server.state.Rules;
+import io.pawl.secrets.server.state.TableEdits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -127,18 +128,19 @@ public final class GroupTable {
   }
 
   static void add(CommandTransaction tx, Group group) {
-    tx.putCounted(Selector.ID.of(group.id()), group.writeTo(new ByteWriter()).toBytes(), SIZE);
-    indexKeys(group).forEach(key -> tx.putCounted(key, Bytes.utf8(group.id()), SIZE));
+    TableEdits.putCounted(
+        tx, Selector.ID.of(group.id()), group.writeTo(new ByteWriter()).toBytes(), SIZE);
+    indexKeys(group).forEach(key -> TableEdits.putCounted(tx, key, Bytes.utf8(group.id()), SIZE));
     reserveMethod(tx, group);
   }
 
   static void remove(CommandTransaction tx, String id) {
     Optional<Group> group = get(tx, Selector.ID, id);
     if (group.isPresent()) {
-      indexKeys(group.get()).forEach(key -> tx.removeCounted(key, SIZE));
+      indexKeys(group.get()).forEach(key -> TableEdits.removeCounted(tx, key, SIZE));
       reserveMethod(tx, group.get());
     }
-    tx.removeCounted(Selector.ID.of(id), SIZE);
+    TableEdits.removeCounted(tx, Selector.ID.of(id), SIZE);
   }
 
   /** Removes an alias whose login method has been disabled. The group stays. */

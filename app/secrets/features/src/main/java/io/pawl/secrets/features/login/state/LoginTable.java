@@ -8,6 +8,7 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.server.state.TableEdits;
 import io.pawl.secrets.server.state.mount.MountType;
 import java.util.List;
 import java.util.Optional;
@@ -101,15 +102,16 @@ public final class LoginTable {
   static void put(CommandTransaction tx, long mountId, Role role) {
     String name = role.name().value();
     unindex(tx, mountId, role.name());
-    tx.putCounted(
-        key(ROLES, mountId, name), LoginCodec.write(new ByteWriter(), role).toBytes(), SIZE);
-    aliasKey(mountId, role).ifPresent(key -> tx.putCounted(key, Bytes.utf8(name), SIZE));
+    TableEdits.putCounted(
+        tx, key(ROLES, mountId, name), LoginCodec.write(new ByteWriter(), role).toBytes(), SIZE);
+    aliasKey(mountId, role)
+        .ifPresent(key -> TableEdits.putCounted(tx, key, Bytes.utf8(name), SIZE));
     markWritten(tx, role.binding().method());
   }
 
   static void remove(CommandTransaction tx, long mountId, RoleName name) {
     unindex(tx, mountId, name);
-    tx.removeCounted(key(ROLES, mountId, name.value()), SIZE);
+    TableEdits.removeCounted(tx, key(ROLES, mountId, name.value()), SIZE);
     for (LoginMethod method : tx.slices().implementing(LoginMethod.class)) {
       method.roleRemoved(tx, mountId, name);
     }
@@ -118,12 +120,12 @@ public final class LoginTable {
   private static void unindex(CommandTransaction tx, long mountId, RoleName name) {
     role(tx, mountId, name)
         .flatMap(role -> aliasKey(mountId, role))
-        .ifPresent(key -> tx.removeCounted(key, SIZE));
+        .ifPresent(key -> TableEdits.removeCounted(tx, key, SIZE));
   }
 
   static void put(CommandTransaction tx, long mountId, LoginConfig config) {
-    tx.putCounted(
-        key(CONFIGS, mountId, ""), LoginCodec.write(new ByteWriter(), config).toBytes(), SIZE);
+    TableEdits.putCounted(
+        tx, key(CONFIGS, mountId, ""), LoginCodec.write(new ByteWriter(), config).toBytes(), SIZE);
     markWritten(tx, config.method());
   }
 
@@ -134,7 +136,7 @@ public final class LoginTable {
   }
 
   static void purgeConfig(CommandTransaction tx, Bytes rowKey) {
-    tx.removeCounted(rowKey, SIZE);
+    TableEdits.removeCounted(tx, rowKey, SIZE);
   }
 
   private static Optional<Bytes> aliasKey(long mountId, Role role) {

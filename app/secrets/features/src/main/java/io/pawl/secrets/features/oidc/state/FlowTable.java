@@ -7,6 +7,7 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.server.state.TableEdits;
 import java.util.List;
 
 /**
@@ -44,11 +45,11 @@ public final class FlowTable {
   }
 
   static void add(CommandTransaction tx, FlowId flow) {
-    tx.putCounted(key(flow), Bytes.EMPTY, SIZE);
+    TableEdits.putCounted(tx, key(flow), Bytes.EMPTY, SIZE);
   }
 
   static void remove(CommandTransaction tx, FlowId flow) {
-    tx.removeCounted(key(flow), SIZE);
+    TableEdits.removeCounted(tx, key(flow), SIZE);
   }
 
   private static Bytes key(FlowId flow) {

@@ -13,6 +13,7 @@ import io.pawl.domain.registry.WriterKey;
 import io.pawl.domain.registry.WriterTable;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.server.state.TableEdits;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -134,7 +135,8 @@ public final class TransitTable {
 
   static void put(CommandTransaction tx, TransitKey key) {
     TransitName name = key.name();
-    tx.putCounted(KEYS.concat(name.toBytes()), TransitCodec.encode(key), sizeKey(name.mount()));
+    TableEdits.putCounted(
+        tx, KEYS.concat(name.toBytes()), TransitCodec.encode(key), sizeKey(name.mount()));
   }
 
   static void add(CommandTransaction tx, TransitVersion version) {
@@ -151,8 +153,11 @@ public final class TransitTable {
 
   private static void write(CommandTransaction tx, TransitVersion version) {
     TransitName name = version.name();
-    tx.putCounted(
-        versionKey(name, version.number()), TransitCodec.encode(version), sizeKey(name.mount()));
+    TableEdits.putCounted(
+        tx,
+        versionKey(name, version.number()),
+        TransitCodec.encode(version),
+        sizeKey(name.mount()));
     COUNTS.add(tx, version.material().storageKey(), 1);
   }
 
@@ -163,7 +168,7 @@ public final class TransitTable {
   }
 
   static void removeWithoutVersions(CommandTransaction tx, TransitName name) {
-    tx.removeCounted(KEYS.concat(name.toBytes()), sizeKey(name.mount()));
+    TableEdits.removeCounted(tx, KEYS.concat(name.toBytes()), sizeKey(name.mount()));
   }
 
   static void removeVersionsBelow(CommandTransaction tx, TransitKey key, long end) {
@@ -175,7 +180,8 @@ public final class TransitTable {
   /** Removes a version and its writers: no nonce can repeat under a key that no longer exists. */
   private static void remove(CommandTransaction tx, TransitVersion version) {
     idRowOf(tx, version).ifPresent(row -> removeId(tx, version.id(), row.suffix(Long.BYTES)));
-    tx.removeCounted(versionKey(version.name(), version.number()), sizeKey(version.name().mount()));
+    TableEdits.removeCounted(
+        tx, versionKey(version.name(), version.number()), sizeKey(version.name().mount()));
     COUNTS.add(tx, version.material().storageKey(), -1);
   }
 

@@ -18,6 +18,7 @@ import io.pawl.secrets.server.state.Merge;
 import io.pawl.secrets.server.state.Restorable;
 import io.pawl.secrets.server.state.Rules;
 import io.pawl.secrets.server.state.Sweepable;
+import io.pawl.secrets.server.state.TableEdits;
 import io.pawl.secrets.server.state.mount.MountChange;
 import io.pawl.secrets.server.state.mount.MountCodec;
 import io.pawl.secrets.server.state.mount.MountMerge;
@@ -79,7 +80,7 @@ public final class AccessSlice implements Slice, Rules.Owner, Sweepable, Restora
   public static void removeCredentials(CommandTransaction backup) {
     backup.slices().tables().stream()
         .filter(table -> table.content() == TableSpec.Content.CREDENTIALS)
-        .forEach(table -> backup.removeCommitted(table.prefix()));
+        .forEach(table -> TableEdits.removeCommitted(backup, table.prefix()));
   }
 
   private static void checkMountTypes(Slices all) {

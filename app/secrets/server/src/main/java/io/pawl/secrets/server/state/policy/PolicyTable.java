@@ -7,6 +7,7 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.server.state.TableEdits;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -78,12 +79,15 @@ public final class PolicyTable {
   }
 
   static void put(CommandTransaction tx, Policy policy) {
-    tx.putCounted(
-        key(policy.name().value()), PolicyCodec.write(new ByteWriter(), policy).toBytes(), SIZE);
+    TableEdits.putCounted(
+        tx,
+        key(policy.name().value()),
+        PolicyCodec.write(new ByteWriter(), policy).toBytes(),
+        SIZE);
   }
 
   static void remove(CommandTransaction tx, PolicyName name) {
-    tx.removeCounted(key(name.value()), SIZE);
+    TableEdits.removeCounted(tx, key(name.value()), SIZE);
   }
 
   private static Bytes key(String name) {

@@ -6,6 +6,7 @@ import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.TableSpec;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.server.state.TableEdits;
 import io.pawl.secrets.server.state.token.PersonChange;
 import java.util.List;
 import java.util.stream.Stream;
@@ -29,6 +30,6 @@ public final class SecretStoreBackups implements Slice {
 
   @Override
   public void convertBackup(CommandTransaction tx) {
-    HANDOVER_ROWS.forEach(tx::removeCommitted);
+    HANDOVER_ROWS.forEach(prefix -> TableEdits.removeCommitted(tx, prefix));
   }
 }

@@ -6,6 +6,7 @@ import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.TableSpec;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.server.state.TableEdits;
 import io.pawl.secrets.server.state.mount.MountTable;
 import io.pawl.secrets.server.state.policy.PolicyName;
 import io.pawl.secrets.server.state.policy.PolicyTable;
@@ -137,11 +138,12 @@ public final class PersonTable {
   }
 
   static void put(CommandTransaction tx, PersonRecord person) {
-    tx.putCounted(key(person.principal()), person.encode(), sizeKey(person.principal()));
+    TableEdits.putCounted(
+        tx, key(person.principal()), person.encode(), sizeKey(person.principal()));
   }
 
   static void remove(CommandTransaction tx, String principal) {
-    tx.removeCounted(key(principal), sizeKey(principal));
+    TableEdits.removeCounted(tx, key(principal), sizeKey(principal));
   }
 
   private static Bytes key(String principal) {

@@ -8,6 +8,7 @@ import io.pawl.domain.machine.StatePage;
 import io.pawl.domain.machine.TableSpec;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.secrets.server.state.TableEdits;
 import io.pawl.secrets.server.state.mount.MountTable;
 import io.pawl.secrets.server.state.policy.Identity;
 import io.pawl.secrets.server.state.policy.Person;
@@ -185,7 +186,7 @@ public final class TokenTable {
 
   static void remove(CommandTransaction tx, Token token) {
     countInRole(tx, token, -1);
-    tx.removeCounted(TOKENS.concat(token.digest()), sizeKey(token.identity().name()));
+    TableEdits.removeCounted(tx, TOKENS.concat(token.digest()), sizeKey(token.identity().name()));
     expiryKey(token).ifPresent(tx::remove);
     if (token.parent().isPresent()) {
       Bytes parent = token.parent().get();
@@ -205,7 +206,7 @@ public final class TokenTable {
 
   private static void write(CommandTransaction tx, Token token) {
     Bytes row = TokenCodec.write(new ByteWriter(), token).toBytes();
-    tx.putCounted(TOKENS.concat(token.digest()), row, sizeKey(token.identity().name()));
+    TableEdits.putCounted(tx, TOKENS.concat(token.digest()), row, sizeKey(token.identity().name()));
     expiryKey(token).ifPresent(key -> tx.put(key, Bytes.EMPTY));
   }
 
