@@ -95,7 +95,7 @@ public final class Node implements AutoCloseable {
    */
   public Health health() {
     // Read the cause first, so that a node that has halted is never reported as ready.
-    Optional<Fault> haltCause = node.haltCause().map(JavaWording.INSTANCE::applyTo);
+    Optional<Fault> haltCause = node.haltCause();
     Vitals vitals = node.vitals();
     return new Health(vitals.problems(), vitals.writesRefused(), haltCause);
   }

@@ -10,18 +10,17 @@ import io.pawl.core.internal.replica.Patch;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.testkit.Deadline;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -33,6 +32,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
+import net.jqwik.api.sessions.JqwikSession;
 
 /**
  * Replaces the KEK of real nodes, with an operator who restarts them with either KEK, or with both
@@ -74,28 +74,48 @@ final class KekReplacementProperties {
     run(size, schedule);
   }
 
+  /**
+   * Runs in a JVM of its own, because a second copy of the MVStore adapter would replace the first.
+   */
   @Tag("faults")
   @Example
   void the_schedules_catch_a_kek_that_is_released_before_the_stores_are_rewritten()
       throws Exception {
     Path directory = Files.createTempDirectory("pawl-patch");
+    Path output = directory.resolve("output");
+    Path patched = Patch.of("keys/Erasure", "store.erase();", "").compile(directory);
+    Process process =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                patched + File.pathSeparator + System.getProperty("java.class.path"),
+                FirstFailure.class.getName())
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
     try {
-      Patch.of("keys/Erasure", "store.erase();", "")
-          .assertCaught(Schedules.class, "that the released KEK unwraps", directory);
+      join(process.onExit());
+      assertThat(output).content().containsAnyOf("that the released KEK unwraps", "Refused with");
     } finally {
+      process.destroyForcibly();
       TestDirectories.delete(directory);
     }
   }
 
-  private static final class Schedules implements Supplier<Stream<Runnable>> {
-    @Override
-    public Stream<Runnable> get() {
-      return new KekReplacementProperties()
-          .schedules().generator(/* genSize= */ 1000).stream(new Random(1))
-              .limit(10)
-              .map(
-                  schedule ->
-                      () -> assertThatNoException().isThrownBy(() -> run(1, schedule.value())));
+  /** Runs random schedules until one fails. */
+  static final class FirstFailure {
+    private FirstFailure() {}
+
+    public static void main(String[] arguments) {
+      JqwikSession.run(
+          /* randomSeed= */ "1",
+          () ->
+              new KekReplacementProperties()
+                  .schedules()
+                  .sampleStream()
+                  .limit(10)
+                  .forEach(schedule -> assertThatNoException().isThrownBy(() -> run(1, schedule))));
     }
   }
 

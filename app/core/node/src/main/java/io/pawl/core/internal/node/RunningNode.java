@@ -147,7 +147,7 @@ public final class RunningNode implements AutoCloseable {
         .add(new NodeObserver(supervisor::observe, supervisor::crash, node.wording()))
         .start();
     closeables.add(() -> withdraw(frontend));
-    supervisor.onHalt(reason -> halt(node.wording().applyTo(reason), onHalt));
+    supervisor.onHalt(reason -> halt(reason, onHalt));
   }
 
   /** Opens the directory after all other checks, so that invalid settings do not create one. */

@@ -111,7 +111,7 @@ final class Supervisor implements Standby, AutoCloseable {
 
   /** A replaced directory makes other operations fail too, and is then the real cause. */
   private void halt(Fault reason) {
-    halted.complete(node.directory().faultIfReplaced().orElse(reason));
+    halted.complete(node.wording().applyTo(node.directory().faultIfReplaced().orElse(reason)));
   }
 
   /** Why the node cannot continue. It stays empty if the node is closed first. */

@@ -117,7 +117,7 @@ final class KeyCommands {
         newKey(model, 1),
         newKey(model, 2),
         List.of(),
-        ClusterVersion.INITIAL,
+        ClusterVersion.MINIMUM,
         Optional.empty());
   }
 
