@@ -1487,7 +1487,7 @@ components:
     RowCount:
       description: The number of rows in a member's store.
       type: object
-      required: [count, limit]
+      required: [count, limit, overhead]
       properties:
         count: {type: integer, format: int64, description: The rows of data and credentials.}
         limit:

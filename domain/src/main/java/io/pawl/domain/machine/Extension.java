@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
-import com.google.common.collect.Iterables;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.ByteReader;
@@ -20,7 +19,7 @@ public interface Extension {
 
   static Extension of(Slices slices) {
     List<Extension> extensions = slices.implementing(Extension.class);
-    return extensions.isEmpty() ? NONE : Iterables.getOnlyElement(extensions);
+    return extensions.isEmpty() ? NONE : extensions.get(0);
   }
 
   /**

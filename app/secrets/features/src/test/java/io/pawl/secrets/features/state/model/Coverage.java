@@ -147,6 +147,8 @@ final class Coverage {
     required.removeAll(
         List.of(
             CoreRefusal.ROW_KEY_LENGTH, CoreRefusal.ROW_TOO_LARGE, CoreRefusal.CHANGES_TOO_LARGE));
+    // This is the bootstrap of cluster version 1, which a member refuses. See OldClusterTest.
+    required.remove(opcode(0x04));
     // RestoreProperties covers the restore of a running cluster.
     required.remove(opcode(RestoreChange.OPCODE));
     required.removeAll(List.of(RestoreRefusal.values()));
