@@ -74,9 +74,10 @@ final class ReplacedDirectoryTest {
       throws IOException {
 
     NodeBuilder builder = standalone("data", "mvstore").snapshotEvery(1);
-    try (Node node = builder.database(builder.create()).start()) {
+    builder.database(builder.create()).start().close();
+    Path log = Nodes.logIn(home.resolve("data")); // A running node's files change during a search.
+    try (Node node = builder.start()) {
       join(Ledger.put(node.database(), "order", "paid"));
-      Path log = Nodes.logIn(home.resolve("data"));
       Files.move(log, home.resolve("hidden"));
       Files.createDirectory(log);
 

@@ -7,9 +7,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.google.common.base.Splitter;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestCluster.Kind;
+import io.pawl.app.harness.TestNode;
 import io.pawl.domain.key.Purpose;
+import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -34,6 +37,17 @@ final class ReplicationTest {
   @BeforeAll
   static void start() throws IOException {
     cluster = new TestCluster(directory, Kind.IN_PROCESS, "rocksdb", "mvstore", "rocksdb");
+    // Each member caches its list of the members for a second.
+    for (int i = 0; i < cluster.size(); i++) {
+      TestNode member = cluster.member(i);
+      Deadline.await(() -> listedMembers(member) == cluster.size());
+    }
+  }
+
+  private static int listedMembers(TestNode member) {
+    String header =
+        member.send("GET", "/v1/revision", "").headers().firstValue("Pawl-Cluster").orElse("");
+    return Splitter.on(',').splitToList(header).size();
   }
 
   @AfterAll
