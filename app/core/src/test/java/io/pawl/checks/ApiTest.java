@@ -30,12 +30,12 @@ final class ApiTest {
   }
 
   @Test
-  void an_application_sees_at_most_40_types_in_two_packages() {
+  void an_application_sees_at_most_45_types_in_two_packages() {
     assertIsSmall(CORE.typesFor(Audience.APPLICATIONS));
   }
 
   static void assertIsSmall(List<Class<?>> types) {
-    assertThat(types).hasSizeBetween(1, 40);
+    assertThat(types).hasSizeBetween(1, 45);
     assertThat(types.stream().map(Class::getPackageName))
         .isSubsetOf("io.pawl.core", "io.pawl.domain.fault");
   }

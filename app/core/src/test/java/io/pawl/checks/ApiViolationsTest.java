@@ -31,9 +31,9 @@ final class ApiViolationsTest {
   }
 
   @Test
-  void a_41st_type_or_a_third_package_is_detected() {
+  void a_46th_type_or_a_third_package_is_detected() {
     assertThat(PLANTED.typesFor(APPLICATIONS)).contains(Leaky.Nested.class);
-    assertThatThrownBy(() -> ApiTest.assertIsSmall(Collections.nCopies(41, Fault.class)))
+    assertThatThrownBy(() -> ApiTest.assertIsSmall(Collections.nCopies(46, Fault.class)))
         .isInstanceOf(AssertionError.class);
     assertThatThrownBy(() -> ApiTest.assertIsSmall(List.of(Fault.class, Bytes.class)))
         .isInstanceOf(AssertionError.class);

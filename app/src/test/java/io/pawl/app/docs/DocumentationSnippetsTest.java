@@ -56,14 +56,22 @@ final class DocumentationSnippetsTest {
         .contains(snippets.get(snippets.size() - 1).split("\n\n", -1));
   }
 
-  @Test
-  void the_guide_to_the_core_quotes_the_shop() throws IOException {
-    String page = Files.readString(ROOT.resolve("docs/core/build-on-the-core.md"));
-    Path shop = ROOT.resolve("app/core/simulation/src/test/java/io/pawl/core/simulation/Shop.java");
+  @ParameterizedTest
+  @CsvSource({
+    "build-on-the-core, Shop",
+    "read-and-watch, Shop",
+    "run-a-job-on-one-instance, JobLease"
+  })
+  void a_guide_to_the_core_quotes_its_application(String guide, String application)
+      throws IOException {
+    String page = Files.readString(ROOT.resolve("docs/core/" + guide + ".md"));
+    Path source =
+        ROOT.resolve(
+            "app/core/simulation/src/test/java/io/pawl/core/simulation/" + application + ".java");
 
     assertThat(CODE_BLOCK.matcher(page).results())
         .flatMap(block -> List.of(block.group(1).split("\n\n", -1)))
         .isNotEmpty()
-        .allSatisfy(declaration -> assertThat(shop).content().contains(declaration));
+        .allSatisfy(declaration -> assertThat(source).content().contains(declaration));
   }
 }

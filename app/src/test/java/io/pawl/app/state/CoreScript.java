@@ -136,14 +136,14 @@ final class CoreScript extends Script {
   }
 
   private Read range(String from, String to) {
-    TreeMap<Bytes, Bytes> rows = new TreeMap<>();
+    TreeMap<Bytes, Read.Range.Stamp> rows = new TreeMap<>();
     system
         .rows()
         .scanRange(
             note(from),
             note(to),
             (key, row) -> {
-              rows.put(key, row);
+              rows.put(key, Read.Range.Stamp.of(row));
               return true;
             });
     return Read.Range.of(note(from), note(to), rows);

@@ -4,6 +4,7 @@ package io.pawl.domain.commit;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.domain.machine.BoundEnvelope;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
@@ -14,6 +15,7 @@ import io.pawl.domain.machine.StoredResult;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The commit rule: a transaction's writes take effect if everything that it has read is unchanged.
@@ -24,20 +26,34 @@ import java.util.List;
  *
  * <pre>
  * 20 commit     version u8 = 2 | apply_weight u32 | read_count u32 | reads | writes
+ * 26 commit     version u8 = 2 | claim u64 | apply_weight u32 | read_count u32 | reads | writes
  * </pre>
  *
  * @param reads what the transaction has read, in a form that every member can check
  * @param writes the changes to make, with their values already encrypted
  * @param applyWeight the size of the stored rows that applying this commit loads. It limits how
  *     many commits share a log entry
+ * @param claim the id of the transaction's {@link Claim}, if it has made one. It never affects the
+ *     outcome
  */
-public record Commit(List<Read> reads, List<Write> writes, int applyWeight) implements Command {
+public record Commit(List<Read> reads, List<Write> writes, int applyWeight, Optional<Long> claim)
+    implements Command {
   static final int OPCODE = 0x20;
+  static final int OPCODE_WITH_CLAIM = 0x26;
 
   public Commit {
     reads = List.copyOf(reads);
     writes = List.copyOf(writes);
     checkArgument(applyWeight >= 0, "The weight must not be negative.");
+  }
+
+  public Commit(List<Read> reads, List<Write> writes, int applyWeight) {
+    this(reads, writes, applyWeight, Optional.empty());
+  }
+
+  /** Returns an empty commit, which ends the claim of a transaction that will not write. */
+  public static Commit releasing(long claim) {
+    return new Commit(List.of(), List.of(), 0, Optional.of(claim));
   }
 
   @Override
@@ -51,14 +67,30 @@ public record Commit(List<Read> reads, List<Write> writes, int applyWeight) impl
 
   @Override
   public void writeTo(ByteWriter out) {
-    CommandHeader.write(out, OPCODE).u32(applyWeight).u32(reads.size());
+    CommandHeader.write(out, claim.isPresent() ? OPCODE_WITH_CLAIM : OPCODE);
+    claim.ifPresent(out::u64);
+    out.u32(applyWeight).u32(reads.size());
     reads.forEach(read -> read.writeTo(out));
     writes.forEach(write -> write.writeTo(out));
   }
 
   static Commit read(ByteReader in) {
-    int weight = (int) CommandHeader.requireCurrentFormat(in).u32("apply_weight");
-    return new Commit(in.list(in.u32("read_count"), Read::read), in.listToEnd(Write::read), weight);
+    return read(CommandHeader.requireCurrentFormat(in), Optional.empty());
+  }
+
+  private static Commit read(ByteReader in, Optional<Long> claim) {
+    int weight = (int) in.u32("apply_weight");
+    List<Read> reads = in.list(in.u32("read_count"), Read::read);
+    return new Commit(reads, in.listToEnd(Write::read), weight, claim);
+  }
+
+  static Commit readWithClaim(ByteReader in) {
+    return read(in, Optional.of(CommandHeader.requireCurrentFormat(in).u64("claim")));
+  }
+
+  @Override
+  public ClusterVersion since() {
+    return claim.isPresent() ? ClusterVersion.V6 : ClusterVersion.MINIMUM;
   }
 
   /**

@@ -40,6 +40,8 @@ public final class CommitSlice implements Slice, EnvelopeOwner {
   @Override
   public void declare(Schema schema) {
     schema.command(Commit.OPCODE, Commit::read);
+    schema.command(Commit.OPCODE_WITH_CLAIM, Commit::readWithClaim);
+    schema.command(Claim.OPCODE, Claim::read);
     schema.command(Reseal.OPCODE, Reseal::read);
     schema.tables(
         List.of(

@@ -62,10 +62,17 @@ public sealed interface Read {
   record Range(Bytes from, Bytes to, long size, Bytes digest) implements Read {
     private static final int DIGEST_LENGTH = 32;
 
+    /** What the check of a range needs to know about one of its rows. */
+    public record Stamp(Bytes version, int length) {
+      public static Stamp of(Bytes envelope) {
+        return new Stamp(versionOf(envelope), envelope.length());
+      }
+    }
+
     /** Describes a range, given all of its rows. */
-    public static Range of(Bytes from, Bytes to, SortedMap<Bytes, Bytes> envelopes) {
+    public static Range of(Bytes from, Bytes to, SortedMap<Bytes, Stamp> rows) {
       Summary summary = new Summary();
-      envelopes.forEach(summary::add);
+      rows.forEach(summary::add);
       return new Range(from, to, summary.size, summary.digest());
     }
 
@@ -76,7 +83,7 @@ public sealed interface Read {
           from,
           to,
           (key, envelope) -> {
-            current.add(key, envelope);
+            current.add(key, Stamp.of(envelope));
             return current.size <= size;
           });
       return current.digest().equals(digest);
@@ -91,9 +98,9 @@ public sealed interface Read {
       private final Hasher hasher = Hashing.sha256().newHasher();
       private long size;
 
-      void add(Bytes key, Bytes envelope) {
-        hasher.putBytes(new ByteWriter().blob(key).bytes(versionOf(envelope)).toBytes().toArray());
-        size += key.length() + envelope.length();
+      void add(Bytes key, Stamp row) {
+        hasher.putBytes(new ByteWriter().blob(key).bytes(row.version()).toBytes().toArray());
+        size += key.length() + row.length();
       }
 
       Bytes digest() {

@@ -34,7 +34,8 @@ public final class SealedRows {
   public static Bytes prefixOf(String table) {
     checkArgument(
         TABLE_NAME.matcher(table).matches(),
-        "Name a table with 1 to 32 lowercase letters, digits and hyphens.");
+        "Invalid table name '%s'. Use 1 to 32 lowercase letters, digits and hyphens.",
+        table);
     return PREFIX.concat(Bytes.utf8(table + "|"));
   }
 
@@ -47,8 +48,11 @@ public final class SealedRows {
    * description may be logged, so it names the table but not the key.
    */
   public static BoundEnvelope bind(Bytes key, Bytes envelope) {
+    return new BoundEnvelope("a row of table " + tableOf(key), envelope, key);
+  }
+
+  static String tableOf(Bytes key) {
     String tableAndKey = new String(key.suffix(PREFIX.length()).toArray(), ISO_8859_1);
-    String table = tableAndKey.substring(0, Math.max(0, tableAndKey.indexOf('|')));
-    return new BoundEnvelope("a row of table " + table, envelope, key);
+    return tableAndKey.substring(0, Math.max(0, tableAndKey.indexOf('|')));
   }
 }

@@ -87,6 +87,11 @@ public enum CoreError implements Sentinel {
       Kind.OVERLOADED,
       "The transaction did not finish before its deadline.",
       "The transaction had no effect. Retry it, or allow more time."),
+  READ_EXPIRED(
+      Kind.CONFLICT,
+      "So many rows changed during a read that the member no longer has the state that it saw.",
+      "Keep slow work outside the function, read less at a time, or retry when fewer rows are"
+          + " being written."),
   TRANSACTION_TOO_LARGE(
       Kind.REQUEST_TOO_LARGE,
       "A key, a value or a transaction exceeds its limit.",

@@ -16,8 +16,9 @@ public enum Priority {
   PURGE,
   /**
    * Removes data, or prepares for such a removal. It is proposed by a background job, or by an
-   * application's transaction that puts no rows. That code runs on a member, so the leader does not
-   * limit repetitions as it does for a {@link #PURGE}.
+   * application's transaction that puts no rows. A transaction's claim has this priority too. That
+   * code runs on a member, so the leader does not limit repetitions as it does for a {@link
+   * #PURGE}.
    */
   SWEEP,
   /** Withdraws access. */

@@ -4,6 +4,7 @@ package io.pawl.domain.seal;
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.collect.ImmutableSet;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
@@ -20,7 +21,16 @@ public final class Keystore implements AutoCloseable {
   private volatile boolean closed;
 
   /** An unwrapped key and its binding. */
-  record Dek(KeyBinding binding, SecretBytes secret) {}
+  record Dek(KeyBinding binding, SecretBytes secret) {
+    /**
+     * Returns a copy of the key, which the caller must zero.
+     *
+     * @throws Fault {@code KEY_UNKNOWN} if the key has been removed since it was looked up
+     */
+    byte[] toArray() {
+      return secret.toArrayUnlessClosed().orElseThrow(() -> notLoaded(binding.id()));
+    }
+  }
 
   public Keystore(ClusterId cluster) {
     this.cluster = cluster;
@@ -37,15 +47,18 @@ public final class Keystore implements AutoCloseable {
   /**
    * Looks up a key.
    *
-   * @throws Fault {@code KEY_UNKNOWN} if it has not been added
+   * @throws Fault {@code KEY_UNKNOWN} if it has not been added, or {@code NODE_NOT_READY} if the
+   *     keystore is closed. A repair closes it while calls are in progress, and they are retried
    */
   Dek get(DekId id) {
-    checkState(!closed, "The keystore is closed.");
-    Dek key = keys.get(id);
-    if (key == null) {
-      throw CoreError.KEY_UNKNOWN.fault("Key %s is not loaded.", id);
+    if (closed) {
+      throw ClusterError.NODE_NOT_READY.fault("This member has stopped.");
     }
-    return key;
+    return Optional.ofNullable(keys.get(id)).orElseThrow(() -> notLoaded(id));
+  }
+
+  private static Fault notLoaded(DekId id) {
+    return CoreError.KEY_UNKNOWN.fault("Key %s is not loaded.", id);
   }
 
   /** Returns a copy of a key, which the caller must close. Empty if it has not been added. */

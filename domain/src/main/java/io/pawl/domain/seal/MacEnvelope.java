@@ -88,7 +88,7 @@ public record MacEnvelope(DekId dek, Bytes tag, Bytes content) {
             .blob(Bytes.copyOf(context))
             .bytes(content)
             .toBytes();
-    byte[] secret = dek.secret().toArray(SecretAccess.granted());
+    byte[] secret = dek.toArray();
     byte[] macKey = Hashing.hmacSha256(KEY_SALT).hashBytes(secret).asBytes();
     try {
       return Hashing.hmacSha256(macKey).hashBytes(message.toArray()).asBytes();

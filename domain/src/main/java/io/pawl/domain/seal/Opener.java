@@ -34,7 +34,7 @@ public final class Opener {
   public byte[] open(byte[] envelope, byte[] context) {
     Envelope parts = Envelope.decode(Bytes.copyOf(envelope)).orElseThrow();
     Dek dek = keys.get(parts.dek());
-    byte[] secret = dek.secret().toArray(SecretAccess.granted());
+    byte[] secret = dek.toArray();
     try {
       return XaesGcm.gcm(
               Cipher.DECRYPT_MODE,

@@ -63,7 +63,7 @@ public final class Sealer {
     random.fill(randomBytes);
     HashFunction extract = Hashing.hmacSha256(SALT_LABEL.concat(Bytes.wrap(randomBytes)).toArray());
 
-    byte[] secret = dek.secret().toArray(SecretAccess.granted());
+    byte[] secret = dek.toArray();
     byte[] macKey = extract.hashBytes(secret).asBytes();
     try {
       return Hashing.hmacSha256(macKey);
@@ -87,8 +87,8 @@ public final class Sealer {
    * salt and the nonce that are needed to decrypt it.
    *
    * @param context associated data, which is authenticated but not stored
-   * @throws Fault {@code WRITE_COUNT_EXHAUSTED} if the epoch has no nonce left
-   * @throws IllegalStateException if the keystore is closed
+   * @throws Fault {@code WRITE_COUNT_EXHAUSTED} if the epoch has no nonce left, or what {@link
+   *     Keystore#get} throws
    */
   public byte[] seal(byte[] plaintext, byte[] context) {
     Dek dek = keys.get(nonces.dek());
@@ -117,7 +117,7 @@ public final class Sealer {
             .put(salt.bytes().toArray())
             .put(nonce)
             .array();
-    byte[] secret = dek.secret().toArray(SecretAccess.granted());
+    byte[] secret = dek.toArray();
     try {
       XaesGcm.gcm(
               Cipher.ENCRYPT_MODE,

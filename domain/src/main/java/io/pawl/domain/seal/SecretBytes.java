@@ -8,6 +8,7 @@ import io.pawl.domain.visibility.Api;
 import io.pawl.domain.visibility.Audience;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -51,6 +52,11 @@ public final class SecretBytes implements AutoCloseable {
   public synchronized byte[] toArray(SecretAccess access) {
     checkState(!closed, "The secret is closed.");
     return bytes.clone();
+  }
+
+  /** Like {@link #toArray}, for a secret that another thread may close at any time. */
+  synchronized Optional<byte[]> toArrayUnlessClosed() {
+    return closed ? Optional.empty() : Optional.of(bytes.clone());
   }
 
   /** Returns an independent copy, which the caller must close. */

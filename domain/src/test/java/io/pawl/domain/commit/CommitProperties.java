@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.fault.CoreError;
@@ -18,12 +19,14 @@ import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CoreRefusal;
+import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Refusal;
 import io.pawl.domain.machine.RequestId;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.machine.TableSpec;
 import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.registry.DekId;
 import io.pawl.domain.seal.Envelope;
@@ -119,7 +122,11 @@ class CommitProperties {
     Read read =
         isScan
             ? Read.Range.of(
-                observed, KEY, new TreeMap<>(cluster.machine.rows()).subMap(observed, KEY))
+                observed,
+                KEY,
+                Maps.transformValues(
+                    new TreeMap<>(cluster.machine.rows()).subMap(observed, KEY),
+                    Read.Range.Stamp::of))
             : Read.Row.of(observed, cluster.state.get(observed));
     Bytes result = SealedRows.prefixOf("result");
     Commit commit = new Commit(List.of(read), List.of(Write.put(result, KEY, cluster.active())), 7);
@@ -169,6 +176,46 @@ class CommitProperties {
     cluster.rotate();
 
     assertThat(cluster.outdated().stream().map(cluster::reseal)).hasSameSizeAs(KEYS);
+  }
+
+  @Example
+  void only_a_commit_without_puts_is_admitted_during_a_shortage() {
+    Write put = Write.put(KEY, KEY, new Cluster().active());
+    Commit mixed = new Commit(List.of(), List.of(Write.remove(KEYS.get(0)), put), 0);
+
+    assertThat(blind(Write.remove(KEY)).priority()).isEqualTo(Priority.SWEEP);
+    assertThat(mixed.priority()).isEqualTo(Priority.ROUTINE);
+    assertThat(mixed.envelopes())
+        .map(BoundEnvelope::envelope)
+        .containsExactly(put.envelope().orElseThrow());
+  }
+
+  @Example
+  void only_rows_under_old_keys_are_counted_and_resealed() {
+    Cluster cluster = new Cluster();
+    cluster.put(cluster.active(), KEYS.get(0), KEY);
+    cluster.put(cluster.active(), KEYS.get(1), KEY);
+    cluster.rotate();
+    cluster.put(cluster.active(), KEYS.get(2), KEY);
+
+    assertThat(KeyTable.ciphertextsUnderOldKeys(cluster.state)).isEqualTo(2);
+    assertThat(cluster.reseal(cluster.outdated().get(0)).envelopes())
+        .map(BoundEnvelope::context)
+        .containsExactlyElementsOf(KEYS.subList(0, 2));
+  }
+
+  @Example
+  void a_row_counts_toward_the_row_limit_by_the_length_of_its_secret_key() {
+    TableSpec table = CATALOG.slices().tableOf(KEY).orElseThrow();
+
+    assertThat(table.weightOf(KEY)).isEqualTo(5);
+    assertThat(table.weightOf(KEY.concat(Bytes.wrap(new byte[500])))).isEqualTo(25);
+    assertThat(TableSpec.index(KEY).weightOf(KEY)).isOne();
+  }
+
+  @Example
+  void an_invalid_table_name_is_quoted() {
+    assertThatThrownBy(() -> SealedRows.prefixOf("Orders")).hasMessageContaining("'Orders'");
   }
 
   private static Commit blind(Write write) {

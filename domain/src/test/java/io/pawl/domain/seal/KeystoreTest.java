@@ -6,6 +6,7 @@ import static io.pawl.domain.seal.SealFixtures.DEK;
 import static io.pawl.domain.seal.SealFixtures.secret;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.pawl.domain.fault.CoreError;
@@ -53,6 +54,17 @@ class KeystoreTest {
   }
 
   @Test
+  void a_key_that_is_retired_just_after_its_lookup_is_unknown() {
+    keys.add(BINDING, secret(1));
+    Keystore.Dek found = keys.get(DEK);
+    assertThat(keys.ids()).containsExactly(DEK);
+
+    keys.remove(DEK);
+
+    assertThatThrownBy(found::toArray).hasMessageStartingWith("KEY_UNKNOWN");
+  }
+
+  @Test
   void a_keystore_copies_its_keys_and_zeroes_them_on_close() {
     try (SecretBytes original = secret(1)) {
       keys.add(BINDING, original);
@@ -63,7 +75,7 @@ class KeystoreTest {
     keys.close();
 
     assertThat(stored).matches(secret(0)::isSameAs, "is zeroed");
-    assertThatIllegalStateException().isThrownBy(() -> keys.get(DEK));
+    assertThatThrownBy(() -> keys.get(DEK)).hasMessageStartingWith("NODE_NOT_READY");
     assertThatIllegalStateException().isThrownBy(() -> keys.add(BINDING, secret(1)));
   }
 

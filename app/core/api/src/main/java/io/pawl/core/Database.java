@@ -28,8 +28,8 @@ import java.util.concurrent.CompletableFuture;
  * and then fails with a {@link Fault}. <b>A call that has failed had no effect, unless the fault is
  * {@code OUTCOME_UNKNOWN}.</b> Canceling its future leaves the outcome unknown too.
  *
- * <p>No method blocks, so the same calls run in a single-threaded simulation. On a node, functions
- * and callbacks run on threads of their own, and may block.
+ * <p>No method of this class blocks. On a node, functions and callbacks run on threads of their
+ * own, and may block. To wait for a call, use {@link #blocking()}.
  */
 public final class Database {
   private final Calls calls;
@@ -51,6 +51,10 @@ public final class Database {
    * nothing is written, and the future fails with its exception. <b>It may run several times,</b>
    * most often because of a conflict, so act on its return value instead of causing side effects in
    * it.
+   *
+   * <p>A transaction that keeps conflicting gets a turn, during which others that might conflict
+   * with it wait. A turn lasts for at most one second plus twice the function's last run, and never
+   * more than ten seconds.
    *
    * @throws IllegalStateException if called from the function of another transaction
    */
@@ -82,6 +86,57 @@ public final class Database {
           action.run(tx);
           return null;
         });
+  }
+
+  /**
+   * Runs a function on one unchanging state, which includes every write that was acknowledged
+   * before this call. The function can page through tables of any size. It neither conflicts with
+   * writes nor delays them, but fails with {@code READ_EXPIRED} once the rows that they have
+   * replaced exceed {@link View#MAX_HISTORY_BYTES}.
+   *
+   * <p>The function rarely runs more than once. It does if its member installs a snapshot, is
+   * repaired, is short of memory, or meets an encryption key that has just been added or retired.
+   *
+   * @throws IllegalStateException if called from the function of another call
+   */
+  public <T> CompletableFuture<T> read(View.Query<T> function) {
+    return read(Calls.TIMEOUT, function);
+  }
+
+  /** Like {@link #read(View.Query)}, with another deadline. */
+  public <T> CompletableFuture<T> read(Duration timeout, View.Query<T> function) {
+    requireNonNull(function);
+    return calls.read(timeout, run -> function.apply(new TypedView(run)));
+  }
+
+  /**
+   * {@linkplain #read(View.Query) Reads} with a function now, and again whenever a row or a range
+   * that it has read changes. The listener gets the results in order. They may skip states, but the
+   * last one is always that of the latest state.
+   *
+   * <p>A result can equal the previous one. For example, a watch tracks about 20 separate lookups
+   * or scans, or fewer if their keys are long. Beyond that, it also runs again if a key between two
+   * of them changes.
+   *
+   * <p>The watch continues through elections, repairs and outages, until it is closed, its function
+   * or its listener throws, or the node stops. The listener and {@link Watch#failure} report a
+   * failure.
+   *
+   * @throws Fault if the node has stopped, or has {@link Watch#MAX_WATCHES} open watches
+   * @throws IllegalStateException if called from the function of another call
+   */
+  public <T> Watch watch(View.Query<T> function, Watch.Listener<? super T> listener) {
+    return new Watch(calls, function, listener);
+  }
+
+  /** Returns the transactions and reads as methods that wait, for up to 30 seconds. */
+  public BlockingDatabase blocking() {
+    return blocking(Calls.TIMEOUT);
+  }
+
+  /** Like {@link #blocking()}, with another timeout for each call. */
+  public BlockingDatabase blocking(Duration timeout) {
+    return new BlockingDatabase(calls, timeout);
   }
 
   /** The keys that encrypt this database. */

@@ -13,14 +13,15 @@ import java.util.OptionalLong;
  * @param commits the transactions that were started on this node, and are known to have committed
  *     writes. Transactions that only read do not count
  * @param conflicts the runs of functions that this node has discarded, because rows that they read
- *     had changed
+ *     had changed, or because it was another transaction's turn
  * @param rows the rows in all tables
  * @param rowLimit the number of rows that the smallest heap among the reachable members holds. Once
  *     {@code rows} reaches it, putting a row fails with {@code ROW_LIMIT_REACHED}. It is an
  *     estimate until then, which assumes that new keys are as long as the existing ones
  * @param rowsToReencrypt the rows that are still encrypted under an old storage key. It rises to
  *     {@code rows} at a rotation, and is zero once re-encryption is complete
- * @param isLeader whether this node believes that it leads the cluster
+ * @param isLeader whether this node believes that it leads the cluster. <b>This is not a lock:</b>
+ *     a paused leader still reports true for seconds after its successor has been elected
  */
 public record Metrics(
     long commits,

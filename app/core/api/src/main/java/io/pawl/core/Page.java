@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The first rows of a range, in the order of their keys.
+ * The first rows of a range, in the range's order.
  *
  * @param rows fewer than requested only if the range has no more
  * @param next the rest of the range if this page is full, which may turn out to have no rows. It

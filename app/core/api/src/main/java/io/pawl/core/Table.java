@@ -3,10 +3,14 @@ package io.pawl.core;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Comparators;
+import com.google.common.collect.Range;
+import io.pawl.core.internal.replica.store.Direction;
 import io.pawl.domain.commit.SealedRows;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
@@ -51,17 +55,28 @@ public final class Table<K, V> {
 
   /** Returns the key under which a row is stored. */
   Bytes encodeKey(K key) {
+    return prefix.concat(limited("key", keyBytes(key), MAX_KEY_BYTES));
+  }
+
+  /** Like {@link #encodeKey}, but returns empty if the key is too long for any row to have it. */
+  Optional<Bytes> encodeKeyIfValid(K key) {
+    byte[] bytes = keyBytes(key);
+    return bytes.length > MAX_KEY_BYTES
+        ? Optional.empty()
+        : Optional.of(prefix.concat(Bytes.wrap(bytes)));
+  }
+
+  private byte[] keyBytes(K key) {
     requireNonNull(key, "A key must not be null.");
-    return prefix.concat(encode("key", keys, key, MAX_KEY_BYTES));
+    return convert("encode a key", () -> keys.encode(key));
   }
 
   Bytes encodeValue(V value) {
     requireNonNull(value, "A value must not be null. Remove the row instead.");
-    return encode("value", values, value, MAX_VALUE_BYTES);
+    return limited("value", convert("encode a value", () -> values.encode(value)), MAX_VALUE_BYTES);
   }
 
-  private <T> Bytes encode(String part, Codec<T> codec, T input, int limit) {
-    byte[] bytes = convert("encode a " + part, () -> codec.encode(input));
+  private Bytes limited(String part, byte[] bytes, int limit) {
     if (bytes.length > limit) {
       throw CoreError.TRANSACTION_TOO_LARGE.fault(
           "A %s for table %s is %s bytes long. The limit is %s.", part, name, bytes.length, limit);
@@ -78,12 +93,19 @@ public final class Table<K, V> {
     return new Row<>(key, decodeValue(plaintext));
   }
 
-  KeyRange.Bounds boundsOf(KeyRange<K> range) {
-    return convert("encode a range", () -> range.resolve(prefix, keys));
+  /** Returns the stored keys in a range. */
+  Range<Bytes> keysOf(KeyRange<K> range) {
+    KeyRange.Bounds bounds = convert("encode a range", () -> range.resolve(prefix, keys));
+    // No key is this long, so the rest of a bound makes no difference.
+    int length = prefix.length() + MAX_KEY_BYTES + 1;
+    Bytes from = bounds.from().prefix(length);
+    Bytes to = bounds.to().prefix(length);
+    return Range.closedOpen(Comparators.min(from, to), to);
   }
 
-  KeyRange<K> rangeOf(KeyRange.Bounds rest) {
-    return KeyRange.rest(prefix, rest);
+  KeyRange<K> rangeOf(Range<Bytes> rest, Direction direction) {
+    return KeyRange.rest(
+        prefix, new KeyRange.Bounds(rest.lowerEndpoint(), rest.upperEndpoint()), direction);
   }
 
   /** Reports where a codec has failed, but not its message: parsers quote their input. */

@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.core.internal.replica.ScriptedReplica;
-import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.domain.commit.CommitSlice;
-import io.pawl.domain.fault.Wording;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -25,15 +23,7 @@ final class CallLimitTest {
   private final Queue<Runnable> callbacks = new ArrayDeque<>();
   private Executor functionThreads = functions::add;
   private final Database database =
-      new Database(
-          new Calls(
-              () -> member.replica,
-              member.time,
-              TestStates.ENTROPY,
-              task -> functionThreads.execute(task),
-              callbacks::add,
-              Wording.NONE));
-
+      new Database(member.calls(task -> functionThreads.execute(task), callbacks::add));
   private List<CompletableFuture<Void>> calls = List.of();
 
   @BeforeEach

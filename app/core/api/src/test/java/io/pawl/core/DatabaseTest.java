@@ -41,7 +41,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** How a transaction ends, whatever happens to its function and its proposals. In virtual time. */
 final class DatabaseTest {
@@ -133,31 +132,6 @@ final class DatabaseTest {
     assertThatThrownBy(() -> member.await(call)).cause().isSameAs(exception);
     assertThat(runs).hasValue(1);
     assertThat(member.state().applied()).isEqualTo(before);
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void a_function_never_sees_two_states_even_if_it_swallows_exceptions(boolean scans) {
-    member.await(Ledger.put(database, "twin", "old"));
-    List<List<Boolean>> seen = new ArrayList<>();
-
-    member.await(
-        database.run(
-            tx -> {
-              boolean first =
-                  scans
-                      ? !tx.scan(ENTRIES, KeyRange.prefix("k")).isEmpty()
-                      : tx.get(ENTRIES, "key").isPresent();
-              member.commit(
-                  removalOf(
-                      runs.incrementAndGet() == 1 ? List.of("key", "twin") : List.of("unrelated")));
-              var unused =
-                  catchThrowable(
-                      () -> seen.add(List.of(first, tx.get(ENTRIES, "twin").isPresent())));
-            }));
-
-    assertThat(seen).containsExactly(List.of(false, false));
-    assertThat(runs).hasValue(2);
   }
 
   @Test

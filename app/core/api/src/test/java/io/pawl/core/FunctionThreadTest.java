@@ -4,10 +4,7 @@ package io.pawl.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.replica.ScriptedReplica;
-import io.pawl.core.internal.replica.TestStates;
-import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.domain.commit.CommitSlice;
-import io.pawl.domain.fault.Wording;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
@@ -20,15 +17,7 @@ final class FunctionThreadTest {
 
   private final ScriptedReplica member = ScriptedReplica.bootstrapped(CommitSlice.CATALOG);
   private final Queue<Runnable> functions = new ArrayDeque<>();
-  private final Database database =
-      new Database(
-          new Calls(
-              () -> member.replica,
-              member.time,
-              TestStates.ENTROPY,
-              functions::add,
-              Runnable::run,
-              Wording.NONE));
+  private final Database database = new Database(member.calls(functions::add, Runnable::run));
 
   @Test
   void the_read_barrier_hands_a_function_straight_to_its_thread() {

@@ -46,7 +46,10 @@ final class MisuseTest {
     assertRejected(
         tx -> tx.put(ENTRIES, longest + "k", ""),
         "A key for table entry is 513 bytes long. The limit is 512.");
-    assertRejected(tx -> tx.get(ENTRIES, longest + "k"), "TRANSACTION_TOO_LARGE");
+    run(tx -> assertThat(tx.get(ENTRIES, longest + "k")).isEmpty());
+    run(tx -> assertThat(tx.remove(ENTRIES, longest + "k")).isFalse());
+    run(tx -> assertThat(tx.count(ENTRIES, KeyRange.prefix(LARGEST))).isZero());
+    run(tx -> assertThat(tx.count(ENTRIES, KeyRange.between(longest, longest + LARGEST))).isOne());
     assertRejected(
         tx -> tx.put(ENTRIES, "key", LARGEST + "x"),
         "A value for table entry is 1048577 bytes long.");
@@ -156,13 +159,22 @@ final class MisuseTest {
   @Test
   void a_nested_transaction() {
     assertRejected(tx -> member.await(Ledger.put(database, "key", "")), "cannot be nested");
+    assertRejected(tx -> database.blocking().read(view -> true), "cannot be nested");
+    assertRejected(tx -> database.watch(view -> true, result -> {}).close(), "cannot be nested");
+  }
+
+  @Test
+  void a_write_in_a_read() {
+    View view = database.blocking().read(it -> it);
+
+    assertThat(view).isNotInstanceOf(Transaction.class);
   }
 
   @Test
   void an_empty_page_or_a_malformed_name() {
     assertRejected(tx -> tx.scan(ENTRIES, KeyRange.all(), 0), "at least 1");
     assertThatThrownBy(() -> Table.of("entry|k", Codec.UTF_8, Codec.UTF_8))
-        .hasMessageContaining("Name a table");
+        .hasMessageContaining("Invalid table name 'entry|k'");
   }
 
   private void assertRejected(Transaction.Action mistake, String advice) {

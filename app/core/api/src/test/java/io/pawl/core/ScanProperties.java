@@ -39,6 +39,7 @@ final class ScanProperties {
       @ForAll("keySets") Set<Pair<String, Long>> put,
       @ForAll("keySets") Set<Pair<String, Long>> removed,
       @ForAll("queries") Query query,
+      @ForAll boolean isDescending,
       @ForAll @IntRange(min = 1, max = 4) int limit) {
     ScriptedReplica member = ScriptedReplica.bootstrapped(CommitSlice.CATALOG);
     Database database = new Database(member.calls);
@@ -47,7 +48,9 @@ final class ScanProperties {
           database.run(
               tx -> stored.forEach(key -> tx.put(Table.of(name, KEYS, Codec.UTF_8), key, name))));
     }
-    SortedMap<Pair<String, Long>, String> model = new TreeMap<>(ORDER);
+    SortedMap<Pair<String, Long>, String> model =
+        new TreeMap<>(isDescending ? ORDER.reversed() : ORDER);
+    KeyRange<Pair<String, Long>> range = isDescending ? query.range().descending() : query.range();
     stored.forEach(key -> model.put(key, TABLE.name()));
     put.forEach(key -> model.put(key, "own"));
     model.keySet().removeIf(query.includes().negate().or(removed::contains));
@@ -59,11 +62,38 @@ final class ScanProperties {
             tx -> {
               put.forEach(key -> tx.put(TABLE, key, "own"));
               removed.forEach(key -> tx.remove(TABLE, key));
-              assertThat(pages(tx, TABLE, query.range(), limit))
+              assertThat(pages(tx, TABLE, range, limit))
                   .isEqualTo(Lists.partition(expected, limit));
+              assertThat(tx.count(TABLE, range)).isEqualTo(expected.size());
             }));
 
-    member.await(database.run(tx -> assertThat(tx.scan(TABLE, query.range())).isEqualTo(expected)));
+    member.await(
+        database.read(
+            view -> {
+              assertThat(pages(view, TABLE, range, limit))
+                  .isEqualTo(Lists.partition(expected, limit));
+              return assertThat(view.count(TABLE, range)).isEqualTo(expected.size());
+            }));
+  }
+
+  @Example
+  void a_range_keeps_its_bounds_if_their_arrays_change() {
+    Database database = new Database(ScriptedReplica.bootstrapped(CommitSlice.CATALOG).calls);
+    Table<Pair<byte[], byte[]>, String> table =
+        Table.of("t", Codec.pair(Codec.BYTES, Codec.BYTES), Codec.UTF_8);
+    byte[] part = {1};
+    Pair<byte[], byte[]> key = Pair.of(part, part);
+    database.blocking().run(tx -> tx.put(table, key, ""));
+    List<KeyRange<Pair<byte[], byte[]>>> ranges =
+        List.of(
+            KeyRange.prefix(key),
+            KeyRange.withFirst(part),
+            KeyRange.<Pair<byte[], byte[]>>all().from(key));
+
+    part[0] = 2;
+
+    assertThat(ranges)
+        .allMatch(range -> database.blocking().read(view -> view.count(table, range)) == 1);
   }
 
   @Example
@@ -93,11 +123,11 @@ final class ScanProperties {
   }
 
   private static <K, V> List<List<Row<K, V>>> pages(
-      Transaction tx, Table<K, V> table, KeyRange<K> range, int limit) {
+      View view, Table<K, V> table, KeyRange<K> range, int limit) {
     List<List<Row<K, V>>> pages = new ArrayList<>();
     Optional<KeyRange<K>> rest = Optional.of(range);
     while (rest.isPresent()) {
-      Page<K, V> page = tx.scan(table, rest.get(), limit);
+      Page<K, V> page = view.scan(table, rest.get(), limit);
       pages.add(page.rows());
       rest = page.next();
     }
@@ -118,6 +148,9 @@ final class ScanProperties {
                 Arbitraries.of(
                     new Query(KeyRange.all(), key -> true),
                     new Query(KeyRange.prefix(a), a::equals),
+                    new Query(
+                        KeyRange.<Pair<String, Long>>all().after(a).through(b),
+                        key -> ORDER.compare(a, key) < 0 && ORDER.compare(key, b) <= 0),
                     new Query(
                         KeyRange.between(a, b),
                         key -> ORDER.compare(a, key) <= 0 && ORDER.compare(key, b) < 0),

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.google.common.base.Splitter;
 import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestCluster.Kind;
-import io.pawl.app.harness.TestNode;
+import io.pawl.app.harness.TestHttpClient;
 import io.pawl.domain.key.Purpose;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.client.PawlClient;
@@ -39,12 +39,12 @@ final class ReplicationTest {
     cluster = new TestCluster(directory, Kind.IN_PROCESS, "rocksdb", "mvstore", "rocksdb");
     // Each member caches its list of the members for a second.
     for (int i = 0; i < cluster.size(); i++) {
-      TestNode member = cluster.member(i);
+      TestHttpClient member = cluster.member(i);
       Deadline.await(() -> listedMembers(member) == cluster.size());
     }
   }
 
-  private static int listedMembers(TestNode member) {
+  private static int listedMembers(TestHttpClient member) {
     String header =
         member.send("GET", "/v1/revision", "").headers().firstValue("Pawl-Cluster").orElse("");
     return Splitter.on(',').splitToList(header).size();

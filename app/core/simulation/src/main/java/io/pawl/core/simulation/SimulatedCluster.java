@@ -32,9 +32,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster of one run. While an action runs, virtual time passes only inside {@link #await} and
- * {@link #call}, so it must never {@code join} a future. A wait lasts at least until any compaction
- * has ended.
+ * The cluster of one run. While an action runs, virtual time passes only inside {@link #await},
+ * {@link #call} and a {@linkplain Database#blocking() blocking call}, so it must never {@code join}
+ * a future. A wait lasts at least until any compaction has ended.
  */
 public final class SimulatedCluster {
   /** Long enough for the last delayed proposal to arrive. */
@@ -91,8 +91,18 @@ public final class SimulatedCluster {
   public CompletableFuture<Outcome> start(Function<Database, CompletableFuture<?>> call) {
     SimulatedNode node = anyNode();
     return track(
-        call.apply(node.database())
+        begin(call, node)
             .handle((value, thrown) -> thrown == null ? Outcome.SUCCEEDED : failed(node, thrown)));
+  }
+
+  /** A blocking call throws its failure. */
+  private static CompletableFuture<?> begin(
+      Function<Database, CompletableFuture<?>> call, SimulatedNode node) {
+    try {
+      return call.apply(node.database());
+    } catch (RuntimeException e) {
+      return CompletableFuture.failedFuture(e);
+    }
   }
 
   private Outcome failed(SimulatedNode node, Throwable thrown) {

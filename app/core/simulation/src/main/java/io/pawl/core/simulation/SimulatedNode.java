@@ -4,11 +4,13 @@ package io.pawl.core.simulation;
 import com.google.common.annotations.VisibleForTesting;
 import io.pawl.core.Database;
 import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.call.ApplicationExecutors;
 import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.cluster.ClockMonitor;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.core.internal.replica.keys.StoreEraser;
+import io.pawl.core.internal.replica.store.OrderedKeys;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.ClusterId;
@@ -91,14 +93,18 @@ final class SimulatedNode {
                 () -> {},
                 this::checkJobFailure),
             store,
+            OrderedKeys.byScanning(store),
             log -> consensus.start(self, log.applier(), log.cipher(), log.notReadyReason()));
     calls =
         new Calls(
             () -> replica,
             system,
             system,
-            system::executeEvenAfterExit,
-            system::executeEvenAfterExit,
+            new ApplicationExecutors(
+                system::executeEvenAfterExit,
+                system::executeEvenAfterExit,
+                system::executeEvenAfterExit,
+                system),
             Wording.NONE);
     database = newDatabase(calls);
 
@@ -173,6 +179,11 @@ final class SimulatedNode {
 
   void reportApplied(Proposal proposal) {
     applyListener.accept(proposal);
+  }
+
+  /** Reports the exceptions that end this process's watches, apart from its exit. */
+  void onWatchFailure(Consumer<Throwable> listener) {
+    calls.observeWatchFailures(listener);
   }
 
   /** Completes when this process crashes or is stopped. */

@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.simulation;
 
+import io.pawl.core.internal.replica.call.ApplicationExecutors;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.ports.system.Entropy;
 import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The clocks, threads and randomness of one process. Nothing runs on it after it has exited. */
-final class SimulatedSystem implements Scheduler, Entropy {
+final class SimulatedSystem implements Scheduler, Entropy, ApplicationExecutors.Caller {
   /** What a correct wall clock shows when the simulation starts. */
   private static final long START_MILLIS = 1_700_000_000_000L;
 
@@ -39,6 +42,14 @@ final class SimulatedSystem implements Scheduler, Entropy {
   /** Lets a test learn how the calls of a crashed process have ended. */
   void executeEvenAfterExit(Runnable task) {
     world.time().schedule(world.upTo(MAX_TASK_DELAY), task);
+  }
+
+  /** A blocking call runs the cluster until it has ended. */
+  @Override
+  public <T> CompletableFuture<T> await(Function<Executor, CompletableFuture<T>> call) {
+    CompletableFuture<T> result = call.apply(this::executeEvenAfterExit);
+    world.time().runUntil(result::isDone);
+    return result;
   }
 
   /** Runs a task now, and then periodically. */

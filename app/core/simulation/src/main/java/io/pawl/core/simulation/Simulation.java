@@ -7,6 +7,7 @@ import com.google.common.annotations.VisibleForTesting;
 import com.google.common.base.Throwables;
 import io.pawl.core.Database;
 import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.ports.peers.Peers;
 import java.time.Duration;
@@ -54,6 +55,7 @@ public final class Simulation {
 
   private final Nodes.Setup setup;
   private final Consumer<SimulatedCluster> prepare;
+  private final Consumer<SimulatedCluster> onceSettled;
   private final Predicate<Throwable> isExpected;
 
   /**
@@ -72,9 +74,13 @@ public final class Simulation {
   }
 
   private Simulation(
-      Nodes.Setup setup, Consumer<SimulatedCluster> prepare, Predicate<Throwable> isExpected) {
+      Nodes.Setup setup,
+      Consumer<SimulatedCluster> prepare,
+      Consumer<SimulatedCluster> onceSettled,
+      Predicate<Throwable> isExpected) {
     this.setup = setup;
     this.prepare = prepare;
+    this.onceSettled = onceSettled;
     this.isExpected = isExpected;
   }
 
@@ -82,7 +88,7 @@ public final class Simulation {
   public static Simulation of(int members) {
     checkArgument(members > 0, "A cluster needs at least one member.");
     Nodes.Setup setup = new Nodes.Setup(CommitSlice.CATALOG, members, node -> {}, peers -> peers);
-    return new Simulation(setup, cluster -> {}, thrown -> false);
+    return new Simulation(setup, cluster -> {}, cluster -> {}, thrown -> false);
   }
 
   /** Adds a call that must succeed before the first step and the first incident of each run. */
@@ -90,15 +96,25 @@ public final class Simulation {
     return new Simulation(
         setup,
         prepare.andThen(cluster -> cluster.await(call.apply(cluster.database()))),
+        onceSettled,
         isExpected);
   }
 
   /**
+   * Adds a check that runs once all incidents and calls have ended, but before the members restart.
+   * Check watches here: each one whose node has not crashed has delivered the latest state by then,
+   * and the restart ends it.
+   */
+  public Simulation onceSettled(Consumer<SimulatedCluster> check) {
+    return new Simulation(setup, prepare, onceSettled.andThen(check), isExpected);
+  }
+
+  /**
    * Makes an exception of the application count as a refusal, such as one for a duplicate name. By
-   * default, any exception that a transaction's function throws fails the run.
+   * default, any exception that a function or a watch's listener throws fails the run.
    */
   public Simulation expecting(Class<? extends Exception> refusal) {
-    return new Simulation(setup, prepare, isExpected.or(refusal::isInstance));
+    return new Simulation(setup, prepare, onceSettled, isExpected.or(refusal::isInstance));
   }
 
   /** For Pawl's own secret store, which replaces transactions with its commands. */
@@ -121,7 +137,7 @@ public final class Simulation {
   }
 
   private Simulation with(Nodes.Setup changed) {
-    return new Simulation(changed, prepare, isExpected);
+    return new Simulation(changed, prepare, onceSettled, isExpected);
   }
 
   /**
@@ -194,7 +210,14 @@ public final class Simulation {
       Scenario<A> scenario,
       BiConsumer<SimulatedCluster, A> perform,
       Consumer<SimulatedCluster> verify) {
-    SimulatedCluster cluster = new SimulatedCluster(world, setup, isExpected);
+    Consumer<Throwable> failUnlessExpected =
+        thrown -> {
+          if (thrown instanceof Fault || !isExpected.test(thrown)) {
+            world.fail(new AssertionError("A watch has ended with " + thrown, thrown));
+          }
+        };
+    Nodes.Setup checked = onStart(node -> node.onWatchFailure(failUnlessExpected)).setup;
+    SimulatedCluster cluster = new SimulatedCluster(world, checked, isExpected);
     prepare.accept(cluster);
     for (Scenario.Step<A> step : scenario.steps()) {
       step.incidents().forEach(cluster::inject);
@@ -205,6 +228,7 @@ public final class Simulation {
       }
     }
     cluster.settle();
+    onceSettled.accept(cluster);
     cluster.checkMembers();
     verify.accept(cluster);
     cluster.settle();

@@ -4,6 +4,7 @@ package io.pawl.core.simulation;
 import static io.pawl.core.Ledger.ENTRIES;
 import static io.pawl.core.simulation.SimulatedCluster.Outcome.REFUSED;
 import static io.pawl.core.simulation.SimulatedCluster.Outcome.SUCCEEDED;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -47,6 +48,17 @@ final class AttemptTest {
                     .map(attempt -> tuple(attempt.outcome(), attempt.value()))
                     .containsExactly(
                         tuple(SUCCEEDED, Optional.empty()), tuple(REFUSED, Optional.empty())));
+  }
+
+  @Test
+  void the_expected_exception_of_a_blocking_call_is_a_refusal() {
+    simulation
+        .expecting(NoSuchElementException.class)
+        .run(
+            scenario("missing"),
+            (db, key) ->
+                completedFuture(db.blocking().read(view -> view.get(ENTRIES, key).orElseThrow())),
+            (cluster, attempts) -> assertThat(attempts.get(0).outcome()).isEqualTo(REFUSED));
   }
 
   private static boolean replaceDraft(Transaction tx, String text) {

@@ -70,6 +70,41 @@ final class CoreControlsTest {
                 "return log.readBarrier()",
                 "return (applier.revision() > 0 ? completedFuture(true) : log.readBarrier())"),
             "Stale or inconsistent"),
+        argumentSet("a read mixes two states", CoreBugs.MIXED_STATES, "Stale or inconsistent"),
+        argumentSet(
+            "a commit omits its descending scans",
+            Patch.of(
+                    "ReadWriteSet",
+                    "addScanned(key.map(it -> direction.covered(it, gap)).orElse(gap));",
+                    "addScanned(key.map(it -> direction.covered(it, gap)).orElse(gap)); isDown |= direction == Direction.DESCENDING;")
+                .and(
+                    Patch.of(
+                        "ReadWriteSet",
+                        "private int readBytes;",
+                        "private int readBytes; private boolean isDown;"))
+                .and(
+                    Patch.of(
+                        "ReadWriteSet",
+                        ".map(this::readOf)",
+                        ".filter(any -> !isDown).map(this::readOf)")),
+            "Not serializable"),
+        argumentSet(
+            "a watch misses a change", CoreBugs.MISSED_CHANGES, "A watch has missed a change"),
+        argumentSet(
+            "a watch misses a change during its function",
+            Patch.of("transaction/Run", "!reader().isCurrentIn(recorded.keysRead())", "false"),
+            "A watch has missed a change"),
+        argumentSet(
+            "a watch's results overtake each other",
+            Patch.of(
+                "RunningWatch",
+                "listener.onResult(result);",
+                """
+   var late = calls.read(Calls.TIMEOUT, run -> 0);
+   for (int i = result.toString().hashCode() & 63; i > 0; i--) late = late.thenCompose(any -> calls.read(Calls.TIMEOUT, run -> 0));
+   late.whenComplete((any, thrown) -> runStep(listener::onResult, result));
+   """),
+            "Out of order"),
         argumentSet(
             "a retry is applied again", CoreBugs.NO_DEDUPLICATION, "Committed more than once"),
         argumentSet(

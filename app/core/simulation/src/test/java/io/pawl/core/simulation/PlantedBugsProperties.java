@@ -146,6 +146,15 @@ final class PlantedBugsProperties {
   }
 
   @Example
+  void a_listener_that_throws() {
+    assertFinds(
+        "A watch has ended with",
+        cluster -> {
+          var unused = cluster.database().watch(view -> true, result -> fail("A bug."));
+        });
+  }
+
+  @Example
   void a_codec_that_rejects_a_value() {
     assertFinds("CODEC_FAILED", cluster -> cluster.start(db -> Ledger.put(db, "key", "\ud800")));
   }

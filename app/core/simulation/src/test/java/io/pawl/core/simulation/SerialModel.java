@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.simulation;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
@@ -9,6 +10,8 @@ import io.pawl.core.Codec;
 import io.pawl.core.Ledger;
 import io.pawl.core.Table;
 import io.pawl.core.Transaction;
+import io.pawl.core.View;
+import io.pawl.core.Watch;
 import io.pawl.core.simulation.SimulatedCluster.Outcome;
 import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.SealedRows;
@@ -16,12 +19,15 @@ import io.pawl.domain.commit.Write;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Rows;
 import io.pawl.domain.wire.Bytes;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -34,14 +40,24 @@ import net.jqwik.api.Arbitrary;
  * <p>The check needs no search, because the log suggests the order. Each run that writes also puts
  * a marker row of its own, which shows whether and where it has committed, and conflicts with
  * nothing.
+ *
+ * <p>Reads and watches must see states of that order too. A watch's states must never go back, and
+ * its last one must be the latest.
  */
 final class SerialModel {
+  /** About as long as a write takes. */
+  private static final Duration PAUSE = Duration.ofMillis(20);
+
   private static final Table<String, String> MARKERS = Table.of("marker", Codec.UTF_8, Codec.UTF_8);
 
   /** In the order of their start. */
   private final List<Call> calls = new ArrayList<>();
 
-  private final List<Run> runs = new ArrayList<>();
+  /** The runs that have finished their operations, by number. */
+  private final Map<Integer, Run> runs = new HashMap<>();
+
+  private final List<Watched> watches = new ArrayList<>();
+  private int runsStarted;
 
   /** The committed runs in the order of the log, by the envelopes of their markers. */
   private final Map<Bytes, Run> commits = new LinkedHashMap<>();
@@ -49,7 +65,7 @@ final class SerialModel {
   /** One run of a function. It writes its number, so every value names its writer. */
   private record Run(int number, Call call, List<Object> observations) {
     /** Runs the same function on the model, and returns what it observes there. */
-    List<Object> replay(SortedMap<Integer, Integer> rows) {
+    List<Object> replay(NavigableMap<Integer, Integer> rows) {
       return call.program.operations().stream().map(it -> it.on(rows, number)).toList();
     }
   }
@@ -79,6 +95,8 @@ final class SerialModel {
     }
   }
 
+  private record Watched(Call call, Watch watch, List<Run> results) {}
+
   private static final class Failure extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -102,6 +120,7 @@ final class SerialModel {
     Simulation.of(members)
         .expecting(Failure.class)
         .onStart(node -> node.onApplied(proposal -> model.observe(node, proposal)))
+        .onceSettled(cluster -> model.verifyWatches())
         .drive(
             scenario,
             (cluster, programs) ->
@@ -118,30 +137,55 @@ final class SerialModel {
 
   /** A read that starts right after an acknowledgment is the most likely to be stale. */
   private void startAndRead(SimulatedCluster cluster, Program program) {
-    var unused = start(cluster, program).thenCompose(ended -> start(cluster, Program.READ_ALL));
+    if (program.mode() == Program.Mode.WATCH) {
+      watch(cluster, program);
+    } else {
+      var unused = start(cluster, program).thenCompose(ended -> start(cluster, Program.READ_ALL));
+    }
+  }
+
+  private void watch(SimulatedCluster cluster, Program program) {
+    SimulatedNode node = cluster.anyNode();
+    if (node.isRunning()) {
+      Call call = newCall(program);
+      List<Run> results = new ArrayList<>();
+      watches.add(
+          new Watched(
+              call,
+              node.database().watch(view -> run(cluster, call, view), results::add),
+              results));
+    }
+  }
+
+  private Call newCall(Program program) {
+    return new Call(program, calls.stream().filter(it -> it.reported.isPresent()).toList());
   }
 
   private CompletableFuture<Outcome> start(SimulatedCluster cluster, Program program) {
-    Call call = new Call(program, calls.stream().filter(it -> it.reported.isPresent()).toList());
+    Call call = newCall(program);
     calls.add(call);
     return cluster
         .start(
             db ->
-                db.transact(tx -> run(call, tx))
+                (program.mode() == Program.Mode.READ
+                        ? db.read(view -> run(cluster, call, view))
+                        : db.transact(tx -> run(cluster, call, tx)))
                     .whenComplete(
                         (run, thrown) ->
                             call.reported = thrown == null ? Optional.of(run) : thrower(thrown)))
         .thenApply(outcome -> call.outcome = outcome);
   }
 
-  private Run run(Call call, Transaction tx) throws Failure {
-    int number = runs.size();
-    Run run =
-        new Run(
-            number, call, call.program.operations().stream().map(it -> it.on(tx, number)).toList());
-    runs.add(run);
+  private Run run(SimulatedCluster cluster, Call call, View view) throws Failure {
+    int number = runsStarted++;
+    List<Object> observations =
+        call.program.operations().stream()
+            .map(it -> it.on(view, number, () -> pause(cluster)))
+            .toList();
+    Run run = new Run(number, call, observations);
+    runs.put(number, run);
     if (call.program.writes()) {
-      tx.put(MARKERS, Integer.toString(number), "");
+      ((Transaction) view).put(MARKERS, Integer.toString(number), "");
     }
     if (call.program.fails()) {
       throw new Failure(number);
@@ -149,9 +193,19 @@ final class SerialModel {
     return run;
   }
 
+  /**
+   * Runs the cluster in the middle of a function. That happens on another thread, for which this
+   * one waits, because the calls that start meanwhile would otherwise count as nested in the
+   * function.
+   */
+  private static void pause(SimulatedCluster cluster) {
+    // A failure also ends the outer wait, which reports it.
+    var unused = RunThread.failureOf(() -> cluster.await(cluster.after(PAUSE)));
+  }
+
   private Optional<Run> thrower(Throwable thrown) {
     return thrown.getCause() instanceof Failure failure
-        ? Optional.of(runs.get(failure.run))
+        ? Optional.ofNullable(runs.get(failure.run))
         : Optional.empty();
   }
 
@@ -163,7 +217,7 @@ final class SerialModel {
         if (write.key().startsWith(markers)
             && node.store().get(write.key()).equals(write.envelope())) {
           int number = Integer.parseInt(Rows.string(write.key().suffix(markers.length())));
-          commits.putIfAbsent(write.envelope().orElseThrow(), runs.get(number));
+          commits.putIfAbsent(write.envelope().orElseThrow(), requireNonNull(runs.get(number)));
         }
       }
     }
@@ -171,8 +225,30 @@ final class SerialModel {
 
   private void verify() {
     calls.forEach(this::verifyEffects);
-    List<SortedMap<Integer, Integer>> states = replayCommits();
+    List<NavigableMap<Integer, Integer>> states = replayCommits();
     calls.forEach(call -> verifyPosition(call, states));
+  }
+
+  private void verifyWatches() {
+    List<NavigableMap<Integer, Integer>> states = replayCommits();
+    for (Watched watched : watches) {
+      int state = earliestPosition(watched.call()) / 2;
+      for (Run result : watched.results()) {
+        assertThat(firstStateOf(result, states, 0))
+            .as("A watch mixes states: %s", result)
+            .isPresent();
+        state =
+            firstStateOf(result, states, state)
+                .orElseThrow(() -> new AssertionError("Out of order: " + result));
+      }
+      if (watched.watch().failure().isEmpty()) {
+        assertThat(watched.results()).as("A watch has no result").isNotEmpty();
+        Run last = watched.results().get(watched.results().size() - 1);
+        assertThat(firstStateOf(last, states, states.size() - 1))
+            .as("A watch has missed a change: %s", watched.call())
+            .isPresent();
+      }
+    }
   }
 
   private void verifyEffects(Call call) {
@@ -191,10 +267,10 @@ final class SerialModel {
   }
 
   /** Returns the empty state, and the state after each commit. */
-  private List<SortedMap<Integer, Integer>> replayCommits() {
-    List<SortedMap<Integer, Integer>> states = new ArrayList<>(List.of(new TreeMap<>()));
+  private List<NavigableMap<Integer, Integer>> replayCommits() {
+    List<NavigableMap<Integer, Integer>> states = new ArrayList<>(List.of(new TreeMap<>()));
     for (Run run : commits.values()) {
-      SortedMap<Integer, Integer> rows = new TreeMap<>(Iterables.getLast(states));
+      NavigableMap<Integer, Integer> rows = new TreeMap<>(Iterables.getLast(states));
       assertThat(run.observations()).as("Not serializable: %s", run).isEqualTo(run.replay(rows));
       run.call().position = 2 * states.size();
       states.add(rows);
@@ -206,18 +282,28 @@ final class SerialModel {
    * Places a call that only observed as early as possible, which leaves the most room for later
    * ones.
    */
-  private static void verifyPosition(Call call, List<SortedMap<Integer, Integer>> states) {
-    int earliest = call.predecessors.stream().mapToInt(it -> it.position).max().orElse(0);
+  private static void verifyPosition(Call call, List<NavigableMap<Integer, Integer>> states) {
+    int earliest = earliestPosition(call);
     if (call.position > 0) {
       assertThat(call.position).as("Committed before it started: %s", call).isGreaterThan(earliest);
     } else if (call.reported.isPresent()) {
       Run run = call.reported.get();
       int state =
-          IntStream.range(earliest / 2, states.size())
-              .filter(n -> run.replay(new TreeMap<>(states.get(n))).equals(run.observations()))
-              .findFirst()
+          firstStateOf(run, states, earliest / 2)
               .orElseThrow(() -> new AssertionError("Stale or inconsistent: " + run));
       call.position = 2 * state + 1;
     }
+  }
+
+  private static int earliestPosition(Call call) {
+    return call.predecessors.stream().mapToInt(it -> it.position).max().orElse(0);
+  }
+
+  /** Finds a state in which a run that only observes would have made the same observations. */
+  private static OptionalInt firstStateOf(
+      Run run, List<NavigableMap<Integer, Integer>> states, int from) {
+    return IntStream.range(from, states.size())
+        .filter(n -> run.replay(new TreeMap<>(states.get(n))).equals(run.observations()))
+        .findFirst();
   }
 }

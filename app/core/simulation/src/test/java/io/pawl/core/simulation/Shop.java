@@ -15,12 +15,15 @@ import io.pawl.core.Pair;
 import io.pawl.core.Row;
 import io.pawl.core.Table;
 import io.pawl.core.Transaction;
+import io.pawl.core.Watch;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 
-/** The application that docs/core/build-on-the-core.md quotes. */
+/** The application that docs/core/build-on-the-core.md and read-and-watch.md quote. */
 record Shop(Database database) {
   static final Codec<UUID> ID = Codec.UTF_8.map(UUID::toString, UUID::fromString);
   static final Table<UUID, Long> BALANCES = Table.of("balance", ID, Codec.LONG);
@@ -90,12 +93,53 @@ record Shop(Database database) {
   }
 
   CompletableFuture<List<Row<Pair<UUID, Long>, String>>> orders(UUID customer) {
-    return database.transact(tx -> tx.scan(ORDERS, KeyRange.withFirst(customer)));
+    return database.read(view -> view.scan(ORDERS, KeyRange.withFirst(customer)));
+  }
+
+  CompletableFuture<List<Row<Pair<UUID, Long>, String>>> latestOrders(UUID customer) {
+    KeyRange<Long> newestFirst = KeyRange.<Long>all().descending();
+    return database.read(
+        view -> view.scan(ORDERS, KeyRange.withFirst(customer, newestFirst), 3).rows());
+  }
+
+  CompletableFuture<Long> totalBalance() {
+    return database.read(
+        Duration.ofMinutes(5),
+        view -> {
+          long total = 0;
+          Optional<KeyRange<UUID>> rest = Optional.of(KeyRange.all());
+          while (rest.isPresent()) {
+            Page<UUID, Long> page = view.scan(BALANCES, rest.get(), 1000);
+            total += page.rows().stream().mapToLong(Row::value).sum();
+            rest = page.next();
+          }
+          return total;
+        });
+  }
+
+  Watch watchBalance(UUID customer, LongConsumer display) {
+    return database.watch(view -> view.get(BALANCES, customer).orElse(0L), display::accept);
+  }
+
+  void close(UUID customer) throws AccountNotEmpty {
+    database
+        .blocking()
+        .run(
+            tx -> {
+              if (tx.get(BALANCES, customer).orElse(0L) != 0) {
+                throw new AccountNotEmpty();
+              }
+              tx.remove(BALANCES, customer);
+            });
+  }
+
+  static final class AccountNotEmpty extends Exception {
+    private static final long serialVersionUID = 1L;
   }
 
   CompletableFuture<Page<Pair<UUID, Long>, String>> ordersAfter(UUID customer, long lastSeen) {
     KeyRange<Long> numbers = KeyRange.<Long>all().after(lastSeen);
-    return database.transact(tx -> tx.scan(ORDERS, KeyRange.withFirst(customer, numbers), 20));
+    return database.read(view -> view.scan(ORDERS, KeyRange.withFirst(customer, numbers), 20));
   }
 
   <K> CompletableFuture<Void> removeAll(Table<K, ?> table, KeyRange<K> range) {

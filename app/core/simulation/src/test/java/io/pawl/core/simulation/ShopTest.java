@@ -9,7 +9,10 @@ import io.pawl.core.KeyRange;
 import io.pawl.core.Pair;
 import io.pawl.core.Table;
 import io.pawl.core.Transaction;
+import io.pawl.core.Watch;
 import io.pawl.core.simulation.Shop.Customer;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -71,11 +74,32 @@ final class ShopTest {
           assertThat(cluster.await(shop.ordersAfter(ALICE, 148)).rows())
               .map(row -> row.key().second())
               .containsExactly(149L, 150L);
+          assertThat(cluster.await(shop.latestOrders(ALICE)))
+              .map(row -> row.key().second())
+              .containsExactly(150L, 149L, 148L);
 
           cluster.await(shop.removeAll(Shop.ORDERS, KeyRange.withFirst(ALICE)));
 
           assertThat(cluster.await(shop.orders(ALICE))).isEmpty();
           assertThat(cluster.await(shop.orders(BOB))).hasSize(1);
+        });
+  }
+
+  @Test
+  void a_total_a_watch_and_a_blocking_call_see_the_deposits() {
+    simulate(
+        (cluster, shop) -> {
+          List<Long> shown = new ArrayList<>();
+          try (Watch watch = shop.watchBalance(ALICE, shown::add)) {
+            cluster.await(shop.deposit(PAYMENT, ALICE, 10));
+            cluster.await(shop.deposit(BOB, BOB, 5));
+            cluster.await(cluster.after(Duration.ofSeconds(1)));
+            assertThat(watch.failure()).isEmpty();
+          }
+
+          assertThat(shown).isSorted().endsWith(10L);
+          assertThat(cluster.await(shop.totalBalance())).isEqualTo(15);
+          assertThatThrownBy(() -> shop.close(ALICE)).isInstanceOf(Shop.AccountNotEmpty.class);
         });
   }
 

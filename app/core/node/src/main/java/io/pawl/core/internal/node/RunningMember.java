@@ -111,7 +111,9 @@ final class RunningMember implements AutoCloseable {
             frontend.newShortagePolicy(),
             node.wording());
     monitored = new MonitoredStore(store, failure::complete, node.scheduler()::nanos);
-    replica = closeables.add(Replica.open(settings, new CachedStore(monitored), this::startLog));
+    replica =
+        closeables.add(
+            Replica.open(settings, new CachedStore(monitored), store.secretKeys(), this::startLog));
     log = replica.log();
     node.directory().filesOf(identity).deleteOtherStores();
 

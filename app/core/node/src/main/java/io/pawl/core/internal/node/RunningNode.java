@@ -22,7 +22,9 @@ import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.protocol.tls.MemberCredentials;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.call.ApplicationExecutors;
 import io.pawl.core.internal.replica.call.Calls;
+import io.pawl.core.internal.replica.call.Watches;
 import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.domain.fault.Fault;
@@ -228,10 +230,16 @@ public final class RunningNode implements AutoCloseable {
     // Allow one thread per call. A callback may wait for another call, whose result needs a thread
     // of the same pool, so a smaller pool could deadlock.
     Executor callbacks = closeables.add(new ApplicationThreads("pawl-callback", Calls.MAX_CALLS));
+    Executor watches = closeables.add(new ApplicationThreads("pawl-watch", Watches.MAX_WATCHES));
     Scheduler steps = closeables.add(new SystemScheduler(node.build().wallClock()));
     Calls started =
         new Calls(
-            () -> serving().replica(), steps, node.entropy(), functions, callbacks, node.wording());
+            () -> serving().replica(),
+            steps,
+            node.entropy(),
+            new ApplicationExecutors(
+                functions, callbacks, watches, ApplicationExecutors.Caller.BLOCKS),
+            node.wording());
     closeables.add(() -> started.abort(supervisor.stopReason()));
     return started;
   }

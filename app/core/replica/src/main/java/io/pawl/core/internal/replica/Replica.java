@@ -25,6 +25,8 @@ import io.pawl.core.internal.replica.keys.StorageCipher;
 import io.pawl.core.internal.replica.keys.StoreEraser;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.keys.WriterSessions;
+import io.pawl.core.internal.replica.store.OrderedKeys;
+import io.pawl.core.internal.replica.transaction.LocalTransactions;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
@@ -89,6 +91,7 @@ public final class Replica implements AutoCloseable {
   private final State stored;
   private final UnwrappedKeys keys;
   private final KeyGenerator generator;
+  private final LocalTransactions transactions;
   private final StoreApplier applier;
 
   private final RaftCipher raftCipher;
@@ -148,14 +151,18 @@ public final class Replica implements AutoCloseable {
    * @throws Fault if the keys cannot be unwrapped, or the log cannot start
    */
   public static Replica open(
-      Settings settings, WriterRegistryStore store, Function<LogContext, RunningLog> startLog) {
+      Settings settings,
+      WriterRegistryStore store,
+      OrderedKeys rowKeys,
+      Function<LogContext, RunningLog> startLog) {
     return ResourceStack.ownedBy(
-        closeables -> new Replica(settings, closeables.add(store), startLog, closeables));
+        closeables -> new Replica(settings, closeables.add(store), rowKeys, startLog, closeables));
   }
 
   private Replica(
       Settings settings,
       WriterRegistryStore store,
+      OrderedKeys rowKeys,
       Function<LogContext, RunningLog> startLog,
       ResourceStack closeables) {
     this.closeables = closeables;
@@ -167,6 +174,8 @@ public final class Replica implements AutoCloseable {
     Optional<KeyRing> ring = KeyTable.ring(stored);
     ring.ifPresent(keys::load);
     generator = new KeyGenerator(settings.name(), keys, ports.entropy(), ports.clock()::millis);
+    transactions =
+        closeables.add(new LocalTransactions(store, rowKeys, settings.name(), ports.scheduler()));
     applier =
         new StoreApplier(
             settings.catalog(),
@@ -174,7 +183,8 @@ public final class Replica implements AutoCloseable {
             store,
             keys::find,
             settings.reservedBytes(),
-            settings.beforeUpgrade());
+            settings.beforeUpgrade(),
+            transactions);
 
     raftCipher = RaftCipher.of(settings.catalog(), keys, stored);
 
@@ -273,7 +283,8 @@ public final class Replica implements AutoCloseable {
         .orElseGet(() -> log.propose(proposal));
   }
 
-  private CompletableFuture<Result> proposeOwn(Command command) {
+  /** Like {@link #propose}, under a new request id. */
+  public CompletableFuture<Result> proposeOwn(Command command) {
     return propose(newProposal(command));
   }
 
@@ -375,6 +386,10 @@ public final class Replica implements AutoCloseable {
 
   public StoreApplier applier() {
     return applier;
+  }
+
+  public LocalTransactions transactions() {
+    return transactions;
   }
 
   public UnwrappedKeys keys() {

@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.pawl.core.internal.replica.snapshot.KeyUnwrapper;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.core.internal.replica.store.BatchWriter;
-import io.pawl.core.internal.replica.transaction.Readers;
+import io.pawl.core.internal.replica.transaction.ApplyListener;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
@@ -58,6 +58,7 @@ public final class StoreApplier implements Applier {
   private final KeyUnwrapper snapshotKeys;
   private final long reservedBytes;
   private final Consumer<ClusterVersion> beforeUpgrade;
+  private final ApplyListener listener;
   private final State stored;
   private final State readableState;
 
@@ -66,8 +67,6 @@ public final class StoreApplier implements Applier {
 
   private final AtomicReference<CompletableFuture<Void>> nextCommit =
       new AtomicReference<>(new CompletableFuture<>());
-
-  private final Readers readers = new Readers();
 
   private volatile long revision;
   private volatile ClusterVersion clusterVersion = ClusterVersion.INITIAL;
@@ -82,7 +81,7 @@ public final class StoreApplier implements Applier {
 
   public StoreApplier(
       Catalog catalog, ClusterId cluster, WriterRegistryStore store, KeyUnwrapper snapshotKeys) {
-    this(catalog, cluster, store, snapshotKeys, 0, version -> {});
+    this(catalog, cluster, store, snapshotKeys, 0, version -> {}, ApplyListener.NONE);
   }
 
   /**
@@ -99,13 +98,15 @@ public final class StoreApplier implements Applier {
       WriterRegistryStore store,
       KeyUnwrapper snapshotKeys,
       long reservedBytes,
-      Consumer<ClusterVersion> beforeUpgrade) {
+      Consumer<ClusterVersion> beforeUpgrade,
+      ApplyListener listener) {
     this.catalog = catalog;
     this.cluster = cluster;
     this.store = store;
     this.snapshotKeys = snapshotKeys;
     this.reservedBytes = reservedBytes;
     this.beforeUpgrade = beforeUpgrade;
+    this.listener = listener;
     this.stored = catalog.state(store);
     this.readableState = catalog.state(new ConsistentView());
     adoptVersionOf(stored);
@@ -124,9 +125,9 @@ public final class StoreApplier implements Applier {
         || machine.pendingWrites().containsKey(State.CLUSTER_VERSION)) {
       adoptVersionOf(machine.state());
     }
-    // The writes include the entry's position, so a crash cannot separate the two. Open readers are
-    // told which rows change, because they must not mix two states.
-    readers.change(machine.pendingWrites().keySet(), () -> store.commit(machine.pendingWrites()));
+    // The writes include the entry's position, so a crash cannot separate the two.
+    Map<Bytes, Optional<Bytes>> writes = machine.pendingWrites();
+    listener.aroundCommit(entry.proposals(), results, writes.keySet(), () -> store.commit(writes));
     publish(machine.state());
     return results;
   }
@@ -187,11 +188,6 @@ public final class StoreApplier implements Applier {
     return stored.applied();
   }
 
-  /** Returns a reader whose reads all see the same state. The caller must close it. */
-  public Readers.Reader openReader() {
-    return readers.open(readableState);
-  }
-
   /** The last applied revision. */
   public long revision() {
     return revision;
@@ -239,7 +235,7 @@ public final class StoreApplier implements Applier {
   public void readSnapshot(Path file) {
     SnapshotFile snapshot = verified(file);
     adopt(snapshot.clusterVersion());
-    install(snapshot);
+    listener.aroundInstallation(() -> install(snapshot));
   }
 
   @Override
@@ -294,7 +290,7 @@ public final class StoreApplier implements Applier {
    */
   private void install(SnapshotFile snapshot) {
     // Make the count odd. It already is if the previous installation failed.
-    readers.changeAll(() -> installations.updateAndGet(count -> count | 1));
+    installations.updateAndGet(count -> count | 1);
     BatchWriter install = new BatchWriter(store);
     store.scan(
         Bytes.EMPTY,

@@ -25,6 +25,17 @@ public final class CoreBugs {
   public static final Patch ACCEPTED_CLONE =
       Patch.of("WriterRegistry", "new Cloned(row)", "new Replayed(row)");
 
+  /** A function reads the current version of each row, instead of the one in its state. */
+  public static final Patch MIXED_STATES =
+      Patch.of(
+          "RowHistory",
+          "replacedVersionOf(key).map(Map.Entry::getValue).orElse(current)",
+          "current");
+
+  /** No watch learns of a change. */
+  public static final Patch MISSED_CHANGES =
+      Patch.of("LocalTransactions", "triggers.fire(changed);", "");
+
   /** A retried request is applied again. */
   public static final Patch NO_DEDUPLICATION =
       Patch.of("StateMachine", "return ResultTable.get(state, id);", "return Optional.empty();");

@@ -11,6 +11,7 @@ import com.google.common.reflect.Reflection;
 import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.keys.StoreEraser;
+import io.pawl.core.internal.replica.store.OrderedKeys;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -154,9 +155,11 @@ final class ReplicaTest {
             StoreEraser.NONE,
             alerts::incrementAndGet,
             failure -> {});
+    InMemoryStore store = new InMemoryStore();
     return Replica.open(
         settings,
-        new InMemoryStore(),
+        store,
+        OrderedKeys.byScanning(store),
         context ->
             synchronous(
                 cluster.start(

@@ -4,12 +4,14 @@ package io.pawl.core.internal.replica;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.pawl.core.internal.replica.call.ApplicationExecutors;
 import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.core.internal.replica.call.KeyCalls;
 import io.pawl.core.internal.replica.clock.ClockComparison;
 import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.core.internal.replica.keys.StoreEraser;
+import io.pawl.core.internal.replica.store.OrderedKeys;
 import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyTable;
@@ -34,6 +36,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,14 +51,7 @@ public final class ScriptedReplica {
   public final InMemoryStore store = new InMemoryStore();
   public final Log log;
   public Replica replica;
-  public final Calls calls =
-      new Calls(
-          () -> requireNonNull(replica),
-          time,
-          TestStates.ENTROPY,
-          task -> time.schedule(Duration.ZERO, task),
-          task -> time.schedule(Duration.ZERO, task),
-          Wording.NONE);
+  public final Calls calls = calls(this::runSoon, this::runSoon);
   public final KeyCalls keys = new KeyCalls(calls);
 
   private final Catalog catalog;
@@ -95,11 +92,35 @@ public final class ScriptedReplica {
         Replica.open(
             settings,
             store,
+            OrderedKeys.byScanning(store),
             started -> {
               context = started;
               return log.deliverTo(started.applier());
             });
     jobs = replica.jobs();
+  }
+
+  /** Returns an entry point for calls, with these threads for their functions and callbacks. */
+  public Calls calls(Executor functions, Executor callbacks) {
+    ApplicationExecutors.Caller caller =
+        new ApplicationExecutors.Caller() {
+          @Override
+          public <T> CompletableFuture<T> await(Function<Executor, CompletableFuture<T>> call) {
+            CompletableFuture<T> result = call.apply(ScriptedReplica.this::runSoon);
+            time.runUntil(result::isDone);
+            return result;
+          }
+        };
+    return new Calls(
+        () -> requireNonNull(replica),
+        time,
+        TestStates.ENTROPY,
+        new ApplicationExecutors(functions, callbacks, this::runSoon, caller),
+        Wording.NONE);
+  }
+
+  private void runSoon(Runnable task) {
+    time.schedule(Duration.ZERO, task);
   }
 
   /** What the latest replica has passed to its log. */

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.pawl.core.internal.replica.transaction.ApplyListener;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
@@ -194,7 +195,13 @@ final class StoreApplierTest {
   void a_snapshot_does_not_use_the_disk_space_reserved_for_the_log() {
     StoreApplier reserving =
         new StoreApplier(
-            TestStates.CATALOG, CLUSTER, source, KEK::unwrap, Long.MAX_VALUE, version -> {});
+            TestStates.CATALOG,
+            CLUSTER,
+            source,
+            KEK::unwrap,
+            Long.MAX_VALUE,
+            version -> {},
+            ApplyListener.NONE);
 
     assertThatThrownBy(() -> reserving.writeSnapshot(directory.resolve("again")))
         .hasMessageStartingWith("DISK_SPACE_LOW");
@@ -356,7 +363,8 @@ final class StoreApplierTest {
                 source,
                 KEK::unwrap,
                 0,
-                version -> announced.add(stored.clusterVersion() + " to " + version));
+                version -> announced.add(stored.clusterVersion() + " to " + version),
+                ApplyListener.NONE);
 
     TestStates.apply(start.get(), new Upgrade(ClusterVersion.V6, List.of()));
     StoreApplier restarted = start.get();

@@ -4,8 +4,10 @@ package io.pawl.core.internal.replica.call;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import com.google.common.base.Throwables;
 import com.google.common.collect.Comparators;
 import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.transaction.Run;
 import io.pawl.core.internal.replica.transaction.StackReserve;
 import io.pawl.core.internal.replica.transaction.TransactionCounts;
@@ -24,8 +26,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -46,9 +50,13 @@ public final class Calls {
   /** Timers count nanoseconds, which a much longer timeout would overflow. */
   private static final Duration MAX_TIMEOUT = Duration.ofDays(36_500);
 
+  /** A key may be rotated and retired while this member prepares to encrypt under it. */
+  private static final Set<Sentinel> RETRIED_IN_TRANSACTIONS =
+      Set.of(CoreError.TRANSACTION_CONFLICT, CoreError.READ_EXPIRED, CoreError.KEY_UNKNOWN);
+
   private final Call.Host host;
-  private final Executor functionThreads;
-  private final Executor callbackThreads;
+  private final ApplicationExecutors threads;
+  private final Watches watches;
 
   private final TransactionMemory memory = new TransactionMemory();
   private final TransactionCounts counts = new TransactionCounts();
@@ -61,46 +69,123 @@ public final class Calls {
 
   /**
    * @param serving returns the serving member, or throws why there is none
-   * @param functionThreads runs the functions of transactions
-   * @param callbackThreads completes the application's futures, even after {@link #abort}. It is
-   *     separate, so that a backlog of functions delays no result and no timeout
    * @param wording is applied to the faults with which calls fail
    */
   public Calls(
       Supplier<Replica> serving,
       Scheduler scheduler,
       Entropy entropy,
-      Executor functionThreads,
-      Executor callbackThreads,
+      ApplicationExecutors threads,
       Wording wording) {
     this.host = new Call.Host(serving, scheduler, entropy, wording);
-    this.functionThreads = functionThreads;
-    this.callbackThreads = callbackThreads;
+    this.threads = threads;
+    this.watches = new Watches(new WatchReads(), scheduler, threads.watches());
   }
 
   /** Runs a function until one of its runs commits, or the timeout passes. */
   public <T> CompletableFuture<T> transact(Duration timeout, Run.Function<T> function) {
+    return start(Run.Access.READ_WRITE, timeout, function);
+  }
+
+  /** Runs a function that only reads. */
+  public <T> CompletableFuture<T> read(Duration timeout, Run.Function<T> function) {
+    return start(Run.Access.READ_ONLY, timeout, function);
+  }
+
+  private <T> CompletableFuture<T> start(
+      Run.Access access, Duration timeout, Run.Function<T> function) {
+    requireMayCall();
+    return admit(
+        slot -> start(newCall(access, timeout, function, slot.heldOn(threads.functions())), slot));
+  }
+
+  /**
+   * Like {@link #transact} or {@link #read}, but runs the function on this thread, and waits.
+   *
+   * @throws Exception what the function has thrown, or a {@link Fault} with this thread's stack
+   */
+  public <T> T runAndWait(Run.Access access, Duration timeout, Run.Function<T> function)
+      throws Exception {
+    requireMayCall();
+    try {
+      return admit(
+              slot ->
+                  threads
+                      .caller()
+                      .await(
+                          caller -> {
+                            Call<T> call =
+                                newCall(
+                                    access,
+                                    timeout,
+                                    ApplicationException.wrapping(function),
+                                    caller);
+                            call.onEnd(slot::release);
+                            return start(call, caller);
+                          }))
+          .join();
+    } catch (CompletionException e) {
+      Throwable cause = forCaller(Threads.causeOf(e));
+      Throwables.throwIfInstanceOf(cause, Error.class);
+      throw (Exception) cause;
+    }
+  }
+
+  private static Throwable forCaller(Throwable failure) {
+    if (failure instanceof ApplicationException own) {
+      return own.thrown;
+    }
+    // Change a copy, because several calls may fail with the same fault.
+    return failure instanceof Fault fault
+        ? Wording.withRemedy(fault, fault.remedy()).fillInStackTrace()
+        : failure;
+  }
+
+  /** Opens a watch. See {@link Watches#open}. */
+  public <T> RunningWatch<T> watch(Run.Function<T> function, RunningWatch.Listener<T> listener) {
+    requireMayCall();
+    return watches.open(function, listener);
+  }
+
+  /** Lets a simulation see the exceptions that end watches, apart from the stop of the node. */
+  public void observeWatchFailures(Consumer<Throwable> observer) {
+    watches.observeFailures(observer);
+  }
+
+  private final class WatchReads implements Watches.Reads {
+    @Override
+    public <T> CompletableFuture<T> read(Run.Function<T> function, Executor watchThreads) {
+      return start(newCall(Run.Access.READ_ONLY, TIMEOUT, function, watchThreads), Runnable::run);
+    }
+
+    @Override
+    public CompletableFuture<?> probe(Duration timeout) {
+      Retries.Policy policy =
+          new Retries.Policy(Set.of(), timeout, Duration.ZERO, LogError.NO_LEADER);
+      return start(
+          new Call<>(host, policy, (replica, attempt) -> completedFuture(true)), Runnable::run);
+    }
+  }
+
+  private static void requireMayCall() {
     Run.requireNoneOnThisThread();
     // This thread starts a read barrier that other calls share, so its stack must not overflow.
     StackReserve.require();
+  }
+
+  private <T> Call<T> newCall(
+      Run.Access access, Duration timeout, Run.Function<T> function, Executor functionThreads) {
     Retries.Policy policy =
         new Retries.Policy(
-            // A key may be rotated and retired while this member prepares to encrypt under it.
-            Set.of(CoreError.TRANSACTION_CONFLICT, CoreError.KEY_UNKNOWN),
+            access == Run.Access.READ_WRITE ? RETRIED_IN_TRANSACTIONS : Set.of(),
             Comparators.min(timeout, MAX_TIMEOUT),
             Duration.ZERO,
             CoreError.TRANSACTION_TIMED_OUT);
-    return admit(slot -> transact(policy, function, slot));
-  }
-
-  private <T> CompletableFuture<T> transact(
-      Retries.Policy policy, Run.Function<T> function, CallLimit.Slot slot) {
     TransactionAttempts<T> attempts =
-        new TransactionAttempts<>(
-            function, slot.heldOn(functionThreads), memory.newShare(), counts);
+        new TransactionAttempts<>(access, function, functionThreads, memory.newShare(), counts);
     Call<T> call = new Call<>(host, policy, attempts);
     call.onEnd(attempts::close);
-    return start(call, slot);
+    return call;
   }
 
   /** Runs a query once the member has applied every acknowledged write. */
@@ -155,8 +240,12 @@ public final class Calls {
 
   private <T> CompletableFuture<T> start(Call<T> call, CallLimit.Slot slot) {
     call.onEnd(slot::release);
+    return start(call, slot.heldOn(threads.callbacks()));
+  }
+
+  private <T> CompletableFuture<T> start(Call<T> call, Executor callbackThreads) {
     CompletableFuture<T> result =
-        call.outcome().whenCompleteAsync((value, thrown) -> {}, slot.heldOn(callbackThreads));
+        call.outcome().whenCompleteAsync((value, thrown) -> {}, callbackThreads);
     // A caller who cancels the future stops the retries.
     var unused =
         result.whenComplete((value, thrown) -> Optional.ofNullable(thrown).ifPresent(call::fail));
@@ -187,9 +276,10 @@ public final class Calls {
     return counts;
   }
 
-  /** Fails all current and future calls. The node calls this when it stops. */
+  /** Fails all current and future calls and watches. The node calls this when it stops. */
   public void abort(Fault reason) {
     abortReason = Optional.of(reason);
+    watches.abort(host.wording().applyTo(reason));
     List.copyOf(running).forEach(call -> call.fail(reason));
   }
 }

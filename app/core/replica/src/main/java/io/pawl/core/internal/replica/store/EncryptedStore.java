@@ -4,6 +4,7 @@ package io.pawl.core.internal.replica.store;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Maps;
+import com.google.common.collect.Range;
 import com.google.common.hash.Hashing;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.KeyRing;
@@ -250,6 +251,11 @@ public final class EncryptedStore implements WriterRegistryStore {
     try (SecretKeys.Cursor secretRows = secretKeys.openCursor(from)) {
       var unused = secretRows.visitWhile(key -> key.compareTo(to) < 0, decrypting(visitor));
     }
+  }
+
+  /** See {@link OrderedKeys#first}. This finds only the keys of secret tables. */
+  Optional<Bytes> firstSecretKey(Range<Bytes> range, Direction direction) {
+    return secretKeys.first(range, direction);
   }
 
   BiPredicate<Bytes, Bytes> decrypting(BiPredicate<Bytes, Bytes> visitor) {

@@ -313,6 +313,11 @@ public final class RewritableStore implements WriterRegistryStore {
     run(store -> store.verifyFiles(pace));
   }
 
+  /** The keys of the tables whose keys are secret, which include all of an application's tables. */
+  public OrderedKeys secretKeys() {
+    return (range, direction) -> current.firstSecretKey(range, direction);
+  }
+
   /** See {@link EncryptedStore#dataRows}. */
   public long dataRows() {
     return current.dataRows();

@@ -3,6 +3,7 @@ package io.pawl.core.internal.replica.store;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Range;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,10 @@ final class SecretKeys {
     } else {
       keys.remove(key);
     }
+  }
+
+  Optional<Bytes> first(Range<Bytes> range, Direction direction) {
+    return direction.firstOf(keys.navigableKeySet(), range);
   }
 
   synchronized Cursor openCursor(Bytes from) {

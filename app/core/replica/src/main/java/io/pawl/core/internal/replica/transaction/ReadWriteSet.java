@@ -1,35 +1,47 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.transaction;
 
-import io.pawl.domain.commit.Commit;
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
+import io.pawl.core.internal.replica.store.Direction;
+import io.pawl.domain.commit.Footprint;
 import io.pawl.domain.commit.Read;
-import io.pawl.domain.commit.Write;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * What one run of a transaction's function has read and written, by stored key. It enforces the
- * {@link TransactionLimits}. If a method throws, the recorded reads and writes are unchanged. Not
- * thread-safe.
+ * The record of a run that may write, by stored key. It enforces the {@link TransactionLimits}. If
+ * {@link #addWrite} throws, the recorded reads and writes are unchanged.
+ *
+ * <p>Scans that touch or overlap are merged, so each row counts once, however often it is read.
  */
-public final class ReadWriteSet {
+final class ReadWriteSet implements RunRecord {
   private final Map<Bytes, Read> lookups = new TreeMap<>();
-  private final List<Read> scans = new ArrayList<>();
+  private final RangeSet<Bytes> scanned = TreeRangeSet.create();
 
-  /** The plaintext to write for each key, or {@code Optional.empty()} to remove the row. */
-  private final NavigableMap<Bytes, Optional<Bytes>> writes = new TreeMap<>();
+  /** The stored rows in the {@link #scanned} ranges. */
+  private final SortedMap<Bytes, Read.Range.Stamp> scannedRows = new TreeMap<>();
+
+  private final SortedMap<Bytes, Optional<Bytes>> writes = new TreeMap<>();
+
+  /**
+   * The rows that the run has scanned or put, and has not removed. Within the scanned ranges, a
+   * later scan needs only these, so it does not step over the removed rows again.
+   */
+  private final NavigableSet<Bytes> knownKeys = new TreeSet<>();
 
   /** The stored rows that {@link #readBytes} includes. */
   private final Set<Bytes> loaded = new HashSet<>();
@@ -47,7 +59,8 @@ public final class ReadWriteSet {
     this.reservation = reservation;
   }
 
-  void addLookup(Bytes key, Optional<Bytes> envelope) {
+  @Override
+  public void addLookup(Bytes key, Optional<Bytes> envelope) {
     if (!lookups.containsKey(key)) {
       envelope.ifPresent(it -> addLoaded(key, it.length()));
       grow(sizeOf(key, Bytes.EMPTY), 0);
@@ -55,16 +68,42 @@ public final class ReadWriteSet {
     }
   }
 
-  /**
-   * Records a scan. Its rows count toward the limit even if they were read before, because the
-   * members repeat every scan to check the commit.
-   */
-  void addScan(Bytes from, Readers.Chunk chunk) {
-    long rowBytes =
-        chunk.rows().entrySet().stream().mapToLong(it -> sizeOf(it.getKey(), it.getValue())).sum();
-    grow(sizeOf(from, chunk.end()), rowBytes);
-    loaded.addAll(chunk.rows().keySet());
-    scans.add(Read.Range.of(from, chunk.end(), chunk.rows()));
+  @Override
+  public Optional<Bytes> firstKey(
+      RowHistory.Reader reader, Range<Bytes> range, Direction direction) {
+    while (true) {
+      Optional<Bytes> known = direction.firstOf(knownKeys, range);
+      Range<Bytes> leading = known.map(key -> direction.covered(key, range)).orElse(range);
+      Optional<Range<Bytes>> gap = direction.firstOf(scanned.complement().subRangeSet(leading));
+      if (gap.isEmpty()) {
+        return known;
+      }
+      scanOneRow(reader, gap.get(), direction);
+    }
+  }
+
+  private void scanOneRow(RowHistory.Reader reader, Range<Bytes> gap, Direction direction) {
+    Optional<Bytes> key = reader.firstKey(gap, direction);
+    addScanned(key.map(it -> direction.covered(it, gap)).orElse(gap));
+    key.ifPresent(it -> addScannedRow(it, reader.get(it).orElseThrow()));
+  }
+
+  /** Adds a range that has not been scanned yet. It absorbs the ranges that it touches. */
+  private void addScanned(Range<Bytes> range) {
+    scanned.add(range);
+    Range<Bytes> merged = requireNonNull(scanned.rangeContaining(range.lowerEndpoint()));
+    long absorbed =
+        sizeOf(Range.closedOpen(merged.lowerEndpoint(), range.lowerEndpoint()))
+            + sizeOf(Range.closedOpen(range.upperEndpoint(), merged.upperEndpoint()));
+    grow(sizeOf(merged) - absorbed, 0);
+  }
+
+  private void addScannedRow(Bytes key, Bytes envelope) {
+    addLoaded(key, envelope.length());
+    scannedRows.put(key, Read.Range.Stamp.of(envelope));
+    if (!writes.containsKey(key)) {
+      knownKeys.add(key);
+    }
   }
 
   /** Counts a stored row that the members will load, unless it has been counted. */
@@ -91,28 +130,34 @@ public final class ReadWriteSet {
     long replaced = earlier == null ? 0 : sizeOf(key, earlier.orElse(Bytes.EMPTY));
     grow(sizeOf(key, plaintext.orElse(Bytes.EMPTY)) - replaced, 0);
     writes.put(key, plaintext);
+    if (plaintext.isPresent()) {
+      knownKeys.add(key);
+    } else {
+      knownKeys.remove(key);
+    }
   }
 
-  SortedMap<Bytes, Optional<Bytes>> writes() {
-    return Collections.unmodifiableSortedMap(writes);
+  @Override
+  public Map<Bytes, Optional<Bytes>> writes() {
+    return Collections.unmodifiableMap(writes);
   }
 
-  /** An upper bound on the size of the encoded reads and writes. */
-  public int commitBytes() {
-    return commitBytes;
+  @Override
+  public Stream<Range<Bytes>> keysRead() {
+    return Stream.concat(
+        lookups.keySet().stream().map(Footprint::rangeOf), scanned.asRanges().stream());
   }
 
-  /** Encrypts the writes. Each call uses new nonces. */
-  public Commit toCommit(Sealer sealer) {
-    List<Write> encrypted = new ArrayList<>();
-    writes.forEach(
-        (key, plaintext) ->
-            encrypted.add(
-                plaintext.isPresent()
-                    ? Write.put(key, plaintext.get(), sealer)
-                    : Write.remove(key)));
-    return new Commit(
-        Stream.concat(lookups.values().stream(), scans.stream()).toList(), encrypted, readBytes);
+  Changes toChanges() {
+    Stream<Read> scans = scanned.asRanges().stream().map(this::readOf);
+    return new Changes(
+        Stream.concat(lookups.values().stream(), scans).toList(), writes, commitBytes, readBytes);
+  }
+
+  private Read readOf(Range<Bytes> range) {
+    Bytes from = range.lowerEndpoint();
+    Bytes to = range.upperEndpoint();
+    return Read.Range.of(from, to, scannedRows.subMap(from, to));
   }
 
   private void grow(long moreCommitBytes, long moreReadBytes) {
@@ -131,7 +176,11 @@ public final class ReadWriteSet {
     readBytes += (int) moreReadBytes;
   }
 
-  private static long sizeOf(Bytes key, Bytes content) {
+  private static long sizeOf(Range<Bytes> range) {
+    return range.isEmpty() ? 0 : sizeOf(range.lowerEndpoint(), range.upperEndpoint());
+  }
+
+  static long sizeOf(Bytes key, Bytes content) {
     return (long) TransactionLimits.OVERHEAD_BYTES + key.length() + content.length();
   }
 }

@@ -5,8 +5,11 @@ import static com.google.common.base.Preconditions.checkState;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import com.google.common.collect.Range;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.keys.StorageCipher;
+import io.pawl.core.internal.replica.store.Direction;
+import io.pawl.domain.commit.Footprint;
 import io.pawl.domain.commit.SealedRows;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
@@ -15,25 +18,26 @@ import io.pawl.domain.machine.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a transaction's function. It reads this member's store, and only records its writes.
- * Thread-safe, because a function may hand its transaction to a parallel stream.
+ * One run of a function. It reads this member's rows as they were at its first read, and only
+ * records its writes. Thread-safe, because a function may hand its transaction to a parallel
+ * stream.
  */
 public final class Run {
   private static final ThreadLocal<Run> ON_THIS_THREAD = new ThreadLocal<>();
 
-  private final Readers.Reader reader;
-  private final StorageCipher cipher;
-  private final BooleanSupplier hasCallEnded;
-  private final TransactionMemory.Share memory;
-  private final ReadWriteSet recorded = new ReadWriteSet(this::reserve);
+  private final Context context;
+  private final RunRecord recorded;
+
+  /** Opened at the first read, so that the state is as recent as possible. */
+  private RowHistory.@Nullable Reader reader;
 
   private boolean hasReturned;
 
@@ -48,48 +52,56 @@ public final class Run {
     T apply(Run run) throws Exception;
   }
 
+  /** What a function may do. */
+  public enum Access {
+    READ_ONLY,
+    READ_WRITE
+  }
+
+  /** What a run needs from its member and its call. */
+  public record Context(
+      Access access,
+      LocalTransactions transactions,
+      StorageCipher cipher,
+      TransactionMemory.Share memory,
+      BooleanSupplier hasCallEnded) {}
+
   /**
    * A run that has seen a consistent state.
    *
    * @param result what the function has returned or thrown
    * @param toCommit empty if the function has thrown, or has written nothing
+   * @param isDoomed whether a row that it has read has changed, so that its commit would be refused
    */
-  public record Finished<T>(CompletableFuture<T> result, Optional<ReadWriteSet> toCommit) {}
+  public record Finished<T>(
+      CompletableFuture<T> result, Optional<Changes> toCommit, boolean isDoomed) {}
 
-  private Run(
-      Readers.Reader reader,
-      StorageCipher cipher,
-      TransactionMemory.Share memory,
-      BooleanSupplier hasCallEnded) {
-    this.reader = reader;
-    this.cipher = cipher;
-    this.memory = memory;
-    this.hasCallEnded = hasCallEnded;
+  private Run(Context context) {
+    this.context = context;
+    this.recorded =
+        context.access() == Access.READ_ONLY ? new ReadSet() : new ReadWriteSet(this::reserve);
   }
 
   /**
    * Runs a function on this thread.
    *
-   * @throws Fault if a read has failed, memory is short, or the run is already known to conflict
+   * @throws Fault if a read has failed, or memory is short
    */
-  public static <T> Finished<T> of(
-      Function<T> function,
-      Supplier<Readers.Reader> newReader,
-      StorageCipher cipher,
-      TransactionMemory.Share memory,
-      BooleanSupplier hasCallEnded) {
-    try (Readers.Reader reader = newReader.get()) {
-      Run run = new Run(reader, cipher, memory, hasCallEnded);
-      run.requireCallInProgress();
-      memory.startRun();
+  public static <T> Finished<T> of(Function<T> function, Context context) {
+    Run run = new Run(context);
+    run.requireCallInProgress();
+    context.memory().startRun();
+    try {
       return run.finish(run.apply(function));
+    } finally {
+      run.close();
     }
   }
 
   public static void requireNoneOnThisThread() {
     checkState(
         ON_THIS_THREAD.get() == null,
-        "Transactions cannot be nested. Pass the current one to the inner code, or start the second after the first has completed.");
+        "Transactions, reads and watches cannot be nested. Pass the function's argument to the inner code, or make the second call after the first has completed.");
   }
 
   private <T> CompletableFuture<T> apply(Function<T> function) {
@@ -125,13 +137,18 @@ public final class Run {
       throw failure;
     }
     if (result.isCompletedExceptionally() || recorded.writes().isEmpty()) {
-      // There is nothing to commit. In the serial order, the run takes place at its last read, when
-      // everything that it had read was still current.
-      return new Finished<>(result, Optional.empty());
+      // There is nothing to commit. In the serial order, the run takes place at its first read.
+      return new Finished<>(result, Optional.empty(), /* isDoomed= */ false);
     }
-    // Fail now if a row that was read has changed, because the commit would be refused anyway.
-    reader.requireCurrent();
-    return new Finished<>(result, Optional.of(recorded));
+    return new Finished<>(
+        result, Optional.of(writable().toChanges()), reader().seesChangeIn(recorded.keysRead()));
+  }
+
+  private synchronized void close() {
+    hasReturned = true;
+    if (reader != null) {
+      reader.close();
+    }
   }
 
   /** Returns the plaintext of a row. */
@@ -141,6 +158,66 @@ public final class Run {
     return written == null ? lookUp(key).map(it -> decrypt(key, it)) : written;
   }
 
+  /** Returns the first rows of a range with their plaintexts, in the order of the scan. */
+  public synchronized NavigableMap<Bytes, Bytes> scan(
+      Range<Bytes> range, Direction direction, int limit) {
+    requireActive();
+    if (context.access() == Access.READ_WRITE) {
+      return scan(range, direction, limit, pageBytes -> {}); // The record counts every row.
+    }
+    try {
+      return scan(range, direction, limit, this::reservePage);
+    } finally {
+      // A read can last for minutes, so it must not keep memory that transactions need.
+      context.memory().release();
+    }
+  }
+
+  private void reservePage(long bytes) {
+    if (bytes > TransactionLimits.MAX_READ_BYTES) {
+      throw CoreError.TRANSACTION_TOO_LARGE.fault(
+          "The rows of one scan exceed %s bytes. Scan the range in smaller pages.",
+          TransactionLimits.MAX_READ_BYTES);
+    }
+    reserve(0, (int) bytes);
+  }
+
+  private NavigableMap<Bytes, Bytes> scan(
+      Range<Bytes> range, Direction direction, int limit, LongConsumer onGrowth) {
+    NavigableMap<Bytes, Bytes> rows = new TreeMap<>(direction.order());
+    long bytes = 0;
+    Optional<Bytes> key = firstKey(range, direction);
+    while (key.isPresent()) {
+      Bytes plaintext = plaintextOfScanned(key.get());
+      bytes += ReadWriteSet.sizeOf(key.get(), plaintext);
+      onGrowth.accept(bytes);
+      rows.put(key.get(), plaintext);
+      key =
+          rows.size() < limit
+              ? firstKey(direction.remaining(key.get(), range), direction)
+              : Optional.empty();
+    }
+    return rows;
+  }
+
+  private Bytes plaintextOfScanned(Bytes key) {
+    Optional<Bytes> written = recorded.writes().get(key);
+    return written == null ? decrypt(key, load(key).orElseThrow()) : written.orElseThrow();
+  }
+
+  /** Counts the rows of a range, without decrypting them. */
+  public synchronized long count(Range<Bytes> range) {
+    requireActive();
+    Direction direction = Direction.ASCENDING;
+    long count = 0;
+    for (Optional<Bytes> key = firstKey(range, direction);
+        key.isPresent();
+        key = firstKey(direction.remaining(key.get(), range), direction)) {
+      count++;
+    }
+    return count;
+  }
+
   /**
    * Adds or replaces a row.
    *
@@ -148,14 +225,14 @@ public final class Run {
    */
   public synchronized void put(Bytes key, Bytes plaintext, Runnable check) {
     requireActive();
-    if (!recorded.hasTouched(key)) {
+    ReadWriteSet changes = writable();
+    if (!changes.hasTouched(key)) {
       // Only the size of the old row matters, so a change to it is no conflict.
-      read(() -> reader.lengthOf(key))
-          .ifPresent(it -> voidOnFailure(() -> recorded.addLoaded(key, it)));
+      load(key).ifPresent(old -> voidOnFailure(() -> changes.addLoaded(key, old.length())));
     }
-    recorded.expect(plaintext);
+    changes.expect(plaintext);
     check.run();
-    recorded.addWrite(key, Optional.of(plaintext));
+    changes.addWrite(key, Optional.of(plaintext));
   }
 
   /** Removes a row, and returns whether it existed. */
@@ -164,46 +241,50 @@ public final class Run {
     Optional<Bytes> written = recorded.writes().get(key);
     boolean exists = (written == null ? lookUp(key) : written).isPresent();
     if (exists) {
-      recorded.addWrite(key, Optional.empty());
+      writable().addWrite(key, Optional.empty());
     }
     return exists;
   }
 
   /**
-   * Returns the plaintexts of the first rows from {@code start} up to, but excluding, {@code end}.
-   * Reads one chunk at a time, and overlays each with this transaction's own writes.
+   * Completes a trigger once a row that has been read so far differs from what this run has seen.
+   * That may be at once, or on the applier's thread, which must not block.
    */
-  public synchronized SortedMap<Bytes, Bytes> scan(Bytes start, Bytes end, int limit) {
+  public synchronized void fireOnChange(CompletableFuture<Void> trigger) {
     requireActive();
-    NavigableMap<Bytes, Bytes> rows = new TreeMap<>();
-    Bytes from = start;
-    while (rows.size() < limit && from.compareTo(end) < 0) {
-      Readers.Chunk chunk = readChunk(from, end, limit - rows.size());
-      chunk.rows().forEach((key, envelope) -> rows.put(key, decrypt(key, envelope)));
-      recorded
-          .writes()
-          .subMap(from, chunk.end())
-          .forEach(
-              (key, written) ->
-                  written.ifPresentOrElse(it -> rows.put(key, it), () -> rows.remove(key)));
-      from = chunk.end();
+    // Add the trigger first, so that no change falls between it and the check.
+    context.transactions().triggers().add(Footprint.of(recorded.keysRead()).widened(), trigger);
+    if (!reader().isCurrentIn(recorded.keysRead())) {
+      trigger.complete(null);
     }
-    while (rows.size() > limit) {
-      rows.pollLastEntry();
-    }
-    return rows;
   }
 
-  private Readers.Chunk readChunk(Bytes from, Bytes to, int limit) {
-    Readers.Chunk chunk = read(() -> reader.scan(from, to, limit));
-    voidOnFailure(() -> recorded.addScan(from, chunk));
-    return chunk;
+  private ReadWriteSet writable() {
+    checkState(context.access() == Access.READ_WRITE, "This function may only read.");
+    return (ReadWriteSet) recorded;
+  }
+
+  private RowHistory.Reader reader() {
+    if (reader == null) {
+      reader = context.transactions().history().open();
+    }
+    return reader;
+  }
+
+  private Optional<Bytes> firstKey(Range<Bytes> range, Direction direction) {
+    requireCallInProgress();
+    return read(() -> recorded.firstKey(reader(), range, direction));
   }
 
   private Optional<Bytes> lookUp(Bytes key) {
-    Optional<Bytes> envelope = read(() -> reader.get(key));
+    Optional<Bytes> envelope = load(key);
     voidOnFailure(() -> recorded.addLookup(key, envelope));
+
     return envelope;
+  }
+
+  private Optional<Bytes> load(Bytes key) {
+    return read(() -> reader().get(key));
   }
 
   private Bytes decrypt(Bytes key, Bytes envelope) {
@@ -212,16 +293,18 @@ public final class Run {
 
   /**
    * Decrypts a row, or fails if its key has not been unwrapped yet. Unwrapping is left to {@code
-   * Replica.maintainKeys}, so that calls do not queue up behind a slow KEK.
+   * Replica.maintainKeys}, so that calls do not queue up behind a slow KEK. The key of an old
+   * version may also have been retired since. In both cases, the function runs again.
    */
   private Bytes decrypt(BoundEnvelope stored) {
     try {
-      return Bytes.wrap(cipher.open(stored));
+      return Bytes.wrap(context.cipher().open(stored));
     } catch (Fault fault) {
       if (fault.sentinel() != CoreError.KEY_UNKNOWN) {
         throw fault;
       }
-      throw cipher
+      throw context
+          .cipher()
           .keys()
           .problem()
           .orElse(ClusterError.NODE_NOT_READY.fault("Waiting for the KEK to unwrap a new key."));
@@ -238,7 +321,7 @@ public final class Run {
   }
 
   private void reserve(int commitBytes, int readBytes) {
-    voidOnFailure(() -> memory.growTo(commitBytes, readBytes));
+    voidOnFailure(() -> context.memory().growTo(commitBytes, readBytes));
   }
 
   private void voidOnFailure(Runnable step) {
@@ -262,6 +345,7 @@ public final class Run {
   }
 
   private void requireCallInProgress() {
-    checkState(!hasCallEnded.getAsBoolean(), "The transaction has timed out or was aborted.");
+    checkState(
+        !context.hasCallEnded().getAsBoolean(), "The transaction has timed out or was aborted.");
   }
 }

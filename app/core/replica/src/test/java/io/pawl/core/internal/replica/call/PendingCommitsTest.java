@@ -42,7 +42,11 @@ final class PendingCommitsTest {
             new Call.Host(() -> member.replica, member.time, TestStates.ENTROPY, Wording.NONE),
             policy,
             new TransactionAttempts<>(
-                PUT, functions::add, memory.newShare(), new TransactionCounts()))
+                Run.Access.READ_WRITE,
+                PUT,
+                functions::add,
+                memory.newShare(),
+                new TransactionCounts()))
         .start();
     member.time.runUntil(() -> !functions.isEmpty());
 

@@ -5,11 +5,13 @@ import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.ScriptedLog;
 import io.pawl.core.internal.replica.ScriptedPeers;
 import io.pawl.core.internal.replica.TestStates;
+import io.pawl.core.internal.replica.call.ApplicationExecutors;
 import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.core.internal.replica.clock.ClockComparison;
 import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.keys.StoreEraser;
+import io.pawl.core.internal.replica.store.OrderedKeys;
 import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.Wording;
@@ -57,8 +59,13 @@ final class Follower implements AutoCloseable {
             StoreEraser.NONE,
             () -> {},
             failure -> {});
+    InMemoryStore store = new InMemoryStore();
     replica =
-        Replica.open(settings, new InMemoryStore(), context -> log.deliverTo(context.applier()));
+        Replica.open(
+            settings,
+            store,
+            OrderedKeys.byScanning(store),
+            context -> log.deliverTo(context.applier()));
     if (isFirstMember) {
       log.commitElsewhere(replica.generator().bootstrap(replica.state()));
     }
@@ -71,7 +78,12 @@ final class Follower implements AutoCloseable {
   /** Returns an entry point for transactions, which runs their functions on this executor. */
   Calls calls(Executor functionThreads) {
     return new Calls(
-        () -> replica, time, TestStates.ENTROPY, functionThreads, Runnable::run, Wording.NONE);
+        () -> replica,
+        time,
+        TestStates.ENTROPY,
+        new ApplicationExecutors(
+            functionThreads, Runnable::run, Runnable::run, ApplicationExecutors.Caller.BLOCKS),
+        Wording.NONE);
   }
 
   /** The number of committed entries that this member has not applied. */

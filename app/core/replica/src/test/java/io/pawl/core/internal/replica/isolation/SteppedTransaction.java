@@ -5,11 +5,12 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.Range;
 import io.pawl.core.internal.replica.RawLedger;
 import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.store.Direction;
 import io.pawl.core.internal.replica.transaction.Run;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.testkit.VirtualTime;
 import java.time.Duration;
@@ -100,12 +101,7 @@ final class SteppedTransaction implements AutoCloseable {
     runs++;
     report.accept(name + (runs == 1 ? " runs" : " runs again"));
     for (List<String> step = nextStep(); !step.equals(List.of("return")); step = nextStep()) {
-      try {
-        perform(step, run);
-      } catch (Fault fault) {
-        report.accept("%s throws %s".formatted(step.get(0), fault.sentinel().name()));
-        throw fault;
-      }
+      perform(step, run);
     }
     return true;
   }
@@ -136,7 +132,7 @@ final class SteppedTransaction implements AutoCloseable {
     Bytes from = RawLedger.storedKey(prefix);
     Bytes to = from.concat(Bytes.ofHex("ff")); // UTF-8 never contains this byte.
     StringJoiner rows = new StringJoiner(" ").setEmptyValue("no rows");
-    run.scan(from, to, Integer.MAX_VALUE)
+    run.scan(Range.closedOpen(from, to), Direction.ASCENDING, Integer.MAX_VALUE)
         .forEach((key, value) -> rows.add(text(key.suffix(tableLength)) + "=" + text(value)));
     return rows.toString();
   }

@@ -72,16 +72,18 @@ final class TranscriptControlsTest {
             Patch.of("Read", "current.digest().equals(digest)", "true"),
             "phantom-write-skew.txt"),
         argumentSet(
-            "a reader forgets its lookups",
-            Patch.of("Readers", "keysRead.add(Range.singleton(key));", ""),
-            "fuzzy-read.txt"),
+            "a reader ignores the old versions of rows", CoreBugs.MIXED_STATES, "fuzzy-read.txt"),
         argumentSet(
-            "a reader is stale only if it has read every changed row",
-            Patch.of("Readers", "keys.stream().anyMatch(", "keys.stream().allMatch("),
+            "only the old version of the first changed row is saved",
+            Patch.of(
+                "RowHistory",
+                "for (Bytes key : keys) {",
+                "for (Bytes key : keys.stream().filter(it -> versions.isEmpty()).limit(1).toList()) {"),
             "read-skew.txt"),
         argumentSet(
-            "a reader forgets its scans",
-            Patch.of("Readers", "keysRead.add(Range.closedOpen(from, end));", ""),
+            "a scan finds rows that are newer than its state",
+            CoreBugs.MIXED_STATES.and(
+                Patch.of("RowHistory", "it -> it.getValue().isPresent()", "it -> existsNow")),
             "phantom-read.txt"),
         argumentSet(
             "a transaction skips its read barrier",

@@ -1,9 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.transaction;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.Range;
+import io.pawl.core.internal.replica.RawLedger;
+import io.pawl.core.internal.replica.ScriptedReplica;
+import io.pawl.core.internal.replica.store.Direction;
+import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.commit.Footprint;
+import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -26,5 +34,33 @@ final class TransactionMemoryTest {
     spike.forEach(TransactionMemory.Share::close);
 
     assertThatNoException().isThrownBy(() -> modest.forEach(TransactionMemory.Share::startRun));
+  }
+
+  @Test
+  void a_read_holds_memory_only_while_it_scans() {
+    ScriptedReplica member = ScriptedReplica.bootstrapped(CommitSlice.CATALOG);
+    member.await(RawLedger.put(member.calls, "key", "x".repeat(MODEST_BYTES)));
+    member.log.catchUp();
+    TransactionMemory memory = new TransactionMemory();
+    Run.Context context =
+        new Run.Context(
+            Run.Access.READ_ONLY,
+            member.replica.transactions(),
+            member.replica.cipher(),
+            memory.newShare(),
+            () -> false);
+    Range<Bytes> range = Footprint.rangeOf(RawLedger.storedKey("key"));
+
+    Run.Finished<Integer> read =
+        Run.of(run -> run.scan(range, Direction.ASCENDING, 1).size(), context);
+
+    assertThat(read.result()).isCompletedWithValue(1);
+    for (int i = 0; i < 2; i++) {
+      memory
+          .newShare()
+          .growTo(TransactionLimits.MAX_COMMIT_BYTES, TransactionLimits.MAX_READ_BYTES);
+    }
+    assertThatThrownBy(() -> Run.of(run -> run.scan(range, Direction.ASCENDING, 1), context))
+        .hasMessageStartingWith("OVERLOADED");
   }
 }

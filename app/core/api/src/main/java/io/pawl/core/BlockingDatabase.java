@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import static java.util.Objects.requireNonNull;
+
+import io.pawl.core.internal.replica.call.Calls;
+import io.pawl.core.internal.replica.transaction.Run;
+import io.pawl.domain.fault.Fault;
+import java.time.Duration;
+
+/**
+ * The transactions and reads of a {@link Database}, for a caller that waits. Thread-safe.
+ *
+ * <pre>{@code
+ * void withdraw(String account, long amount) throws InsufficientFunds {
+ *   database.blocking().run(tx -> {
+ *     long balance = tx.get(BALANCES, account).orElse(0L);
+ *     if (balance < amount) {
+ *       throw new InsufficientFunds();
+ *     }
+ *     tx.put(BALANCES, account, balance - amount);
+ *   });
+ * }
+ * }</pre>
+ *
+ * <p>The function runs on the calling thread, so it sees that thread's variables, and its exception
+ * reaches the caller unwrapped and with the caller's stack. Any other failure is a {@link Fault}. A
+ * call ignores interrupts, but keeps the thread's flag set. If the function is still running at the
+ * deadline, the call fails once it returns.
+ *
+ * <p>Java infers one type for the function's checked exceptions. If it throws several, give them a
+ * common supertype, or the caller must handle {@code Exception}.
+ */
+public final class BlockingDatabase {
+  private final Calls calls;
+  private final Duration timeout;
+
+  /**
+   * A function that may throw one type of checked exception.
+   *
+   * @param <S> a {@link Transaction} or a {@link View}
+   */
+  @FunctionalInterface
+  public interface Function<S extends View, T, X extends Exception> {
+    T apply(S rows) throws X;
+  }
+
+  /** Like a {@link Function} of a transaction, without a result. */
+  @FunctionalInterface
+  public interface Action<X extends Exception> {
+    void run(Transaction tx) throws X;
+  }
+
+  BlockingDatabase(Calls calls, Duration timeout) {
+    this.calls = calls;
+    this.timeout = requireNonNull(timeout);
+  }
+
+  /** Like {@link Database#transact(Transaction.Function)}, but waits for the result. */
+  public <T, X extends Exception> T transact(Function<Transaction, T, X> function) throws X {
+    requireNonNull(function);
+    return this.<T, X>call(Run.Access.READ_WRITE, run -> function.apply(new TypedTransaction(run)));
+  }
+
+  /** Like {@link #transact}, for a function without a result. */
+  public <X extends Exception> void run(Action<X> action) throws X {
+    var unused =
+        this.<Boolean, X>transact(
+            tx -> {
+              action.run(tx);
+              return true;
+            });
+  }
+
+  /** Like {@link Database#read(View.Query)}, but waits for the result. */
+  public <T, X extends Exception> T read(Function<View, T, X> function) throws X {
+    requireNonNull(function);
+    return this.<T, X>call(Run.Access.READ_ONLY, run -> function.apply(new TypedView(run)));
+  }
+
+  @SuppressWarnings("unchecked") // A checked exception can only be the function's.
+  private <T, X extends Exception> T call(Run.Access access, Run.Function<T> function) throws X {
+    try {
+      return calls.runAndWait(access, timeout, function);
+    } catch (Exception e) {
+      throw (X) e;
+    }
+  }
+}

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.collect.Range;
+import io.pawl.core.internal.replica.store.Direction;
+import io.pawl.core.internal.replica.transaction.Run;
+import io.pawl.domain.wire.Bytes;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+
+/**
+ * Implements a view by applying the tables' codecs to a {@code Run}, which works only with bytes.
+ * Thread-safe.
+ *
+ * <p>Only one codec runs at a time. Otherwise, a parallel stream could hold many encoded values
+ * that have not yet been counted toward the memory limit.
+ */
+sealed class TypedView implements View permits TypedTransaction {
+  final Run run;
+
+  TypedView(Run run) {
+    this.run = run;
+  }
+
+  @Override
+  public synchronized <K, V> Optional<V> get(Table<K, V> table, K key) {
+    return table.encodeKeyIfValid(key).flatMap(run::get).map(table::decodeValue);
+  }
+
+  @Override
+  public synchronized <K, V> Page<K, V> scan(Table<K, V> table, KeyRange<K> range, int limit) {
+    checkArgument(limit > 0, "The limit of a scan must be at least 1, not %s.", limit);
+    Range<Bytes> keys = table.keysOf(range);
+    Direction direction = range.direction();
+    NavigableMap<Bytes, Bytes> plaintexts = run.scan(keys, direction, limit);
+
+    List<Row<K, V>> rows =
+        plaintexts.entrySet().stream().map(it -> table.decode(it.getKey(), it.getValue())).toList();
+    if (rows.size() < limit) {
+      return new Page<>(rows, Optional.empty());
+    }
+    Range<Bytes> rest = direction.remaining(plaintexts.lastKey(), keys);
+    return new Page<>(rows, Optional.of(table.rangeOf(rest, direction)));
+  }
+
+  @Override
+  public synchronized <K, V> long count(Table<K, V> table, KeyRange<K> range) {
+    return run.count(table.keysOf(range));
+  }
+}

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import io.pawl.core.internal.replica.transaction.RowHistory;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One unchanging state of the database, as a function reads it. It must not be used after the
+ * function has returned.
+ *
+ * <p>A method throws a {@code Fault} with {@code CODEC_FAILED} if a codec rejects its input. In a
+ * read or a watch, a scan throws {@code TRANSACTION_TOO_LARGE} if it would return more than {@link
+ * Transaction#MAX_READ_BYTES}. A function can catch these and carry on. After any other exception
+ * of a method, whatever the function returns is discarded. A {@link Transaction} has further
+ * limits.
+ */
+public interface View {
+  /**
+   * The most bytes of old rows that a member keeps for running functions. Each row that is put or
+   * removed after a function's first lookup or scan counts, in any table, as its key, its old value
+   * and about 400 bytes. Beyond that, {@link Database#read} fails with {@code READ_EXPIRED}, and a
+   * transaction or a watch runs again.
+   */
+  int MAX_HISTORY_BYTES = RowHistory.MAX_BYTES;
+
+  /** A function that only reads. */
+  @FunctionalInterface
+  interface Query<T> {
+    T apply(View view) throws Exception;
+  }
+
+  /** Looks up a row. No row has a key that is longer than {@link Table#MAX_KEY_BYTES}. */
+  <K, V> Optional<V> get(Table<K, V> table, K key);
+
+  /**
+   * Reads the first rows of a range, in the range's order.
+   *
+   * @param limit the number of rows in a full page, at least 1
+   */
+  <K, V> Page<K, V> scan(Table<K, V> table, KeyRange<K> range, int limit);
+
+  /** Reads all rows of a range, which must fit in {@link Transaction#MAX_READ_BYTES}. */
+  default <K, V> List<Row<K, V>> scan(Table<K, V> table, KeyRange<K> range) {
+    return scan(table, range, Integer.MAX_VALUE).rows();
+  }
+
+  /**
+   * Counts the rows of a range without decoding them. Its time grows with their number. In a
+   * transaction, it counts toward the limits like a scan.
+   */
+  <K, V> long count(Table<K, V> table, KeyRange<K> range);
+}

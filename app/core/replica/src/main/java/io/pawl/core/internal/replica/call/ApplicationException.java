@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.call;
+
+import io.pawl.core.internal.replica.transaction.Run;
+
+/**
+ * Carries an exception of the application through a call, so that it cannot be mistaken for one of
+ * Pawl's, and no future unwraps it.
+ */
+final class ApplicationException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  final Throwable thrown;
+
+  private ApplicationException(Throwable thrown) {
+    super(null, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+    this.thrown = thrown;
+  }
+
+  /** Returns a function that throws only this class. */
+  static <T> Run.Function<T> wrapping(Run.Function<T> function) {
+    return run -> {
+      try {
+        return function.apply(run);
+      } catch (Throwable thrown) {
+        throw new ApplicationException(thrown);
+      }
+    };
+  }
+}

@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.call;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.transaction.Run;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Kind;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/**
+ * One watch (ADR 0111). It is a loop: read, tell the listener, wait for a change, and read again.
+ * Each step starts only when the previous one has ended, so results arrive in order, and a slow
+ * listener skips states instead of queueing them. Thread-safe.
+ *
+ * <p>Every read is an ordinary call with a read barrier. The watch therefore needs no code of its
+ * own for elections, repairs and snapshots, and never goes back to an earlier state.
+ */
+public final class RunningWatch<T> {
+  private final Run.Function<T> function;
+  private final Listener<T> listener;
+  private final Watches.Reads reads;
+  private final Watches watches;
+  private final Executor threads;
+
+  /** Completes once the watch has ended, with the reason unless it was closed. */
+  private final CompletableFuture<Optional<Throwable>> end = new CompletableFuture<>();
+
+  /** What the loop is waiting for. Failing this future ends the wait. */
+  private volatile CompletableFuture<?> awaited = completedFuture(null);
+
+  /** Completes once the result of the latest read is outdated. */
+  private volatile CompletableFuture<Void> trigger = completedFuture(null);
+
+  /** Completes once the latest run of the function has returned, even if its call has ended. */
+  private volatile CompletableFuture<Void> functionReturned = completedFuture(null);
+
+  /** Whether the listener has been told that its last result may be outdated. */
+  private volatile boolean isStale;
+
+  /** Receives a watch's results and outages, one at a time, and finally any failure. */
+  public interface Listener<T> {
+    void onResult(T result) throws Exception;
+
+    void onStale(Fault reason) throws Exception;
+
+    void onFailure(Throwable cause) throws Exception;
+  }
+
+  /** A step of the loop. Unless it throws, it ends by awaiting what the next step needs. */
+  private interface Step<R> {
+    void run(R value) throws Throwable;
+  }
+
+  RunningWatch(
+      Run.Function<T> function,
+      Listener<T> listener,
+      Watches.Reads reads,
+      Watches watches,
+      Executor threads) {
+    this.function = ApplicationException.wrapping(function);
+    this.listener = listener;
+    this.reads = reads;
+    this.watches = watches;
+    this.threads = threads;
+  }
+
+  void start() {
+    var unused = end.thenRun(this::cleanUp);
+    await(completedFuture(true), threads, started -> read());
+  }
+
+  /**
+   * The listener follows the function on its thread. If one change wakes thousands of watches,
+   * their results would otherwise all be in memory at once.
+   */
+  private void read() {
+    CompletableFuture<Void> change = new CompletableFuture<>();
+    trigger = change;
+    FollowUps sameThread = new FollowUps(threads);
+    await(
+        reads.read(run -> evaluate(run, change), sameThread::execute),
+        sameThread::follow,
+        result -> {
+          isStale = false;
+          listener.onResult(result);
+          await(change, threads, changed -> read());
+        });
+  }
+
+  private T evaluate(Run run, CompletableFuture<Void> change) throws Exception {
+    CompletableFuture<Void> returned = new CompletableFuture<>();
+    functionReturned = returned;
+    try {
+      T result = function.apply(run);
+      run.fireOnChange(change);
+      return result;
+    } finally {
+      returned.complete(null);
+    }
+  }
+
+  private void afterFailure(Throwable failure) throws Throwable {
+    trigger.cancel(false);
+    if (!(failure instanceof Fault fault && isTransient(fault))) {
+      throw failure instanceof ApplicationException own ? own.thrown : failure;
+    }
+    if (!isStale) {
+      isStale = true;
+      listener.onStale(fault);
+    }
+    // Wait for the function too, so that one that is stuck takes only one thread.
+    await(
+        functionReturned.copy(),
+        threads,
+        returned -> await(watches.recoveryOf(this), threads, recovered -> read()));
+  }
+
+  private static boolean isTransient(Fault fault) {
+    return fault.sentinel().kind().retry() != Kind.Retry.NEVER
+        || fault.sentinel() == CoreError.READ_EXPIRED;
+  }
+
+  /** Continues the loop once a future has completed. */
+  private <R> void await(CompletableFuture<R> future, Executor executor, Step<R> next) {
+    awaited = future;
+    if (end.isDone()) {
+      cleanUp();
+    }
+    var unused =
+        future.whenComplete(
+            (value, failure) -> {
+              if (failure == null) {
+                executor.execute(() -> runStep(next, value));
+              } else {
+                threads.execute(() -> runStep(this::afterFailure, Threads.causeOf(failure)));
+              }
+            });
+  }
+
+  private <R> void runStep(Step<R> step, R value) {
+    try {
+      if (!end.isDone()) {
+        step.run(value);
+        return;
+      }
+    } catch (Throwable thrown) {
+      if (end(thrown)) {
+        watches.reportFailure(thrown);
+      }
+    }
+    failure().ifPresent(this::tellListener);
+  }
+
+  private void tellListener(Throwable failure) {
+    try {
+      listener.onFailure(failure);
+    } catch (Throwable thrown) {
+      watches.reportFailure(thrown);
+    }
+  }
+
+  /** Has no effect while the watch is calling its listener. */
+  void markStale(Throwable reason) {
+    awaited.completeExceptionally(reason);
+  }
+
+  /** Returns false if the watch had already ended. */
+  @CanIgnoreReturnValue
+  boolean end(Throwable failure) {
+    return end.complete(Optional.of(failure));
+  }
+
+  public void close() {
+    end.complete(Optional.empty());
+  }
+
+  private void cleanUp() {
+    watches.remove(this);
+    awaited.cancel(false);
+    trigger.cancel(false);
+  }
+
+  /** Why the watch has ended. Empty while it is open, and if it was closed. */
+  public Optional<Throwable> failure() {
+    return end.getNow(Optional.empty());
+  }
+}

@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.call;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.transaction.Run;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
+import io.pawl.ports.system.Scheduler;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A node's open watches. Thread-safe.
+ *
+ * <p>A partitioned member applies no changes, so its watches would silently fall behind. While any
+ * watch is open, this class therefore checks that the member can catch up. One check serves all.
+ */
+public final class Watches {
+  /** The most open watches on a node. The process can afford a blocked thread for each. */
+  public static final int MAX_WATCHES = 10_000;
+
+  private static final Logger LOG = LoggerFactory.getLogger(Watches.class);
+
+  private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
+
+  /** Long enough for an election, which should not make a watch stale. */
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
+
+  private final Reads reads;
+  private final Scheduler scheduler;
+  private final Executor threads;
+
+  @GuardedBy("this")
+  private final Set<RunningWatch<?>> open = new LinkedHashSet<>();
+
+  /** What each stale watch waits for. */
+  @GuardedBy("this")
+  private final Map<RunningWatch<?>, CompletableFuture<Void>> recoveries = new LinkedHashMap<>();
+
+  @GuardedBy("this")
+  private boolean isProbing;
+
+  @GuardedBy("this")
+  private Optional<Fault> abortReason = Optional.empty();
+
+  private volatile Consumer<Throwable> failureObserver = failure -> {};
+
+  /** The calls that watches make. They do not count toward the node's limit on calls. */
+  interface Reads {
+    /** Runs a function that only reads, once the member has applied every acknowledged write. */
+    <T> CompletableFuture<T> read(Run.Function<T> function, Executor threads);
+
+    /** Fails unless the member can catch up in time. Uses none of the application's threads. */
+    CompletableFuture<?> probe(Duration timeout);
+  }
+
+  Watches(Reads reads, Scheduler scheduler, Executor threads) {
+    this.reads = reads;
+    this.scheduler = scheduler;
+    this.threads = threads;
+  }
+
+  /**
+   * Starts a watch.
+   *
+   * @throws Fault if the node has stopped, or has too many watches
+   */
+  <T> RunningWatch<T> open(Run.Function<T> function, RunningWatch.Listener<T> listener) {
+    RunningWatch<T> watch = new RunningWatch<>(function, listener, reads, this, threads);
+    add(watch);
+    watch.start();
+    return watch;
+  }
+
+  private synchronized void add(RunningWatch<?> watch) {
+    Fault.throwIfPresent(abortReason);
+    if (open.size() >= MAX_WATCHES) {
+      throw LogError.OVERLOADED.fault(
+          "This node already has %s watches. Close those that are no longer needed, or watch a range instead of each of its rows.",
+          MAX_WATCHES);
+    }
+    open.add(watch);
+    if (!isProbing) {
+      scheduleProbe();
+    }
+  }
+
+  synchronized void remove(RunningWatch<?> watch) {
+    open.remove(watch);
+    recoveries.remove(watch);
+  }
+
+  /** Completes after the next successful check. */
+  synchronized CompletableFuture<Void> recoveryOf(RunningWatch<?> watch) {
+    CompletableFuture<Void> recovery = new CompletableFuture<>();
+    if (open.contains(watch)) {
+      recoveries.put(watch, recovery);
+    }
+    return recovery;
+  }
+
+  private synchronized void scheduleProbe() {
+    isProbing = !open.isEmpty();
+    if (isProbing) {
+      var unused =
+          scheduler
+              .after(PROBE_INTERVAL)
+              .thenCompose(elapsed -> reads.probe(PROBE_TIMEOUT))
+              .whenComplete((done, failure) -> afterProbe(failure));
+    }
+  }
+
+  private void afterProbe(@Nullable Throwable failure) {
+    if (failure == null) {
+      takeRecoveries().forEach(recovery -> recovery.complete(null));
+    } else {
+      all().forEach(watch -> watch.markStale(Threads.causeOf(failure)));
+    }
+    scheduleProbe();
+  }
+
+  private synchronized List<CompletableFuture<Void>> takeRecoveries() {
+    List<CompletableFuture<Void>> taken = List.copyOf(recoveries.values());
+    recoveries.clear();
+    return taken;
+  }
+
+  private synchronized List<RunningWatch<?>> all() {
+    return List.copyOf(open);
+  }
+
+  /**
+   * Logs only the class, because the message of an application's exception may contain a secret.
+   */
+  void reportFailure(Throwable failure) {
+    LOG.warn(
+        "A watch has ended with {}. Its listener's onFailure method gets the details.",
+        failure instanceof Fault fault ? fault.sentinel() : failure.getClass().getName());
+    failureObserver.accept(failure);
+  }
+
+  void observeFailures(Consumer<Throwable> observer) {
+    failureObserver = observer;
+  }
+
+  /** Ends all watches, and refuses new ones. */
+  void abort(Fault reason) {
+    synchronized (this) {
+      abortReason = Optional.of(reason);
+    }
+    all().forEach(watch -> watch.end(reason));
+  }
+}

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.transaction;
+
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Result;
+import io.pawl.domain.wire.Bytes;
+import java.util.List;
+import java.util.Set;
+
+/** Follows the changes to a member's store. It runs on the applier's thread, and must not block. */
+public interface ApplyListener {
+  /** For an applier that serves no transactions, such as that of an offline tool. */
+  ApplyListener NONE =
+      new ApplyListener() {
+        @Override
+        public void aroundCommit(
+            List<Proposal> entry, List<Result> results, Set<Bytes> written, Runnable commit) {
+          commit.run();
+        }
+
+        @Override
+        public void aroundInstallation(Runnable installation) {
+          installation.run();
+        }
+      };
+
+  /**
+   * Runs the commit of a log entry's writes.
+   *
+   * @param results one for each proposal
+   */
+  void aroundCommit(
+      List<Proposal> entry, List<Result> results, Set<Bytes> written, Runnable commit);
+
+  /** Runs the installation of a snapshot, which may change any row. */
+  void aroundInstallation(Runnable installation);
+}

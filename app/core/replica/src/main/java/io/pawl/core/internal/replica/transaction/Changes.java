@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.transaction;
+
+import com.google.common.collect.Range;
+import io.pawl.domain.commit.Commit;
+import io.pawl.domain.commit.Footprint;
+import io.pawl.domain.commit.Read;
+import io.pawl.domain.commit.Write;
+import io.pawl.domain.seal.Sealer;
+import io.pawl.domain.wire.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * What a run wants to commit, before its values are encrypted.
+ *
+ * @param writes the plaintext for each key, or {@code Optional.empty()} to remove the row
+ * @param commitBytes an upper bound on the size of the encoded reads and writes
+ * @param readBytes the size of the stored rows that the members load to apply the commit
+ */
+public record Changes(
+    List<Read> reads, SortedMap<Bytes, Optional<Bytes>> writes, int commitBytes, int readBytes) {
+
+  /** Encrypts the writes. Each call uses new nonces. */
+  public Commit toCommit(Sealer sealer, Optional<Long> claim) {
+    List<Write> encrypted = new ArrayList<>();
+    writes.forEach(
+        (key, plaintext) ->
+            encrypted.add(
+                plaintext.isPresent()
+                    ? Write.put(key, plaintext.get(), sealer)
+                    : Write.remove(key)));
+    return new Commit(reads, encrypted, readBytes, claim);
+  }
+
+  /** Exactly the keys that the run has read. */
+  public Footprint keysRead() {
+    return Footprint.of(reads.stream().map(Changes::keysOf));
+  }
+
+  public Footprint keysWritten() {
+    return Footprint.of(writes.keySet().stream().map(Footprint::rangeOf));
+  }
+
+  private static Range<Bytes> keysOf(Read read) {
+    return read instanceof Read.Range range
+        ? Range.closedOpen(range.from(), range.to())
+        : Footprint.rangeOf(((Read.Row) read).key());
+  }
+}

@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.transaction;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.common.collect.Comparators;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.pawl.domain.commit.Claim;
+import io.pawl.domain.commit.Footprint;
+import io.pawl.ports.system.Scheduler;
+import java.time.Duration;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+/**
+ * The {@linkplain Claim claims} that have not ended, in the order of the log. It decides only the
+ * order of attempts, so it can use a clock, and can differ between members. Thread-safe.
+ *
+ * <p>A claim's turn begins once no earlier claim conflicts with it, and ends with its commit. If
+ * the turn runs out instead, its node may be dead, so all of that node's claims end. However many
+ * calls a node had, its death therefore costs the others one turn.
+ */
+public final class ClaimQueue {
+  public static final Duration MAX_TURN = Duration.ofSeconds(10);
+
+  /** Allows for a commit, and for a short pause of the process. */
+  private static final Duration MIN_TURN = Duration.ofSeconds(1);
+
+  /** Further claims are ignored, and their transactions back off and retry instead. */
+  static final int MAX_CLAIMS = 1000;
+
+  private final Scheduler scheduler;
+
+  /** By their numbers, which grow with each claim. */
+  @GuardedBy("this")
+  private final NavigableMap<Long, Place> places = new TreeMap<>();
+
+  @GuardedBy("this")
+  private long nextNumber;
+
+  private static final class Place {
+    final long number;
+    final Claim claim;
+    final CompletableFuture<Void> turn = new CompletableFuture<>();
+
+    /** The last of the earlier claims that conflict with this one. */
+    Optional<Place> predecessor = Optional.empty();
+
+    Optional<CompletableFuture<Void>> expiry = Optional.empty();
+
+    Place(long number, Claim claim) {
+      this.number = number;
+      this.claim = claim;
+    }
+  }
+
+  ClaimQueue(Scheduler scheduler) {
+    this.scheduler = scheduler;
+  }
+
+  /** The turn to claim for a function whose last run took this long. */
+  public static Duration turnFor(Duration run) {
+    return Comparators.min(MIN_TURN.plus(run.multipliedBy(2)), MAX_TURN);
+  }
+
+  /** Adds a claim to the end of the queue. It replaces an earlier one with the same id. */
+  synchronized void add(Claim claim) {
+    end(earlier -> earlier.id() == claim.id());
+    if (hasRoom()) {
+      Place place = new Place(nextNumber++, claim);
+      places.put(place.number, place);
+      waitOrBeginTurn(place, place.number);
+    }
+  }
+
+  /**
+   * Finds the claim that a place has to wait for.
+   *
+   * @param checkedFrom the claims from this number on are known not to hold it back. A place
+   *     therefore compares itself with each earlier one at most once
+   */
+  @GuardedBy("this")
+  private void waitOrBeginTurn(Place place, long checkedFrom) {
+    place.predecessor = lastConflictBefore(checkedFrom, place.claim.reads(), place.claim.writes());
+    if (place.predecessor.isEmpty()) {
+      Duration turn = Comparators.min(Duration.ofMillis(place.claim.turnMillis()), MAX_TURN);
+      place.expiry = Optional.of(scheduler.after(turn));
+      var unused = place.expiry.get().thenRun(() -> expire(place));
+      place.turn.complete(null);
+    }
+  }
+
+  @GuardedBy("this")
+  private Optional<Place> lastConflictBefore(long number, Footprint reads, Footprint writes) {
+    for (Place earlier : places.headMap(number, false).descendingMap().values()) {
+      if (earlier.claim.conflictsWith(reads, writes)) {
+        return Optional.of(earlier);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private synchronized void expire(Place place) {
+    if (places.containsKey(place.number)) {
+      end(claim -> claim.node() == place.claim.node());
+    }
+  }
+
+  /** Ends some claims, and begins the turns that they have held up. */
+  synchronized void end(Predicate<Claim> hasEnded) {
+    List<Place> ended = places.values().stream().filter(it -> hasEnded.test(it.claim)).toList();
+    ended.forEach(place -> places.remove(place.number));
+    for (Place place : List.copyOf(places.values())) {
+      Optional<Place> gone = place.predecessor.filter(it -> hasEnded.test(it.claim));
+      if (gone.isPresent()) {
+        waitOrBeginTurn(place, gone.get().number);
+      }
+    }
+    for (Place place : ended) {
+      place.expiry.ifPresent(timer -> timer.complete(null));
+      place.turn.complete(null);
+    }
+  }
+
+  public synchronized boolean isEmpty() {
+    return places.isEmpty();
+  }
+
+  public synchronized boolean hasRoom() {
+    return places.size() < MAX_CLAIMS;
+  }
+
+  public synchronized boolean contains(Claim claim) {
+    return find(claim.id()).filter(place -> place.claim.equals(claim)).isPresent();
+  }
+
+  /**
+   * Returns a claim that a transaction with these keys must let go first.
+   *
+   * @param own the id of the transaction's own claim, which later claims cannot hold back
+   */
+  public synchronized Optional<Claim> conflictAhead(
+      Optional<Long> own, Footprint reads, Footprint writes) {
+    long number = own.flatMap(this::find).map(place -> place.number).orElse(nextNumber);
+    return lastConflictBefore(number, reads, writes).map(place -> place.claim);
+  }
+
+  /**
+   * Completes once a claim's turn has begun, or the claim is not in the queue. That may happen on
+   * the applier's thread, which must not block.
+   */
+  public synchronized CompletableFuture<Void> turnOf(long id) {
+    return find(id).map(place -> place.turn.copy()).orElse(completedFuture(null));
+  }
+
+  private synchronized Optional<Place> find(long id) {
+    return places.values().stream().filter(place -> place.claim.id() == id).findFirst();
+  }
+}

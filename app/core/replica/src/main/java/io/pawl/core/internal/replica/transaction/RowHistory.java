@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.transaction;
+
+import com.google.common.collect.Range;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.pawl.core.internal.replica.store.Direction;
+import io.pawl.core.internal.replica.store.OrderedKeys;
+import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.machine.OrderedBytes;
+import io.pawl.domain.wire.Bytes;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
+
+/**
+ * Gives each reader one unchanging state of a store that has no snapshots (ADR 0111). Thread-safe.
+ *
+ * <p>Before the applier changes rows, it saves their old versions here. A reader works in the
+ * opposite order: it first reads the store, and then looks for a version that was replaced after
+ * its own state. If the store's row is too new, the reader is therefore certain to find the right
+ * one. Neither side waits for the other.
+ *
+ * <p>All readers share the old versions, which stay until no open reader needs them. Beyond {@link
+ * #MAX_BYTES}, the oldest are dropped, and the readers that needed them fail.
+ */
+public final class RowHistory {
+  /** The most bytes of old versions, for all readers together. */
+  public static final int MAX_BYTES = 32 << 20;
+
+  /** What each old version counts toward {@link #MAX_BYTES}, besides its key and its envelope. */
+  public static final int OVERHEAD_BYTES = 320;
+
+  /** Limits how many rows are being loaded at once, and so the memory that they take. */
+  private static final int MAX_CONCURRENT_LOADS = 8;
+
+  private final OrderedBytes store;
+  private final OrderedKeys storedKeys;
+  private final Semaphore loads = new Semaphore(MAX_CONCURRENT_LOADS);
+
+  /**
+   * The old versions of each row, by the number of the state that replaced them. A version is empty
+   * if the row did not exist. Only the applier changes these maps.
+   */
+  private final NavigableMap<Bytes, NavigableMap<Long, Optional<Bytes>>> versions =
+      new ConcurrentSkipListMap<>();
+
+  /** Describes the {@link #versions}, oldest first. Confined to the applier. */
+  private final Deque<Saved> saved = new ArrayDeque<>();
+
+  private long savedBytes;
+
+  /** In the order of their opening, so the first one has the oldest state. */
+  @GuardedBy("this")
+  private final Set<Reader> open = new LinkedHashSet<>();
+
+  /** States are numbered consecutively. This is the one that a new reader gets. */
+  private volatile long latest;
+
+  /** The oldest state whose rows are all still known. */
+  private volatile long oldestKept;
+
+  /** The states before this one belong to a store that has since been replaced. */
+  private volatile long oldestValid;
+
+  private record Saved(Bytes key, long replacedBy, int bytes) {}
+
+  RowHistory(OrderedBytes store, OrderedKeys storedKeys) {
+    this.store = store;
+    this.storedKeys = storedKeys;
+  }
+
+  /** Saves the rows that the applier is about to change. */
+  void save(Set<Bytes> keys) {
+    long next = latest + 1;
+    for (Bytes key : keys) {
+      Optional<Bytes> row = store.get(key);
+      versions.computeIfAbsent(key, any -> new ConcurrentSkipListMap<>()).putIfAbsent(next, row);
+      int bytes = OVERHEAD_BYTES + key.length() + row.map(Bytes::length).orElse(0);
+      saved.add(new Saved(key, next, bytes));
+      savedBytes += bytes;
+    }
+  }
+
+  /** Gives new readers the state that the applier has just committed, and drops old versions. */
+  void advance() {
+    long oldestNeeded = publish();
+    while (!saved.isEmpty()
+        && (saved.element().replacedBy() <= oldestNeeded || savedBytes > MAX_BYTES)) {
+      drop(saved.remove());
+    }
+  }
+
+  /** Returns the oldest state that is being read. */
+  private synchronized long publish() {
+    latest = latest + 1;
+    return open.isEmpty() ? latest : open.iterator().next().state;
+  }
+
+  private void drop(Saved version) {
+    // Announce the loss first. A reader checks for it last, so it cannot miss a version unawares.
+    oldestKept = version.replacedBy();
+    versions.computeIfPresent(
+        version.key(),
+        (key, ofRow) -> {
+          ofRow.remove(version.replacedBy());
+          return ofRow.isEmpty() ? null : ofRow;
+        });
+    savedBytes -= version.bytes();
+  }
+
+  /** Fails all reads, because the store is about to be replaced or closed. */
+  void suspend() {
+    oldestValid = Long.MAX_VALUE;
+  }
+
+  /** Lets new readers read the replaced store. The earlier ones keep failing. */
+  synchronized void resume() {
+    open.clear();
+    advance();
+    oldestValid = latest;
+  }
+
+  /** Returns a reader of the latest state, which the caller must close. */
+  synchronized Reader open() {
+    Reader reader = new Reader(latest);
+    open.add(reader);
+    return reader;
+  }
+
+  private synchronized void close(Reader reader) {
+    open.remove(reader);
+  }
+
+  /**
+   * Reads the envelopes of one state. Its reads throw {@code READ_EXPIRED} once versions that it
+   * may need have been dropped, and {@code NODE_NOT_READY} once the store has been replaced.
+   */
+  final class Reader implements AutoCloseable {
+    private final long state;
+
+    private Reader(long state) {
+      this.state = state;
+    }
+
+    Optional<Bytes> get(Bytes key) {
+      Optional<Bytes> current = load(key);
+      Optional<Bytes> row = replacedVersionOf(key).map(Map.Entry::getValue).orElse(current);
+      requireIntact();
+      return row;
+    }
+
+    private Optional<Bytes> load(Bytes key) {
+      loads.acquireUninterruptibly();
+      try {
+        return store.get(key);
+      } finally {
+        loads.release();
+      }
+    }
+
+    /** Returns the key of the first row that a scan of the range visits, without loading it. */
+    Optional<Bytes> firstKey(Range<Bytes> range, Direction direction) {
+      Range<Bytes> rest = range;
+      while (true) {
+        Optional<Bytes> current = storedKeys.first(rest, direction);
+        Optional<Bytes> changed = direction.firstOf(versions.navigableKeySet(), rest);
+        Optional<Bytes> key =
+            Stream.concat(current.stream(), changed.stream()).min(direction.order());
+        if (key.isEmpty() || existed(key.get(), /* existsNow= */ key.equals(current))) {
+          requireIntact();
+          return key;
+        }
+        rest = direction.remaining(key.get(), rest);
+      }
+    }
+
+    private boolean existed(Bytes key, boolean existsNow) {
+      return replacedVersionOf(key).map(it -> it.getValue().isPresent()).orElse(existsNow);
+    }
+
+    /** This state's version of a row, if a later state has replaced it. */
+    private Optional<Map.Entry<Long, Optional<Bytes>>> replacedVersionOf(Bytes key) {
+      return Optional.ofNullable(versions.get(key)).map(ofRow -> ofRow.higherEntry(state));
+    }
+
+    /** Whether a row in these ranges is known to differ between this state and the latest one. */
+    boolean seesChangeIn(Stream<Range<Bytes>> ranges) {
+      return latest > state
+          && ranges
+              .flatMap(
+                  it -> versions.subMap(it.lowerEndpoint(), it.upperEndpoint()).values().stream())
+              .map(ofRow -> ofRow.higherKey(state))
+              .anyMatch(replacedBy -> replacedBy != null && replacedBy <= latest);
+    }
+
+    /** Whether these ranges certainly have the same rows in this state as in the latest one. */
+    boolean isCurrentIn(Stream<Range<Bytes>> ranges) {
+      return !seesChangeIn(ranges) && state >= oldestKept && state >= oldestValid;
+    }
+
+    private void requireIntact() {
+      if (state < oldestValid) {
+        throw ClusterError.NODE_NOT_READY.fault(
+            "This member has installed a snapshot, or is being repaired.");
+      }
+      if (state < oldestKept) {
+        throw CoreError.READ_EXPIRED.fault(
+            "The rows that were replaced or removed since the function began to read exceed %s bytes.",
+            MAX_BYTES);
+      }
+    }
+
+    @Override
+    public void close() {
+      RowHistory.this.close(this);
+    }
+  }
+}

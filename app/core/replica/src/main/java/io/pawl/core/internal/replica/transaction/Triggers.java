@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.transaction;
+
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.Range;
+import com.google.common.collect.SetMultimap;
+import com.google.common.collect.TreeMultiset;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.pawl.core.internal.replica.store.Direction;
+import io.pawl.domain.commit.Footprint;
+import io.pawl.domain.wire.Bytes;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Tells watches when a row that they have read changes. A trigger fires once. Thread-safe.
+ *
+ * <p>Every key in a range starts with the common prefix of the range's bounds. The ranges are
+ * indexed by that prefix, so a change looks only at the ranges near its keys.
+ */
+final class Triggers {
+  @GuardedBy("this")
+  private final SetMultimap<Bytes, Watched> byPrefix = LinkedHashMultimap.create();
+
+  @GuardedBy("this")
+  private final Multiset<Integer> prefixLengths = TreeMultiset.create();
+
+  private record Watched(Bytes prefix, Range<Bytes> range, CompletableFuture<Void> trigger) {}
+
+  /** Completes a trigger at the next change to these keys. Completing it otherwise removes it. */
+  void add(Footprint keys, CompletableFuture<Void> trigger) {
+    List<Watched> ranges =
+        keys.ranges().stream().map(it -> new Watched(commonPrefixOf(it), it, trigger)).toList();
+    index(ranges);
+    var unused = trigger.whenComplete((fired, canceled) -> remove(ranges));
+  }
+
+  private static Bytes commonPrefixOf(Range<Bytes> range) {
+    Bytes from = range.lowerEndpoint();
+    return from.prefix(Arrays.mismatch(from.toArray(), range.upperEndpoint().toArray()));
+  }
+
+  private synchronized void index(List<Watched> ranges) {
+    for (Watched watched : ranges) {
+      if (byPrefix.put(watched.prefix(), watched)) {
+        prefixLengths.add(watched.prefix().length());
+      }
+    }
+  }
+
+  private synchronized void remove(List<Watched> ranges) {
+    for (Watched watched : ranges) {
+      if (byPrefix.remove(watched.prefix(), watched)) {
+        prefixLengths.remove(watched.prefix().length());
+      }
+    }
+  }
+
+  void fire(NavigableSet<Bytes> changed) {
+    affectedBy(changed).forEach(watched -> watched.trigger().complete(null));
+  }
+
+  private synchronized List<Watched> affectedBy(NavigableSet<Bytes> changed) {
+    Set<Bytes> prefixes = new LinkedHashSet<>();
+    for (int length : prefixLengths.elementSet()) {
+      changed.forEach(key -> prefixes.add(key.prefix(length)));
+    }
+    List<Watched> nearby = new ArrayList<>();
+    for (Bytes prefix : prefixes) {
+      nearby.addAll(byPrefix.get(prefix));
+    }
+    nearby.removeIf(watched -> Direction.ASCENDING.firstOf(changed, watched.range()).isEmpty());
+    return nearby;
+  }
+
+  void fireAll() {
+    all().forEach(watched -> watched.trigger().complete(null));
+  }
+
+  private synchronized List<Watched> all() {
+    return List.copyOf(byPrefix.values());
+  }
+}

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.call;
+
+import static io.pawl.core.internal.replica.RawLedger.storedKey;
+
+import com.google.common.collect.Range;
+import io.pawl.core.internal.replica.ScriptedReplica;
+import io.pawl.core.internal.replica.TestStates;
+import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.store.Direction;
+import io.pawl.core.internal.replica.transaction.Run;
+import io.pawl.domain.commit.Commit;
+import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.commit.Write;
+import io.pawl.domain.machine.Rows;
+import io.pawl.domain.seal.Sealer;
+import io.pawl.domain.wire.Bytes;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A follower with the {@link RawLedger}, whose rows a test changes through another member. */
+final class ScriptedRows {
+  static final Range<Bytes> ALL = Range.closedOpen(storedKey(""), storedKey("~"));
+
+  final ScriptedReplica member = ScriptedReplica.bootstrapped(CommitSlice.CATALOG);
+  final Calls calls = member.calls;
+
+  private final Sealer sealer = member.await(member.replica.cipher().sealer(Threads.DIRECT));
+
+  /** Returns a blind write. */
+  Commit put(String key, String value) {
+    return new Commit(List.of(), List.of(Write.put(storedKey(key), Bytes.utf8(value), sealer)), 0);
+  }
+
+  /** Commits a write, and applies it on the follower. */
+  void set(String key, String value) {
+    member.commit(put(key, value));
+  }
+
+  /** Makes the follower skip to the leader's state. */
+  void installSnapshot(Path directory) {
+    member.log.leader.writeSnapshot(directory.resolve("snapshot"));
+    member.replica.applier().readSnapshot(directory.resolve("snapshot"));
+  }
+
+  /** Replaces the follower's replica, as a repair does. Its store stays open. */
+  void repair() {
+    member.replica.transactions().close();
+    member.replica.keys().close();
+    member.restart(TestStates.KEK);
+  }
+
+  static String get(Run run, String key) {
+    return run.get(storedKey(key)).flatMap(Bytes::decodeUtf8).orElse("none");
+  }
+
+  static List<String> scan(Run run, Direction direction, int limit) {
+    return run.scan(ALL, direction, limit).values().stream().map(Rows::string).toList();
+  }
+}

@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.collect.Range;
+import com.google.common.primitives.Ints;
+import io.pawl.core.internal.replica.store.Direction;
+import io.pawl.core.internal.replica.store.OrderedKeys;
+import io.pawl.domain.commit.Footprint;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.testkit.InMemoryStore;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+
+/** Compares readers with copies of the store that were taken when they were opened. */
+final class RowHistoryProperties {
+  private static final int KEYS = 6;
+  private static final Range<Bytes> ALL = Range.closedOpen(key(0), key(KEYS));
+
+  private final InMemoryStore store = new InMemoryStore();
+  private final RowHistory history = new RowHistory(store, OrderedKeys.byScanning(store));
+
+  enum Action {
+    PUT,
+    REMOVE,
+    OPEN,
+    CLOSE
+  }
+
+  record Step(Action action, int key) {}
+
+  private record Open(
+      RowHistory.Reader reader, NavigableMap<Bytes, Bytes> rows, Set<Bytes> changed) {}
+
+  @Property(tries = 200)
+  void a_reader_sees_its_state_before_during_and_after_each_change(
+      @ForAll("steps") List<Step> steps) {
+    InMemoryStore rows = new InMemoryStore();
+    RowHistory versions = new RowHistory(rows, OrderedKeys.byScanning(rows));
+    NavigableMap<Bytes, Bytes> model = new TreeMap<>();
+    List<Open> readers = new ArrayList<>();
+    int writes = 0;
+
+    for (Step step : steps) {
+      Bytes key = key(step.key());
+      if (step.action() == Action.OPEN) {
+        readers.add(new Open(versions.open(), new TreeMap<>(model), new HashSet<>()));
+      } else if (step.action() != Action.CLOSE) {
+        Optional<Bytes> row = Optional.of(key(++writes)).filter(any -> step.action() == Action.PUT);
+        versions.save(Set.of(key));
+        readers.forEach(RowHistoryProperties::verify);
+        rows.commit(Map.of(key, row));
+        readers.add(new Open(versions.open(), new TreeMap<>(model), new HashSet<>()));
+        readers.forEach(RowHistoryProperties::verify);
+        versions.advance();
+        model.compute(key, (any, old) -> row.orElse(null));
+        readers.forEach(open -> open.changed().add(key));
+        readers.forEach(RowHistoryProperties::verify);
+        readers.remove(readers.size() - 1).reader().close();
+      } else if (!readers.isEmpty()) {
+        readers.remove(step.key() % readers.size()).reader().close();
+      }
+    }
+  }
+
+  private static void verify(Open open) {
+    RowHistory.Reader reader = open.reader();
+    for (int number = 0; number < KEYS; number++) {
+      Bytes key = key(number);
+      assertThat(reader.get(key)).isEqualTo(Optional.ofNullable(open.rows().get(key)));
+      assertThat(reader.firstKey(Range.closedOpen(key, key(KEYS)), Direction.ASCENDING))
+          .isEqualTo(Optional.ofNullable(open.rows().ceilingKey(key)));
+      assertThat(reader.firstKey(Range.closedOpen(key(0), key), Direction.DESCENDING))
+          .isEqualTo(Optional.ofNullable(open.rows().lowerKey(key)));
+      assertThat(reader.isCurrentIn(Stream.of(Footprint.rangeOf(key))))
+          .isEqualTo(!open.changed().contains(key));
+    }
+  }
+
+  @Provide
+  Arbitrary<List<Step>> steps() {
+    return Combinators.combine(
+            Arbitraries.of(Action.class), Arbitraries.integers().between(0, KEYS - 1))
+        .as(Step::new)
+        .list()
+        .ofMaxSize(30);
+  }
+
+  @Example
+  void only_the_readers_that_need_more_than_the_limit_expire() {
+    int rowBytes = (1 << 20) - RowHistory.OVERHEAD_BYTES - key(0).length();
+    Bytes mebibyte = Bytes.wrap(new byte[rowBytes]);
+    put(mebibyte);
+    RowHistory.Reader older = history.open();
+    put(mebibyte);
+    RowHistory.Reader newer = history.open();
+    IntStream.range(1, RowHistory.MAX_BYTES >> 20).forEach(any -> put(mebibyte));
+    assertThat(older.get(key(0))).isPresent();
+
+    put(mebibyte);
+
+    assertThatThrownBy(() -> older.get(key(1))).hasMessageStartingWith("READ_EXPIRED");
+    assertThatThrownBy(() -> older.firstKey(ALL, Direction.ASCENDING))
+        .hasMessageStartingWith("READ_EXPIRED");
+    assertThat(older.isCurrentIn(Stream.of(Footprint.rangeOf(key(1))))).isFalse();
+    assertThat(newer.get(key(0))).isPresent();
+  }
+
+  @Example
+  void versions_are_dropped_once_their_readers_have_closed() {
+    RowHistory.Reader reader = history.open();
+    reader.close();
+
+    put(key(1));
+
+    assertThatThrownBy(() -> reader.get(key(0))).hasMessageStartingWith("READ_EXPIRED");
+  }
+
+  @Example
+  void no_reader_spans_the_replacement_of_the_store() {
+    RowHistory.Reader before = history.open();
+    history.suspend();
+    RowHistory.Reader during = history.open();
+    assertThatThrownBy(() -> during.get(key(0))).hasMessageStartingWith("NODE_NOT_READY");
+
+    history.resume();
+
+    for (RowHistory.Reader reader : List.of(before, during)) {
+      assertThatThrownBy(() -> reader.get(key(0))).hasMessageStartingWith("NODE_NOT_READY");
+      assertThat(reader.isCurrentIn(Stream.of(ALL))).isFalse();
+    }
+    assertThat(history.open().get(key(0))).isEmpty();
+  }
+
+  private void put(Bytes row) {
+    history.save(Set.of(key(0)));
+    store.commit(Map.of(key(0), Optional.of(row)));
+    history.advance();
+  }
+
+  private static Bytes key(int number) {
+    return Bytes.wrap(Ints.toByteArray(number));
+  }
+}

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.simulation;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.core.Codec;
+import io.pawl.core.Database;
+import io.pawl.core.KeyRange;
+import io.pawl.core.Table;
+import io.pawl.core.Transaction;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Callers that compete for the same rows, on members that are chosen at random. */
+final class FairnessTest {
+  private static final Table<String, Long> COUNTS = Table.of("count", Codec.UTF_8, Codec.LONG);
+  private static final int CALLERS = 12;
+  private static final Duration LOAD = Duration.ofSeconds(5);
+
+  @Test
+  void every_caller_of_a_hot_row_gets_its_share() {
+    simulate(
+        cluster -> {
+          List<Long> commits = compete(cluster, FairnessTest::increment);
+
+          assertFair(commits);
+          assertThat(
+                  cluster
+                      .database()
+                      .blocking()
+                      .<Optional<Long>, RuntimeException>read(view -> view.get(COUNTS, "hot")))
+              .contains(commits.stream().mapToLong(it -> it).sum());
+        });
+  }
+
+  /** Each run uses another row than the one that its claim names. */
+  @Test
+  void every_consumer_of_a_queue_gets_its_share() {
+    Table<Integer, String> queue = Table.of("queue", Codec.INTEGER, Codec.UTF_8);
+    simulate(
+        cluster -> {
+          cluster
+              .database()
+              .blocking()
+              .run(tx -> IntStream.range(0, 1000).forEach(id -> tx.put(queue, id, "")));
+
+          assertFair(
+              compete(
+                  cluster,
+                  tx -> tx.remove(queue, tx.scan(queue, KeyRange.all(), 1).rows().get(0).key())));
+        });
+  }
+
+  private static void increment(Transaction tx) {
+    tx.put(COUNTS, "hot", tx.get(COUNTS, "hot").orElse(0L) + 1);
+  }
+
+  private static void assertFair(List<Long> commits) {
+    assertThat(Collections.min(commits))
+        .as("%s", commits)
+        .isGreaterThanOrEqualTo(Collections.max(commits) * 2 / 3)
+        .isPositive();
+  }
+
+  /** Returns the number of commits of each caller. */
+  private static List<Long> compete(SimulatedCluster cluster, Transaction.Action action) {
+    CompletableFuture<Void> end = cluster.after(LOAD);
+    List<CompletableFuture<Long>> callers =
+        Stream.generate(() -> repeat(cluster.database(), action, end)).limit(CALLERS).toList();
+    return callers.stream().map(cluster::await).toList();
+  }
+
+  private static CompletableFuture<Long> repeat(
+      Database database, Transaction.Action action, CompletableFuture<?> end) {
+    return end.isDone()
+        ? completedFuture(0L)
+        : database
+            .run(action)
+            .thenCompose(done -> repeat(database, action, end))
+            .thenApply(later -> later + 1);
+  }
+
+  private static void simulate(Consumer<SimulatedCluster> test) {
+    Simulation.of(3)
+        .drive(
+            new Scenario<>(0, List.of(new Scenario.Step<>(List.of(), "the test"))),
+            (cluster, action) -> test.accept(cluster));
+  }
+}

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.domain.commit;
+
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
+import io.pawl.domain.machine.Rows;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The keys that a function has read or written. A footprint that is kept or sent must first be cut
+ * down to {@link #MAX_BYTES}, by {@linkplain #widened adding} keys or by {@linkplain #narrowed
+ * dropping} some.
+ *
+ * <pre>
+ * footprint     range_count u32 | ranges, each: from_len u32 | from | to_len u32 | to
+ * </pre>
+ *
+ * @param ranges ascending and disjoint. Each includes its lower bound, and excludes its upper bound
+ */
+public record Footprint(List<Range<Bytes>> ranges) {
+  /** Enough for about 20 separate lookups or scans with short keys. */
+  public static final int MAX_BYTES = 4096;
+
+  /** What each range counts toward {@link #MAX_BYTES}, in addition to its bounds. */
+  private static final int OVERHEAD_BYTES = 128;
+
+  public Footprint {
+    ranges = List.copyOf(ranges);
+  }
+
+  /** Returns exactly the keys in these ranges, which may overlap and come in any order. */
+  public static Footprint of(Stream<Range<Bytes>> ranges) {
+    RangeSet<Bytes> keys = TreeRangeSet.create();
+    ranges.forEach(keys::add);
+    return new Footprint(List.copyOf(keys.asRanges()));
+  }
+
+  /** Returns the range that contains only this key. */
+  public static Range<Bytes> rangeOf(Bytes key) {
+    return Range.closedOpen(key, Rows.successor(key));
+  }
+
+  /**
+   * Returns a footprint that fits, and includes all of these keys. If necessary, it covers each
+   * table from its first key to its last. If there are too many tables, it covers those between
+   * too.
+   */
+  public Footprint widened() {
+    if (fits()) {
+      return this;
+    }
+    Map<String, Range<Bytes>> byTable = new LinkedHashMap<>();
+    ranges.forEach(it -> byTable.merge(SealedRows.tableOf(it.lowerEndpoint()), it, Range::span));
+    Footprint tables = of(byTable.values().stream());
+    return tables.fits() ? tables : of(ranges.stream().reduce(Range::span).stream());
+  }
+
+  /** Returns this footprint if it fits, and otherwise its first range that overlaps the other. */
+  public Footprint narrowed(Footprint other) {
+    return fits() ? this : of(firstOverlapWith(other).stream());
+  }
+
+  private boolean fits() {
+    return ranges.stream().mapToLong(Footprint::sizeOf).sum() <= MAX_BYTES;
+  }
+
+  private static long sizeOf(Range<Bytes> range) {
+    return OVERHEAD_BYTES + (long) range.lowerEndpoint().length() + range.upperEndpoint().length();
+  }
+
+  boolean intersects(Footprint other) {
+    return firstOverlapWith(other).isPresent();
+  }
+
+  /**
+   * Returns the first of these ranges that overlaps one of the other's, in a single pass over both.
+   */
+  private Optional<Range<Bytes>> firstOverlapWith(Footprint other) {
+    int own = 0;
+    int theirs = 0;
+    while (own < ranges.size() && theirs < other.ranges.size()) {
+      if (precedes(ranges.get(own), other.ranges.get(theirs))) {
+        own++;
+      } else if (precedes(other.ranges.get(theirs), ranges.get(own))) {
+        theirs++;
+      } else {
+        return Optional.of(ranges.get(own));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean precedes(Range<Bytes> first, Range<Bytes> second) {
+    return first.upperEndpoint().compareTo(second.lowerEndpoint()) <= 0;
+  }
+
+  void writeTo(ByteWriter out) {
+    out.u32(ranges.size());
+    ranges.forEach(range -> out.blob(range.lowerEndpoint()).blob(range.upperEndpoint()));
+  }
+
+  static Footprint read(ByteReader in) {
+    return new Footprint(in.list(in.u32("range_count"), Footprint::readRange));
+  }
+
+  private static Range<Bytes> readRange(ByteReader in) {
+    Bytes from = in.blob("from");
+    Bytes to = in.blob("to");
+    in.require(from.compareTo(to) < 0, "A range of keys is empty.");
+    return Range.closedOpen(from, to);
+  }
+}
