@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.simulation;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+
+import io.pawl.core.Codec;
+import io.pawl.core.Database;
+import io.pawl.core.KeyRange;
+import io.pawl.core.Row;
+import io.pawl.core.Table;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+
+/** The recipe does what its page says. */
+final class JobLeaseProperties {
+  private static final String JOB = "billing";
+
+  /** The token of each step that has committed, in order. */
+  private static final Table<Long, Long> STEPS = Table.of("step", Codec.LONG, Codec.LONG);
+
+  private static final Scenario<String> ONE_STEP =
+      new Scenario<>(0, List.of(new Scenario.Step<>(List.of(), "the test")));
+
+  /** Each action is an instance, whose clock is off by that many seconds. */
+  @Property(tries = 15, seed = "1")
+  void no_step_follows_one_of_a_later_holder_whatever_the_clocks_say(
+      @ForAll("instances") Scenario<Integer> instances) {
+    Simulation.of(3)
+        .drive(
+            instances,
+            (cluster, offset) ->
+                cluster.start(db -> acquireAndWork(cluster, lease(cluster, db, offset))),
+            cluster ->
+                assertThat(
+                        cluster
+                            .call(db -> db.read(view -> view.scan(STEPS, KeyRange.all())))
+                            .stream()
+                            .map(Row::value)
+                            .toList())
+                    .isSorted());
+  }
+
+  @Provide
+  Arbitrary<Scenario<Integer>> instances() {
+    return Scenario.of(Arbitraries.integers().between(0, 300));
+  }
+
+  private static CompletableFuture<?> acquireAndWork(SimulatedCluster cluster, JobLease lease) {
+    return lease
+        .acquireOrRenew()
+        .thenCompose(
+            token ->
+                token.isEmpty()
+                    ? completedFuture(null)
+                    : work(cluster, lease, token.getAsLong(), 5));
+  }
+
+  /** Keeps working without a renewal, like an instance that has not noticed a takeover. */
+  private static CompletableFuture<Void> work(
+      SimulatedCluster cluster, JobLease lease, long token, int steps) {
+    return steps == 0
+        ? completedFuture(null)
+        : lease
+            .runAsHolder(token, tx -> tx.put(STEPS, tx.count(STEPS, KeyRange.all()), token))
+            .thenCompose(done -> cluster.after(Duration.ofMillis(500)))
+            .thenCompose(elapsed -> work(cluster, lease, token, steps - 1));
+  }
+
+  @Example
+  void the_lease_lasts_while_it_is_renewed_and_then_fences_its_holder() {
+    Simulation.of(3)
+        .drive(
+            ONE_STEP,
+            (cluster, action) -> {
+              JobLease first = lease(cluster, cluster.database(), 0);
+              JobLease second = lease(cluster, cluster.database(), 0);
+              long token = cluster.await(first.acquireOrRenew()).orElseThrow();
+              for (int i = 0; i < 6; i++) {
+                cluster.await(cluster.after(JobLease.TTL.dividedBy(3)));
+                assertThat(cluster.await(second.tick(tx -> {}))).isFalse();
+                assertThat(cluster.await(first.tick(tx -> {}))).isTrue();
+              }
+
+              cluster.await(cluster.after(JobLease.TTL));
+
+              assertThat(cluster.await(second.tick(tx -> {}))).isTrue();
+              assertThat(cluster.await(first.runAsHolder(token, tx -> fail("Not fenced."))))
+                  .isFalse();
+              assertThat(cluster.await(first.tick(tx -> {}))).isFalse();
+            });
+  }
+
+  /** Putting the old rows back stands in for the restore, which the simulation lacks. */
+  @Example
+  void a_token_from_after_a_backup_is_not_issued_again_after_its_restore() {
+    Simulation.of(1)
+        .drive(
+            ONE_STEP,
+            (cluster, action) -> {
+              Supplier<Long> acquire =
+                  () ->
+                      cluster
+                          .await(lease(cluster, cluster.database(), 0).acquireOrRenew())
+                          .orElseThrow();
+              long backedUp = acquire.get();
+              cluster.await(cluster.after(JobLease.TTL));
+              long lost = acquire.get();
+
+              cluster
+                  .database()
+                  .blocking()
+                  .run(
+                      tx -> {
+                        tx.put(JobLease.TOKENS, JOB, backedUp);
+                        tx.put(JobLease.EXPIRIES, JOB, backedUp + JobLease.TTL.toMillis());
+                      });
+
+              assertThat(acquire.get()).isGreaterThan(lost);
+            });
+  }
+
+  private static JobLease lease(SimulatedCluster cluster, Database database, int offsetSeconds) {
+    return new JobLease(
+        database, JOB, () -> Instant.EPOCH.plus(cluster.now()).plusSeconds(offsetSeconds));
+  }
+}
