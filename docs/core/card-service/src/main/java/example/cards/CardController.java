@@ -25,7 +25,7 @@ import org.springframework.web.bind.annotation.RestController;
  * Tomcat's thread pool limits how many run at once.
  */
 @RestController
-record CardController(Cards cards) {
+record CardController(Cards cards, PageSize pageSize) {
   record Tokenization(CardNumber number, Instant expiresAt) {
     Tokenization {
       requireNonNull(number);
@@ -69,8 +69,9 @@ record CardController(Cards cards) {
   List<Summary> list(
       @PathVariable UUID merchant,
       @RequestParam Optional<UUID> after,
-      @RequestParam(defaultValue = "100") int limit) {
-    return cards.list(merchant, after, limit).join().stream().map(Summary::of).toList();
+      @RequestParam Optional<Integer> limit) {
+    List<Card> page = cards.list(merchant, after, limit.orElseGet(pageSize::get)).join();
+    return page.stream().map(Summary::of).toList();
   }
 
   @GetMapping("/merchants/{merchant}/cards/{token}")
@@ -88,5 +89,22 @@ record CardController(Cards cards) {
   ResponseEntity<Detokenized> detokenize(@PathVariable UUID merchant, @PathVariable UUID token) {
     CardNumber number = cards.get(merchant, token).join().number();
     return ResponseEntity.ok().cacheControl(CacheControl.noStore()).body(new Detokenized(number));
+  }
+
+  @GetMapping("/report")
+  Report report() {
+    return Report.read(cards.database(), /* pageSize= */ 1000).join();
+  }
+
+  @PutMapping("/settings/page-size")
+  @ResponseStatus(HttpStatus.NO_CONTENT)
+  void setPageSize(@RequestBody int size) {
+    pageSize.set(size).join();
+  }
+
+  /** What this instance has loaded. */
+  @GetMapping("/settings/page-size")
+  int getPageSize() {
+    return pageSize.get();
   }
 }

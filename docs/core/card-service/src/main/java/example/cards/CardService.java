@@ -90,4 +90,9 @@ public class CardService {
   Cards cards(Node node) {
     return new Cards(node.database(), /* batchSize= */ 100);
   }
+
+  @Bean
+  PageSize pageSize(Node node) {
+    return new PageSize(node.database());
+  }
 }

@@ -66,6 +66,8 @@ class CardsTest {
               assertIndexesMatchCards(cluster);
               assertAcknowledgedCardsAreKept(cluster, attempts);
               assertOneRenewalWinsEachVersion(attempts);
+              assertThat(cluster.call(db -> Report.read(db, BATCH_SIZE)).cards())
+                  .isEqualTo(rows(cluster, Cards.CARDS).size());
             });
   }
 
