@@ -39,9 +39,14 @@ final class BankControlsTest {
     return Stream.of(
         argumentSet(
             "a read sees a mix of two states",
-            Patch.of("Readers", "!current.contains(this)", "false"),
+            CoreBugs.MIXED_STATES,
             NO_OUTAGE,
             "The total of the balances"),
+        argumentSet(
+            "a watch misses changes",
+            CoreBugs.MISSED_CHANGES,
+            NO_OUTAGE,
+            "has seen the whole ledger"),
         argumentSet(
             "a read skips its barrier",
             Patch.of("call/Call", ".catchUp()", ".ports().scheduler().after(Duration.ZERO)"),
@@ -65,7 +70,7 @@ final class BankControlsTest {
             "The unique emails"),
         argumentSet(
             "a removal is dropped",
-            Patch.of("transaction/Run", "recorded.addWrite(key, Optional.empty());", ""),
+            Patch.of("transaction/Run", "writable().addWrite(key, Optional.empty());", ""),
             NO_OUTAGE,
             "The index on"),
         argumentSet(

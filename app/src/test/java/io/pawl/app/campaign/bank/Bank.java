@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.campaign.bank;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.pawl.core.Codec;
 import io.pawl.core.Database;
 import io.pawl.core.KeyRange;
@@ -8,6 +10,8 @@ import io.pawl.core.Page;
 import io.pawl.core.Pair;
 import io.pawl.core.Table;
 import io.pawl.core.Transaction;
+import io.pawl.core.View;
+import io.pawl.core.Watch;
 import io.pawl.core.internal.protocol.json.Json;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,6 +46,8 @@ public final class Bank {
   private static final Duration THINK_TIME = Duration.ofMillis(10);
 
   private final Database database;
+  private final Watch watch;
+  private volatile Watched watched = new Watched(List.of(), 0, false);
 
   public record Transfer(String id, String from, String to, long amount, long timeoutMillis) {}
 
@@ -51,6 +57,14 @@ public final class Bank {
 
   /** All accounts, and some or all entries of the ledger. */
   public record Statement(List<Account> accounts, List<Entry> entries) {}
+
+  /**
+   * What a member's watch has last seen.
+   *
+   * @param entries the length of the ledger
+   * @param hasGoneBack whether any result has had fewer entries than the one before it
+   */
+  public record Watched(List<Account> accounts, long entries, boolean hasGoneBack) {}
 
   public record Customer(String name, String email) {}
 
@@ -67,6 +81,23 @@ public final class Bank {
 
   Bank(Database database) {
     this.database = database;
+    this.watch =
+        database.watch(
+            view -> new Watched(accounts(view), view.count(LEDGER, KeyRange.all()), false),
+            this::onWatched);
+  }
+
+  private void onWatched(Watched next) {
+    boolean hasGoneBack = watched.hasGoneBack() || next.entries() < watched.entries();
+    watched = new Watched(next.accounts(), next.entries(), hasGoneBack);
+  }
+
+  /** Fails if the watch has ended. */
+  CompletableFuture<Watched> watched() {
+    return watch
+        .failure()
+        .map(CompletableFuture::<Watched>failedFuture)
+        .orElse(completedFuture(watched));
   }
 
   /** Checks the credit limit last, so that a declined transfer has writes to discard. */
@@ -91,21 +122,21 @@ public final class Bank {
 
   /** Reads the accounts, and the entries whose receipts start with a prefix. */
   CompletableFuture<Statement> statement(String prefix) {
-    return database.transact(
-        tx ->
+    return database.read(
+        view ->
             new Statement(
-                accounts(tx),
-                tx.scan(LEDGER, KeyRange.prefix(prefix)).stream()
+                accounts(view),
+                view.scan(LEDGER, KeyRange.prefix(prefix)).stream()
                     .map(row -> new Entry(row.key(), row.value()))
                     .toList()));
   }
 
-  private static List<Account> accounts(Transaction tx) throws InterruptedException {
+  private static List<Account> accounts(View view) throws InterruptedException {
     List<Account> accounts = new ArrayList<>();
     Optional<KeyRange<String>> rest = Optional.of(KeyRange.all());
     while (rest.isPresent()) {
       Thread.sleep(THINK_TIME.toMillis());
-      Page<String, Long> page = tx.scan(BALANCES, rest.get(), 1);
+      Page<String, Long> page = view.scan(BALANCES, rest.get(), 1);
       page.rows().forEach(row -> accounts.add(new Account(row.key(), row.value())));
       rest = page.next();
     }

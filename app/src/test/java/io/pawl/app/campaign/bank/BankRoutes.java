@@ -88,6 +88,7 @@ public final class BankRoutes {
     return switch (method + " " + (path.startsWith(VALUES_PATH) ? VALUES_PATH : path)) {
       case "POST /transfers" -> bank.transfer(Json.read(body, Bank.Transfer.class));
       case "POST /statement" -> bank.statement(body);
+      case "GET /watched" -> bank.watched();
       case "POST /customers" -> bank.save(Json.read(body, Bank.Customer.class));
       case "GET /customers" -> bank.customers();
       case "GET /keys/old" -> keys.list().thenApply(OldKeys::of);

@@ -13,6 +13,7 @@ import io.pawl.app.harness.Attempt;
 import io.pawl.app.harness.Background;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.core.internal.protocol.json.Json;
+import io.pawl.ports.testkit.Deadline;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
@@ -29,7 +30,7 @@ import java.util.concurrent.ThreadLocalRandom;
 /**
  * The bank's clients move money between a few accounts. Every read sees the same total. A transfer
  * takes effect exactly once if it was acknowledged, never if it has failed, and at most once if its
- * outcome is unknown.
+ * outcome is unknown. Each member's watch sees that total too, and ends with the whole ledger.
  */
 public final class Transfers implements Workload {
   private static final int ACCOUNTS = 4;
@@ -98,6 +99,17 @@ public final class Transfers implements Workload {
     if (!response.isUnavailable()) {
       check(response.as(Bank.Statement.class), Set.of(latest), member);
     }
+    Attempt watched = member.attempt("GET", "/watched", "");
+    if (!watched.isUnavailable()) {
+      check(watched.as(Bank.Watched.class), member);
+    }
+  }
+
+  private static void check(Bank.Watched watched, TestHttpClient member) {
+    assertThat(watched.accounts().stream().mapToLong(Bank.Account::balance).sum())
+        .as("The total of the balances that %s has watched: %s", member, watched.accounts())
+        .isZero();
+    assertThat(watched.hasGoneBack()).as("The watch of %s has gone back", member).isFalse();
   }
 
   private static void check(
@@ -128,7 +140,16 @@ public final class Transfers implements Workload {
       assertThat(statement.accounts())
           .as("The balances according to the ledger of %s", member)
           .isEqualTo(accountsAfter(applied));
+      Deadline.await(
+          () -> "the watch of %s has seen the whole ledger".formatted(member),
+          () -> watchedOn(member).entries() >= applied.size());
     }
+  }
+
+  private static Bank.Watched watchedOn(TestHttpClient member) {
+    Bank.Watched watched = member.sendUntilServed("GET", "/watched", "").as(Bank.Watched.class);
+    check(watched, member);
+    return watched;
   }
 
   private static List<Bank.Account> accountsAfter(List<Bank.Transfer> transfers) {
