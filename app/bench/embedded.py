@@ -59,6 +59,8 @@ class Instances(Cluster):
         self.start()
         for member in MEMBERS:
             self.ask(member, "role")
+
+    def fill_rows(self):
         progress(f"Filling {self.name} to {ROWS:,} rows")
         self.ask(self.member_with_role("leader"), "fill", 64, ROWS)
 
@@ -67,17 +69,18 @@ class Instances(Cluster):
 
 
 class OnPawl(Instances):
-    name = "Pawl"
-
-    def __init__(self, class_path, launcher):
+    def __init__(self, class_path, launcher, name="Pawl", engine="rocksdb"):
         super().__init__(class_path)
+        self.name = name
+        self.engine = engine
         self.launcher = launcher
 
     def start(self):
         kek = self.path("all", ".kek")
         run(self.launcher, "kek", "generate", kek)
         first = MEMBERS[0]
-        database = run(*self.command("create", name=first, data=self.path(first), kek=kek)).strip()
+        create = self.command("create", name=first, data=self.path(first), kek=kek, engine=self.engine)
+        database = run(*create).strip()
         for member in MEMBERS:
             self.spawn_instance(
                 member,
@@ -85,6 +88,7 @@ class OnPawl(Instances):
                 name=member,
                 data=self.path(member),
                 database=database,
+                engine=self.engine,
                 kek=kek,
                 raft=f"{HOST}:{self.peer_ports[member]}",
                 http=f"{HOST}:{self.ports[member]}",
@@ -105,12 +109,17 @@ class OnEtcd(Instances, Etcd):
             self.spawn_instance(member, "etcd", endpoint=endpoint, ca=MEMBERS_CA, key=key)
 
 
-def clusters(launcher):
+def build():
+    """Returns the application's class path."""
     progress(f"Building {MODULE}")
     options = ["-q", "-B", "-ntp", "-Pjetcd", "-Dmaven.test.skip", "-pl", MODULE, "-am"]
     run("mvn", "-f", CHECKOUT, *options, "compile")
     target = CHECKOUT / MODULE / "target"
-    class_path = f"{target / 'classes'}:{(target / 'classpath').read_text()}"
+    return f"{target / 'classes'}:{(target / 'classpath').read_text()}"
+
+
+def clusters(launcher):
+    class_path = build()
     return [OnPawl(class_path, launcher), OnEtcd(class_path)]
 
 
@@ -164,6 +173,7 @@ def slowest_share(calls, callers, seconds):
 def compare(clusters, arguments):
     cases = cases_for(arguments)
     for cluster in clusters:
+        cluster.fill_rows()
         warm_up(cluster, cases, arguments.warm_up)
     compare_calls(clusters, cases, arguments)
     if not arguments.quick:

@@ -43,6 +43,11 @@
       <artifactId>pawl-adapters-rocksdb</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-adapters-mvstore</artifactId>
+      <scope>runtime</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -12,6 +12,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Scanner;
 
 /**
@@ -27,14 +28,20 @@ import java.util.Scanner;
  *
  * <p>The response is {@code leader} or {@code follower}, or a line for each call with its caller,
  * its start and its latency in microseconds. An empty line follows. Any failure ends the process.
+ * On Pawl, it also takes the commands of {@link Progress}.
  */
 public final class Application {
   private final Counters counters;
+  private final Optional<Progress> progress;
   private final Scanner in = new Scanner(System.in, UTF_8);
   private final PrintWriter out = new PrintWriter(System.out, /* autoFlush= */ false, UTF_8);
 
   private Application(Counters counters) {
     this.counters = counters;
+    this.progress =
+        counters instanceof PawlCounters pawl
+            ? Optional.of(new Progress(pawl.database()))
+            : Optional.empty();
   }
 
   @SuppressWarnings("CatchAndPrintStackTrace") // The script shows the standard error.
@@ -46,7 +53,7 @@ public final class Application {
         new Application(open(args[0])).serve();
       }
       System.exit(0);
-    } catch (IOException | GeneralSecurityException | RuntimeException e) {
+    } catch (IOException | GeneralSecurityException | InterruptedException | RuntimeException e) {
       e.printStackTrace();
       System.exit(1);
     }
@@ -60,13 +67,14 @@ public final class Application {
     };
   }
 
-  private void serve() {
+  private void serve() throws InterruptedException {
     while (in.hasNext()) {
-      switch (in.next()) {
+      String command = in.next();
+      switch (command) {
         case "role" -> out.println(counters.isLeader() ? "leader" : "follower");
         case "fill" -> print(new Load(counters, in.nextInt()).fill(in.nextInt()));
         case "run" -> print(run(new Load(counters, in.nextInt())));
-        default -> throw new IllegalArgumentException("Send role, fill or run.");
+        default -> progress.orElseThrow().run(command, in).forEach(out::println);
       }
       out.println();
       out.flush();

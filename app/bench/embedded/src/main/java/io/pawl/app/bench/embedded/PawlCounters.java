@@ -15,8 +15,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Keeps the rows in a node inside this process, with the default settings. */
 final class PawlCounters implements Counters {
-  private static final Table<String, byte[]> COUNTERS =
-      Table.of("counter", Codec.UTF_8, Codec.BYTES);
+  static final Table<String, byte[]> COUNTERS = Table.of("counter", Codec.UTF_8, Codec.BYTES);
 
   private final Node node;
   private final Database database;
@@ -45,7 +44,12 @@ final class PawlCounters implements Counters {
     return Node.builder()
         .name(settings.getProperty("name"))
         .data(Path.of(settings.getProperty("data")))
+        .store(settings.getProperty("engine"))
         .kek(KekSource.file(Path.of(settings.getProperty("kek"))));
+  }
+
+  Database database() {
+    return database;
   }
 
   @Override

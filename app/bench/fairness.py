@@ -1,0 +1,98 @@
+"""Measures whether the core's calls make progress beside others, on each storage engine."""
+
+import statistics
+from concurrent.futures import ThreadPoolExecutor
+
+import embedded
+from clusters import MEMBERS, progress
+from load import per_second
+from report import Table
+from turns import alternate
+
+CALLERS_PER_MEMBER = 4
+ACCOUNTS = 500_000
+TRANSFER_RATE = 200
+INCREMENT_RATE = 20
+STAMPS = 60
+IDLE_WATCHES = 10_000
+
+
+def clusters(launcher, engines):
+    class_path = embedded.build()
+    return [embedded.OnPawl(class_path, launcher, name, engine) for name, engine in engines.items()]
+
+
+def on_every_member(cluster, *command):
+    with ThreadPoolExecutor() as pool:
+        responses = pool.map(lambda member: cluster.ask(member, *command), MEMBERS)
+        return [line for response in responses for line in response]
+
+
+def hot_row(cluster, seconds):
+    commits = list(map(int, on_every_member(cluster, "compete", CALLERS_PER_MEMBER, seconds)))
+    yield "One row, 12 callers: commits per second", sum(commits) / seconds
+    yield "The slowest caller's percentage of an equal share", 100 * min(commits) / statistics.mean(commits)
+
+
+def slow_update(cluster, seconds):
+    leader, follower = map(cluster.member_with_role, ("leader", "follower"))
+    with ThreadPoolExecutor() as pool:
+        increments = pool.submit(cluster.ask, leader, "increments", INCREMENT_RATE, seconds)
+        (millis,) = cluster.ask(follower, "slow-update")
+        increments.result()
+    yield "A 200 ms update beside 20 increments a second: ms", int(millis)
+
+
+def watch_latency(cluster, seconds):
+    """The leader acknowledges a write just after it commits."""
+    leader, follower = map(cluster.member_with_role, ("leader", "follower"))
+    acknowledged = [tuple(map(int, line.split())) for line in cluster.ask(leader, "stamps", STAMPS)]
+    heard = dict(map(int, line.split()) for line in cluster.ask(follower, "heard"))
+    # A listener may skip a state, and then hears of it with the next one.
+    delays = [
+        min((time for later, time in heard.items() if later >= stamp), default=float("inf")) - end
+        for stamp, end in acknowledged
+    ]
+    yield "From an acknowledgment to a follower's listener: median ms", statistics.median(delays) / 1e3
+
+
+def idle_watches(cluster, seconds):
+    writes = embedded.Case("blind write", "leader", 10_000, 64)
+    for count in (0, IDLE_WATCHES - 1):  # The listener for the stamp is the last one.
+        on_every_member(cluster, "idle-watches", count)
+        rate = per_second(writes.measure(cluster, seconds))
+        yield f"Blind writes per second with {count + 1:,} watches on each member", rate
+    on_every_member(cluster, "idle-watches", 0)
+
+
+def long_read(cluster):
+    member = cluster.member_with_role("follower")
+    progress(f"Creating {ACCOUNTS:,} accounts on {cluster.name}")
+    cluster.ask(member, "accounts", ACCOUNTS)
+    cluster.ask(member, "transfers", TRANSFER_RATE)
+    millis, runs = cluster.ask(member, "total")
+    (rate,) = cluster.ask(member, "stop")
+    yield f"A total of {ACCOUNTS:,} rows: seconds", int(millis) / 1e3
+    yield "Runs of its function", int(runs)
+    yield "Transfers per second meanwhile", int(rate)
+
+
+def compare(clusters, arguments):
+    method = f"median and range of {arguments.runs} runs of {arguments.seconds} s"
+    table = Table(f"Progress, {method}", ["Figure"], ",.1f", ratios=False)
+
+    def record(cluster, figures):
+        for label, value in figures:
+            progress(f"{cluster.name}: {label} {value:,.1f}")
+            table.add(cluster.name, value, label)
+
+    for cluster in clusters:
+        progress(f"Warming up {cluster.name} for {arguments.warm_up} s")
+        on_every_member(cluster, "listen")
+        on_every_member(cluster, "compete", CALLERS_PER_MEMBER, arguments.warm_up)
+    for workload in (hot_row, slow_update, watch_latency, idle_watches):
+        for cluster in alternate(clusters, arguments.runs):
+            record(cluster, workload(cluster, arguments.seconds))
+    for cluster in alternate(clusters, runs=1):
+        record(cluster, long_read(cluster))
+    table.print()
