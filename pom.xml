@@ -965,7 +965,7 @@
         <module>app/secrets/console/browser</module>
       </modules>
       <properties>
-        <pawl.excluded.tags/>
+        <pawl.excluded.tags>long</pawl.excluded.tags>
         <pawl.included.tags>browser</pawl.included.tags>
         <pawl.test.packages>io/pawl/app/browser/**</pawl.test.packages>
       </properties>

@@ -249,7 +249,7 @@ final class RatisLogTest {
   }
 
   @Test
-  @Tag("faults")
+  @Tag("long")
   void a_leader_that_stays_without_a_session_makes_way_for_another_member() {
     try (TestCluster cluster = TestCluster.started(directory, 3)) {
       String leader = cluster.awaitLeader();

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Disks that are fast enough for a proposal are fast enough for an election. */
-@Tag("faults")
+@Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 final class SlowElectionTest {
   /** A vote takes two syncs, which outlast the longest election timeout. */

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The leader's side of a snapshot transfer. {@link StockSnapshotsTest} shows Ratis' own. */
-@Tag("faults")
+@Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 final class SnapshotSendingTest {
   @TempDir Path directory;

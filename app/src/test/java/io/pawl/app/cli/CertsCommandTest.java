@@ -59,7 +59,7 @@ final class CertsCommandTest {
   }
 
   @Test
-  @Tag("faults")
+  @Tag("long")
   void an_existing_certificate_is_kept_but_must_have_the_requested_hosts() {
     run("pawl certs generate . --members n1=::1");
 
@@ -71,7 +71,7 @@ final class CertsCommandTest {
   }
 
   @Test
-  @Tag("faults")
+  @Tag("long")
   void certificates_neither_outlive_their_ca_nor_suffer_from_its_renewal()
       throws IOException, GeneralSecurityException {
     run("pawl certs generate . --members n1 --days 9999");
@@ -89,7 +89,7 @@ final class CertsCommandTest {
   }
 
   @Test
-  @Tag("faults")
+  @Tag("long")
   void a_renewal_that_cannot_succeed_changes_nothing() throws IOException {
     run("pawl certs generate . --members n1 && pawl certs generate other --members n2");
     String key = Files.readString(home.resolve("n1.key"));
@@ -105,7 +105,7 @@ final class CertsCommandTest {
   }
 
   @Test
-  @Tag("faults")
+  @Tag("long")
   void a_ca_is_never_replaced_with_a_client_certificate()
       throws IOException, GeneralSecurityException {
     run("pawl certs generate . --members n1");
@@ -117,7 +117,7 @@ final class CertsCommandTest {
   }
 
   @Test
-  @Tag("faults")
+  @Tag("long")
   void a_private_key_without_a_certificate_is_not_overwritten() throws IOException {
     Path key = Files.writeString(home.resolve("ca.p12"), "existing key");
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests {@code pawl encrypt} and {@code pawl decrypt} with large files and signals, in real
  * processes.
  */
-@Tag("faults")
+@Tag("long")
 final class FileStreamingTest {
   /** These override the shell's options. Only the optimizing compiler uses AES instructions. */
   private static final String SMALL_HEAP = "-Xmx24m -XX:+UseSerialGC -XX:TieredStopAtLevel=4";

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the examples in docs/secrets/clients.md, and tests each client further. */
-@Tag("clients")
+@Tag("long")
 @ExtendWith(Servers.Shared.class)
 final class ClientsPageTest {
   private static final String PAGE = "docs/secrets/clients.md";

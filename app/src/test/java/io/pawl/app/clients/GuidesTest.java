@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs the commands in the README and the guides. Each page gets only what it tells the reader to
  * prepare. {@link ClientsPageTest} runs the page about clients against a cluster with TLS.
  */
-@Tag("clients")
+@Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 final class GuidesTest {
   /** Held by the pages that start nodes, because they name the same ports. */

@@ -40,7 +40,7 @@ final class SnapshotDirectoryTest {
   }
 
   @Test
-  @Tag("faults")
+  @Tag("long")
   void a_snapshot_may_exceed_two_gibibytes() throws IOException {
     Path sparse = tempFile("");
     try (RandomAccessFile file = new RandomAccessFile(sparse.toFile(), "rw")) {

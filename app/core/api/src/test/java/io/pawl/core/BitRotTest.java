@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The damage that {@link DiskDamageProperties} may miss in a few trials, or does not inflict. */
-@Tag("faults")
+@Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 final class BitRotTest {
   private static final int WRITES = 20;

@@ -67,7 +67,7 @@ final class KekReplacementProperties {
   private record Action(Kind kind, int node, Keks keks, int crashAfter) {}
 
   /** Not shrunk, because each try takes seconds. */
-  @Tag("faults")
+  @Tag("long")
   @Property(tries = 4, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
   void once_pawl_releases_a_kek_every_member_and_every_later_backup_opens_without_it(
       @ForAll("sizes") int size, @ForAll("schedules") List<Action> schedule) throws Exception {
@@ -77,7 +77,7 @@ final class KekReplacementProperties {
   /**
    * Runs in a JVM of its own, because a second copy of the MVStore adapter would replace the first.
    */
-  @Tag("faults")
+  @Tag("long")
   @Example
   void the_schedules_catch_a_kek_that_is_released_before_the_stores_are_rewritten()
       throws Exception {

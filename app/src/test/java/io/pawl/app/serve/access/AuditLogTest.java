@@ -267,7 +267,7 @@ final class AuditLogTest {
   }
 
   @Test
-  @Tag("faults")
+  @Tag("long")
   @EnabledOnOs(value = LINUX, disabledReason = "Needs /dev/full")
   void a_node_joins_although_the_leader_has_a_full_audit_disk() throws IOException {
     try (TestCluster cluster =
@@ -290,7 +290,7 @@ final class AuditLogTest {
   }
 
   @Test
-  @Tag("faults")
+  @Tag("long")
   void a_member_whose_audit_disk_hangs_says_so_and_still_revokes_access() throws IOException {
     try (TestNode node = newNode()) {
       TestHttpClient http = node.start().http();
@@ -319,7 +319,7 @@ final class AuditLogTest {
   }
 
   @Test
-  @Tag("faults")
+  @Tag("long")
   void no_audit_record_is_lost_when_the_log_is_rotated_or_the_node_is_killed() throws IOException {
     Queue<String> served = new ConcurrentLinkedQueue<>();
     AtomicInteger next = new AtomicInteger();

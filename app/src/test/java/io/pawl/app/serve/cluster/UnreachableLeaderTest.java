@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The leader's heartbeats arrive, so only the leader can end its term. */
-@Tag("faults")
+@Tag("long")
 @EnabledOnOs(value = LINUX, disabledReason = "Needs loopback addresses other than 127.0.0.1")
 final class UnreachableLeaderTest {
   @TempDir static Path directory;

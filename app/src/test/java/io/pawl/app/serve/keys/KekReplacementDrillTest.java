@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Rehearses the procedures in docs/secrets/rotate-keys.md and docs/secrets/members.md, under load.
  */
-@Tag("faults")
+@Tag("long")
 final class KekReplacementDrillTest {
   private static final String PREFIX = "payroll-Zq7/";
 

@@ -50,7 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the shipped dashboard and alerts in a real Prometheus. The cluster starts healthy, and then
  * suffers one fault after another until every alert has fired.
  */
-@Tag("clients")
+@Tag("long")
 final class MonitoringTest {
   private static final Path MONITORING = Path.of("deploy/monitoring");
   private static final Pattern METRIC = Pattern.compile("\\b(pawl|jvm|process)_\\w+");

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the unit's {@code ExecStart} with the shipped launcher and configuration, in a temporary
  * root directory. systemd itself is not involved, so this does not cover the unit's sandbox.
  */
-@Tag("faults")
+@Tag("long")
 @EnabledOnOs(value = LINUX, disabledReason = "Needs prlimit and 127.0.0.2")
 final class SystemdUnitTest {
   @TempDir Path root;

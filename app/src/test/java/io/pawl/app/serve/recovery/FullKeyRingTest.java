@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A new cluster needs two keys of its own, even if it inherits a full ring. */
-@Tag("faults")
+@Tag("long")
 final class FullKeyRingTest {
   @TempDir Path directory;
 

@@ -15,7 +15,7 @@ import net.jqwik.api.statistics.StatisticsReport.StatisticsReportMode;
 /** Runs the reference model through {@link StoreApplier} on every storage engine, with faults. */
 class StoreApplierProperties {
 
-  @Tag("faults")
+  @Tag("long")
   @Property(tries = 150)
   @StatisticsReport(StatisticsReportMode.OFF)
   void a_replica_matches_the_model_across_crashes_snapshots_and_engine_swaps(

@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** 100,000 secrets in one directory, which is ten times what Vault's {@code LIST} may return. */
+@Tag("long")
 final class ManySecretsTest extends ConsoleTest {
   @BeforeAll
   static void addSecrets() {

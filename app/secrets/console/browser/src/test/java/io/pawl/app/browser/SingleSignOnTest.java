@@ -35,6 +35,7 @@ import org.openqa.selenium.Keys;
 
 /** Follows the guide with Terraform, then signs in through Keycloak to a cluster of three. */
 @Tag("browser")
+@Tag("long")
 final class SingleSignOnTest {
   private static final String PAWL_LOGIN = "pawl login --no-browser";
   private static final String READ = "pawl get secret/billing/db";

@@ -133,7 +133,7 @@ final class AccessProperties {
   }
 
   @Property(tries = 100, shrinking = ShrinkingMode.OFF)
-  @Tag("faults")
+  @Tag("long")
   void every_answer_is_true_for_random_seeds(@ForAll long seed) {
     every_answer_about_access_is_true(seed);
   }

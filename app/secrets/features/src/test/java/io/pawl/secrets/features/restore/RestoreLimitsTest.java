@@ -93,7 +93,7 @@ final class RestoreLimitsTest {
   /** A version is removed with a mount that is not kept, or to make way for the backup's. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  @Tag("faults")
+  @Tag("long")
   void a_restore_removes_more_writers_than_one_command_may(boolean backupHasTheKey) {
     InMemoryApi api = new InMemoryApi(List.of(KV, TRANSIT, new TestCommands()));
     api.operator.post("sys/mounts/m", "type", backupHasTheKey ? "transit" : "kv-v2").expect(204);

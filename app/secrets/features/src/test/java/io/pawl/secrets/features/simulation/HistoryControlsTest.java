@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Plants a bug for each check of a {@link History}. The default seeds must find it. */
-@Tag("faults")
+@Tag("long")
 final class HistoryControlsTest {
   static Stream<Arguments> bugs() {
     return Stream.of(

@@ -28,7 +28,7 @@ final class SimulationTest {
   }
 
   @Test
-  @Tag("faults")
+  @Tag("long")
   void the_guarantees_hold_for_many_more_seeds() {
     LongStream.range(DEFAULT_SEEDS, DEFAULT_SEEDS + EXTENDED_SEEDS).parallel().forEach(Run::of);
   }

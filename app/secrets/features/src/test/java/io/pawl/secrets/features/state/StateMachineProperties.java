@@ -23,7 +23,7 @@ class StateMachineProperties {
     ModelRun.check(chain);
   }
 
-  @Tag("faults")
+  @Tag("long")
   @Property(tries = 500)
   @StatisticsReport(StatisticsReportMode.OFF)
   void the_state_machine_matches_the_model_for_a_random_seed(
