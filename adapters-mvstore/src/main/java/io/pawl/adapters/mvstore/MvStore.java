@@ -29,7 +29,6 @@ import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
 import org.h2.mvstore.RootReference;
 import org.h2.mvstore.SingleFileStore;
-import org.h2.mvstore.type.ByteArrayDataType;
 
 /**
  * A pure-Java store that keeps its rows in one MVStore map, in a single file.
@@ -82,8 +81,8 @@ final class MvStore implements WriterRegistryStore {
         store.openMap(
             "rows",
             new MVMap.Builder<byte[], byte[]>()
-                .keyType(ByteArrayDataType.INSTANCE)
-                .valueType(ByteArrayDataType.INSTANCE));
+                .keyType(ExactBytesType.INSTANCE)
+                .valueType(ExactBytesType.INSTANCE));
     this.committed = new Snapshot(store, rows);
   }
 

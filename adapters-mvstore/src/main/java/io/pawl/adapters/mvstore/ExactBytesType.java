@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.mvstore;
+
+import java.nio.ByteBuffer;
+import org.h2.mvstore.WriteBuffer;
+import org.h2.mvstore.type.BasicDataType;
+import org.h2.mvstore.type.ByteArrayDataType;
+
+/**
+ * MVStore's type for byte arrays, without its estimates of their size. MVStore would assume that a
+ * row is about as large as the earlier ones, and so buffer many large rows as if they were small.
+ */
+final class ExactBytesType extends BasicDataType<byte[]> {
+  static final ExactBytesType INSTANCE = new ExactBytesType();
+
+  private ExactBytesType() {}
+
+  @Override
+  public boolean isMemoryEstimationAllowed() {
+    return false;
+  }
+
+  @Override
+  public int compare(byte[] one, byte[] other) {
+    return ByteArrayDataType.INSTANCE.compare(one, other);
+  }
+
+  @Override
+  public int getMemory(byte[] bytes) {
+    return ByteArrayDataType.INSTANCE.getMemory(bytes);
+  }
+
+  @Override
+  public void write(WriteBuffer out, byte[] bytes) {
+    ByteArrayDataType.INSTANCE.write(out, bytes);
+  }
+
+  @Override
+  public byte[] read(ByteBuffer in) {
+    return ByteArrayDataType.INSTANCE.read(in);
+  }
+
+  @Override
+  public byte[][] createStorage(int size) {
+    return ByteArrayDataType.INSTANCE.createStorage(size);
+  }
+}

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.mvstore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.store.WriterRegistryStore;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class BufferedPagesTest {
+  private static final int MEBIBYTE = 1 << 20;
+
+  @Test
+  void large_rows_leave_the_heap_in_time_even_after_many_small_ones(@TempDir Path directory) {
+    try (WriterRegistryStore store = new MvEngine().open(directory)) {
+      for (int i = 0; i < 5000; i++) {
+        put(store, "small " + i, 10);
+      }
+
+      for (long rows = 1; rows <= 12; rows++) {
+        put(store, "large " + rows, MEBIBYTE);
+
+        long written = directory.resolve("rows.mv").toFile().length();
+        assertThat(rows * MEBIBYTE - written).as("buffered bytes").isLessThan(5 * MEBIBYTE);
+      }
+    }
+  }
+
+  private static void put(WriterRegistryStore store, String key, int bytes) {
+    store.commit(Map.of(Bytes.utf8(key), Optional.of(Bytes.wrap(new byte[bytes]))));
+  }
+}
