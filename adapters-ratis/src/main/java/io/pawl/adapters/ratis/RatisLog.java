@@ -44,6 +44,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -247,6 +248,31 @@ final class RatisLog implements RunningLog {
         applied,
         isOpen ? Math.max(0, division.getRaftLog().getLastCommittedIndex()) : applied,
         stateMachine.lastPosition(logHook.lastEntry()));
+  }
+
+  /** Every election appends a configuration, so an idle log often ends with one. */
+  @Override
+  public long lastChangeIndex() {
+    // Ratis can adopt a configuration before it has the entries that precede it.
+    long configuration = division.getRaftConf().getLogEntryIndex();
+    Status status = status();
+    long index = status.last().index();
+    if (configuration > index) {
+      return Long.MAX_VALUE;
+    }
+    while (index > status.applied() && isConfiguration(index)) {
+      index--;
+    }
+    return index;
+  }
+
+  private boolean isConfiguration(long index) {
+    try {
+      LogEntryProto entry = division.getRaftLog().get(index);
+      return entry != null && entry.hasConfigurationEntry();
+    } catch (IOException unreadable) {
+      return false;
+    }
   }
 
   private static MemberRole roleOf(DivisionInfo info) {

@@ -2,8 +2,10 @@
 package io.pawl.adapters.ratis;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.pawl.ports.support.StackReserve;
 import io.pawl.ports.support.Timers;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -39,12 +41,22 @@ final class ReadBarrier {
   }
 
   CompletableFuture<Boolean> await() {
-    CompletableFuture<Boolean> round;
+    return joinNext().orElseGet(this::startRound);
+  }
+
+  private synchronized Optional<CompletableFuture<Boolean>> joinNext() {
+    return Optional.ofNullable(next).filter(round -> !round.isDone()).map(CompletableFuture::copy);
+  }
+
+  private CompletableFuture<Boolean> startRound() {
+    // This may be an application's thread, and every later read depends on its request.
+    StackReserve.LARGE.require();
+    CompletableFuture<Boolean> round = new CompletableFuture<>();
     synchronized (this) {
-      if (next != null && !next.isDone()) {
-        return next.copy();
+      Optional<CompletableFuture<Boolean>> startedMeanwhile = joinNext();
+      if (startedMeanwhile.isPresent()) {
+        return startedMeanwhile.get();
       }
-      round = new CompletableFuture<>();
       next = round;
     }
     sendNext();

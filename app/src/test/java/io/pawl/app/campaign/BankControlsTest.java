@@ -49,7 +49,10 @@ final class BankControlsTest {
             "has seen the whole ledger"),
         argumentSet(
             "a read skips its barrier",
-            Patch.of("call/Call", ".catchUp()", ".ports().scheduler().after(Duration.ZERO)"),
+            Patch.of(
+                "call/Attempt",
+                "replica.catchUp().thenRun(",
+                "CompletableFuture.completedFuture(0).thenRun("),
             "bank,3,steady-state,partition,follower",
             "Acknowledged transfers that are missing"),
         argumentSet(

@@ -47,6 +47,15 @@ public interface ReplicatedLog {
   Status status();
 
   /**
+   * Returns an index after which the local log has no entry that is yet to change the state. A log
+   * may leave out the entries at its end that have no proposals. It returns {@code Long.MAX_VALUE}
+   * while it lacks the entry of the configuration that its status reflects. May block.
+   */
+  default long lastChangeIndex() {
+    return status().last().index();
+  }
+
+  /**
    * Returns why this member's log makes too little progress to serve requests, or empty if the log
    * is healthy. Never blocks.
    */

@@ -3,6 +3,7 @@ package io.pawl.core;
 
 import static java.util.Objects.requireNonNull;
 
+import io.pawl.core.internal.replica.call.CallMode;
 import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.core.internal.replica.transaction.Run;
 import io.pawl.domain.fault.Fault;
@@ -59,7 +60,7 @@ public final class BlockingDatabase {
   /** Like {@link Database#transact(Transaction.Function)}, but waits for the result. */
   public <T, X extends Exception> T transact(Function<Transaction, T, X> function) throws X {
     requireNonNull(function);
-    return this.<T, X>call(Run.Access.READ_WRITE, run -> function.apply(new TypedTransaction(run)));
+    return this.<T, X>call(CallMode.TRANSACT, run -> function.apply(new TypedTransaction(run)));
   }
 
   /** Like {@link #transact}, for a function without a result. */
@@ -75,13 +76,22 @@ public final class BlockingDatabase {
   /** Like {@link Database#read(View.Query)}, but waits for the result. */
   public <T, X extends Exception> T read(Function<View, T, X> function) throws X {
     requireNonNull(function);
-    return this.<T, X>call(Run.Access.READ_ONLY, run -> function.apply(new TypedView(run)));
+    return this.<T, X>call(CallMode.READ, run -> function.apply(new TypedView(run)));
+  }
+
+  /**
+   * Like {@link Database#readStale(View.Query)}, but waits for the result, <b>which may be
+   * stale.</b>
+   */
+  public <T, X extends Exception> T readStale(Function<View, T, X> function) throws X {
+    requireNonNull(function);
+    return this.<T, X>call(CallMode.READ_STALE, run -> function.apply(new TypedView(run)));
   }
 
   @SuppressWarnings("unchecked") // A checked exception can only be the function's.
-  private <T, X extends Exception> T call(Run.Access access, Run.Function<T> function) throws X {
+  private <T, X extends Exception> T call(CallMode mode, Run.Function<T> function) throws X {
     try {
-      return calls.runAndWait(access, timeout, function);
+      return calls.runAndWait(mode, timeout, function);
     } catch (Exception e) {
       throw (X) e;
     }

@@ -49,8 +49,8 @@ public final class Database {
    *
    * <p>The function runs only on this member, and may use clocks and randomness. If it throws,
    * nothing is written, and the future fails with its exception. <b>It may run several times,</b>
-   * most often because of a conflict, so act on its return value instead of causing side effects in
-   * it.
+   * and a discarded run may have read stale rows, so act on its return value instead of causing
+   * side effects in it.
    *
    * <p>A transaction that keeps conflicting gets a turn, during which others that might conflict
    * with it wait. A turn lasts for at most one second plus twice the function's last run, and never
@@ -107,6 +107,25 @@ public final class Database {
   public <T> CompletableFuture<T> read(Duration timeout, View.Query<T> function) {
     requireNonNull(function);
     return calls.read(timeout, run -> function.apply(new TypedView(run)));
+  }
+
+  /**
+   * Like {@link #read(View.Query)}, but needs no quorum, and <b>may return a stale result.</b> The
+   * function sees one state, which may lack any number of acknowledged writes, even the caller's
+   * own. On one node, that state is never older than that of an earlier read.
+   *
+   * <p>After a crash or a repair, the node therefore needs a quorum once, unless its store has all
+   * that its log has. The call waits for that. A node cannot tell by itself that its whole disk has
+   * been rolled back.
+   */
+  public <T> CompletableFuture<T> readStale(View.Query<T> function) {
+    return readStale(Calls.TIMEOUT, function);
+  }
+
+  /** Like {@link #readStale(View.Query)}, with another deadline. */
+  public <T> CompletableFuture<T> readStale(Duration timeout, View.Query<T> function) {
+    requireNonNull(function);
+    return calls.readStale(timeout, run -> function.apply(new TypedView(run)));
   }
 
   /**

@@ -52,7 +52,7 @@ public final class NodeBuilder {
   private @Nullable BackupSchedule backups;
   private Supplier<Engine> engine = NodeBuilder::onlyEngine;
   private LogEngine log = new RatisEngine();
-  private Limits limits = Limits.DEFAULT;
+  private Limits limits = Limits.DEFAULT.withMaxCache(Long.MAX_VALUE);
   private String release = "unversioned";
   private Consumer<Fault> onHalt = reason -> LOG.error("This node cannot continue.", reason);
 
@@ -188,6 +188,17 @@ public final class NodeBuilder {
   public NodeBuilder diskReserve(long bytes) {
     checkArgument(bytes >= 0, "The disk reserve must not be negative, but is %s.", bytes);
     return limits(limits.withReserve(bytes));
+  }
+
+  /**
+   * Limits the cache of rows, to leave more heap to the application. By default, the cache takes 16
+   * MiB, and whatever the rows do not yet need of the heap that is set aside for them. With a 512
+   * MB heap, that is at most 144 MiB. A higher limit has no effect. Set a limit if several nodes
+   * share a JVM, because each assumes that it is the only one.
+   */
+  public NodeBuilder maxCacheSize(long bytes) {
+    checkArgument(bytes >= 0, "The size of the cache must not be negative, but is %s.", bytes);
+    return limits(limits.withMaxCache(bytes));
   }
 
   /**

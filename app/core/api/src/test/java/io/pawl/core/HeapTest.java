@@ -12,16 +12,19 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs {@link LargestTransactions} in a JVM that exits if it exhausts its 512 MB heap. */
+/**
+ * Runs {@link LargestTransactions} in a JVM that exits if it exhausts its 512 MB heap. Its cache is
+ * full, and either small beside a full store, or at its largest beside an empty one.
+ */
 @Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 final class HeapTest {
   @ParameterizedTest
-  @ValueSource(strings = {"mvstore", "rocksdb"})
-  void no_legal_transactions_exhaust_the_heap(String engine, @TempDir Path home)
-      throws IOException {
+  @CsvSource({"mvstore, true", "mvstore, false", "rocksdb, true", "rocksdb, false"})
+  void no_legal_transactions_exhaust_the_heap(
+      String engine, boolean isStoreFull, @TempDir Path home) throws IOException {
     Path output = home.resolve("output");
     Process process =
         new ProcessBuilder(
@@ -35,7 +38,8 @@ final class HeapTest {
                 System.getProperty("java.class.path"),
                 LargestTransactions.class.getName(),
                 engine,
-                home.toString())
+                home.toString(),
+                Boolean.toString(isStoreFull))
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.pawl.core.internal.node.directory.Engines;
 import io.pawl.core.internal.node.settings.NodeSettings.Limits;
+import io.pawl.core.internal.replica.store.CachedStore;
 import io.pawl.domain.commit.SealedRows;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
@@ -28,6 +29,7 @@ import java.util.stream.IntStream;
 final class LargestTransactions {
   private static final Table<Integer, byte[]> LARGE = Table.of("l", Codec.INTEGER, Codec.BYTES);
   private static final Table<byte[], byte[]> EMPTY = Table.of("e", Codec.BYTES, Codec.BYTES);
+  private static final Table<Integer, byte[]> CACHED = Table.of("c", Codec.INTEGER, Codec.BYTES);
   private static final int PREFIX_BYTES = SealedRows.prefixOf(EMPTY.name()).length();
 
   private static final int WRITTEN_PER_CALL = Transaction.MAX_COMMIT_BYTES / Table.MAX_VALUE_BYTES;
@@ -44,8 +46,14 @@ final class LargestTransactions {
   /** Stands in for the keys and the index of a store that is at its real row limit. */
   private static final int BALLAST_BYTES = 128 << 20;
 
+  private static final int CACHED_VALUE_BYTES = 60_000;
+
+  /** More than the largest cache of a 512 MB heap holds. */
+  private static final int CACHED_ROWS = 3000;
+
   private final Node node;
   private final PausingEngine engine;
+  private long cachedRows;
 
   private LargestTransactions(Node node, PausingEngine engine) {
     this.node = node;
@@ -54,12 +62,17 @@ final class LargestTransactions {
 
   public static void main(String[] args) {
     PausingEngine engine = new PausingEngine(Engines.named(args[0]));
-    byte[] ballast = new byte[BALLAST_BYTES];
+    boolean isStoreFull = Boolean.parseBoolean(args[2]);
+    byte[] ballast = new byte[isStoreFull ? BALLAST_BYTES : 0];
+    Limits limits =
+        Limits.DEFAULT
+            .withMaxRows(ROW_LIMIT)
+            .withMaxCache(isStoreFull ? CachedStore.BASE_BYTES : Long.MAX_VALUE);
     Path home = Path.of(args[1]);
     try (Nodes nodes = new Nodes(home, 1)) {
-      nodes.startAll(
-          it -> nodes.builder(it).store(engine).limits(Limits.DEFAULT.withMaxRows(ROW_LIMIT)));
+      nodes.startAll(it -> nodes.builder(it).store(engine).limits(limits));
       LargestTransactions steps = new LargestTransactions(nodes.get(0), engine);
+      steps.fillCache();
       steps.writeLargestValues();
       steps.readLargestValues();
       steps.removeLargestValuesDuringBackup(home.resolve("backup"));
@@ -69,6 +82,19 @@ final class LargestTransactions {
     } finally {
       Reference.reachabilityFence(ballast);
     }
+  }
+
+  private void fillCache() {
+    byte[] value = new byte[CACHED_VALUE_BYTES];
+    int rows = Transaction.MAX_COMMIT_BYTES / (2 * CACHED_VALUE_BYTES);
+    int calls = CACHED_ROWS / rows;
+    runAtOnce(
+        "Storing", calls, call -> tx -> idsOf(call, rows).forEach(id -> tx.put(CACHED, id, value)));
+    runAtOnce(
+        "Caching",
+        calls,
+        call -> tx -> idsOf(call, rows).forEach(id -> assertThat(tx.get(CACHED, id)).isPresent()));
+    cachedRows = storedRows();
   }
 
   private void writeLargestValues() {
@@ -155,8 +181,10 @@ final class LargestTransactions {
         .join();
   }
 
+  /** Counts the rows, apart from those that fill the cache. */
   private long storedRows() {
-    return join(node.database().keys().list()).stream().mapToLong(it -> it.rows()).sum();
+    return join(node.database().keys().list()).stream().mapToLong(it -> it.rows()).sum()
+        - cachedRows;
   }
 
   /** A real engine, whose complete scans can be held up after their first row. */

@@ -75,7 +75,13 @@ final class NodeConfig implements Serializable {
         Address.of(HostAndPort.fromString(http)),
         peers.stream().map(HostAndPort::fromString).toList(),
         /* tls= */ null,
-        new Limits(snapshotEvery, reserve, probation, scrubInterval, Limits.DEFAULT.maxRows()),
+        new Limits(
+            snapshotEvery,
+            reserve,
+            probation,
+            scrubInterval,
+            Limits.DEFAULT.maxRows(),
+            Limits.DEFAULT.maxCacheBytes()),
         /* backups= */ null);
   }
 }

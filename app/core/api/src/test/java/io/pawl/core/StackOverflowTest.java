@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,27 @@ final class StackOverflowTest {
   }
 
   @Test
+  void a_scan_that_has_overflowed_omits_no_row_when_it_is_repeated(@TempDir Path home) {
+    try (Nodes nodes = new Nodes(home, 1)) {
+      nodes.startAll(node -> nodes.builder(node).maxCacheSize(0));
+      Database database = nodes.database(0);
+      join(Ledger.put(database, "a", "links the code"));
+      join(Ledger.put(database, "b", "is scanned at the end of the stack"));
+
+      long rows =
+          join(
+              database.transact(
+                  tx -> {
+                    AtomicReference<String> prefix = new AtomicReference<>("a");
+                    atEndOfStack(() -> tx.scan(ENTRIES, KeyRange.prefix(prefix.getAndSet("b"))));
+                    return tx.count(ENTRIES, KeyRange.all());
+                  }));
+
+      assertThat(rows).isEqualTo(2);
+    }
+  }
+
+  @Test
   void a_caller_that_recurses_endlessly_does_not_block_other_calls(@TempDir Path home) {
     try (Nodes nodes = new Nodes(home, 1)) {
       nodes.startAll();
@@ -53,6 +75,7 @@ final class StackOverflowTest {
 
       for (int i = 0; i < 2; i++) {
         atEndOfStack(() -> readOrOverflow(database));
+        atEndOfStack(() -> database.blocking().readStale(view -> view.get(ENTRIES, "key")));
         assertThat(join(Ledger.get(database, "key"))).isEmpty();
       }
     }

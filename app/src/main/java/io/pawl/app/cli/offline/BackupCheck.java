@@ -47,6 +47,7 @@ public record BackupCheck(
         SnapshotFile.verify(file, kek::unwrap, bytes -> progress.accept("Authenticating", bytes))
             .requireSupported();
     try (UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(backup.cluster()))) {
+      keys.load(backup.ring());
       RowVisitor visitor = new RowVisitor(keys);
       backup.forEachRow(visitor::row, bytes -> progress.accept("Decrypting values", bytes));
       return new BackupCheck(
@@ -55,7 +56,7 @@ public record BackupCheck(
           visitor.revision,
           visitor.rowsByTable.count("!value"),
           visitor.ciphertexts,
-          visitor.keyCount,
+          backup.ring().keys().size(),
           neededKeks(backup, kek));
     }
   }
@@ -86,24 +87,17 @@ public record BackupCheck(
   private static final class RowVisitor {
     private final UnwrappedKeys keys;
     private final Multiset<String> rowsByTable = HashMultiset.create();
-    private int keyCount;
     private long revision;
-
     private long ciphertexts;
 
     RowVisitor(UnwrappedKeys keys) {
       this.keys = keys;
     }
 
-    /** Checks a row. Relies on the key ring preceding the ciphertexts in row order. */
     void row(Bytes key, Bytes row) {
       OfflineKeys.CATALOG.slices().requireTableOf(key);
       StoredFile.Part part = StoredFile.row(key, row);
       rowsByTable.add(part.location());
-      if (part.content() instanceof KeyRing ring) {
-        keyCount = ring.keys().size();
-        keys.load(ring);
-      }
       if (key.equals(State.REVISION)) {
         revision = Rows.number(row);
       }

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Decode a snapshot, backup or log segment, without revealing secrets.",
       "Never prints plaintext or key material. Members with the same state have identical"
-          + " rows, so you can diff the output to compare members."
+          + " rows, so you can sort and diff the output to compare members."
     },
     footer = "pawl inspect /var/lib/pawl/data/n1-*/log/*/sm/snapshot.1_42 --kek kek")
 public final class InspectCommand extends PawlCommand {

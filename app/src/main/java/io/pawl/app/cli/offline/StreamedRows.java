@@ -9,7 +9,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 
-/** Lets the state machine's own tables read a snapshot as if it were a store. */
+/**
+ * Lets the state machine's own tables read a snapshot as if it were a store. A scan relies on the
+ * order of the rows, so it must not be used for an application's tables.
+ */
 record StreamedRows(SnapshotFile file) implements OrderedBytes {
   @Override
   public Optional<Bytes> get(Bytes wanted) {

@@ -39,6 +39,7 @@ public final class InMemoryCluster {
   private final RandomGenerator random;
   private final List<Member> members;
   private final Map<Member, InMemoryLogDisk> disks = new HashMap<>();
+  private final Map<Member, Long> joinIndexes = new HashMap<>();
   private final List<InMemoryLog> running = new ArrayList<>();
   private Optional<InMemoryLeader> leader = Optional.empty();
   private LogPosition committed = new LogPosition(0, 0);
@@ -134,6 +135,11 @@ public final class InMemoryCluster {
     return running.stream().filter(log -> log.isReachable() && isMember(log));
   }
 
+  /** The index of the configuration that has added a member, or 0 for an initial member. */
+  long joinIndexOf(Member member) {
+    return joinIndexes.getOrDefault(member, 0L);
+  }
+
   boolean isMember(InMemoryLog log) {
     return members.contains(log.self());
   }
@@ -164,6 +170,7 @@ public final class InMemoryCluster {
       members.removeIf(member -> member.node().equals(node.node()));
       members.add(node);
       reconfigure();
+      joinIndexes.put(node, diskOf(leader().orElseThrow().self()).last().index());
     }
     return new Result.Done(committed.index(), 0);
   }

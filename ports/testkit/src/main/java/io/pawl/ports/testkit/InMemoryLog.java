@@ -334,6 +334,13 @@ public final class InMemoryLog implements RunningLog {
         disk.last());
   }
 
+  /** A process knows at once that it is a member, even if it has none of the entries yet. */
+  @Override
+  public long lastChangeIndex() {
+    long last = disk.last().index();
+    return cluster.joinIndexOf(self) > last ? Long.MAX_VALUE : last;
+  }
+
   /** Purges either every entry that the snapshot covers, or only some, as a log in files would. */
   @Override
   public CompletableFuture<LogPosition> takeSnapshot() {

@@ -10,7 +10,7 @@ import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.cluster.ClockMonitor;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.core.internal.replica.keys.StoreEraser;
-import io.pawl.core.internal.replica.store.OrderedKeys;
+import io.pawl.core.internal.replica.store.PlainStore;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.ClusterId;
@@ -92,8 +92,7 @@ final class SimulatedNode {
                 StoreEraser.NONE,
                 () -> {},
                 this::checkJobFailure),
-            store,
-            OrderedKeys.byScanning(store),
+            new PlainStore(store),
             log -> consensus.start(self, log.applier(), log.cipher(), log.notReadyReason()));
     calls =
         new Calls(

@@ -61,16 +61,36 @@ final class CoreControlsTest {
         argumentSet(
             "a call never completes",
             Patch.of(
-                "Replica", "return log.readBarrier()", "return new CompletableFuture<Boolean>()"),
+                "Freshness", "return log.readBarrier()", "return new CompletableFuture<Boolean>()"),
             "still waiting for the leader"),
         argumentSet(
             "a read skips its barrier",
             Patch.of(
-                "Replica",
+                "Freshness",
                 "return log.readBarrier()",
-                "return (applier.revision() > 0 ? completedFuture(true) : log.readBarrier())"),
+                "return (log.status().applied() > 1 ? CompletableFuture.completedFuture(true) : log.readBarrier())"),
             "Stale or inconsistent"),
         argumentSet("a read mixes two states", CoreBugs.MIXED_STATES, "Stale or inconsistent"),
+        argumentSet(
+            "a transaction returns a stale result",
+            Patch.of("TransactionAttempts", "caughtUp -> change.isDone()", "caughtUp -> false"),
+            "Stale or inconsistent"),
+        argumentSet(
+            "a stale read mixes two states",
+            Patch.of(
+                    "transaction/Run",
+                    "return read(() -> recorded.firstKey(reader(), range, direction));",
+                    "if (context.trigger().isPresent() && context.access() == Access.READ_ONLY) reader = null; return read(() -> recorded.firstKey(reader(), range, direction));")
+                .and(
+                    Patch.of(
+                        "TransactionAttempts",
+                        "runFunction(replica, attempt, Optional.empty())",
+                        "runFunction(replica, attempt, Optional.of(CompletableFuture.<Void>completedFuture(null)).filter(any -> mode == CallMode.READ_STALE))")),
+            "Stale or inconsistent"),
+        argumentSet(
+            "a stale read goes back after a restart",
+            Patch.of("Freshness", "log.status().applied() >= earlierLimit", "true"),
+            "Stale or inconsistent"),
         argumentSet(
             "a commit omits its descending scans",
             Patch.of(
@@ -100,8 +120,8 @@ final class CoreControlsTest {
                 "RunningWatch",
                 "listener.onResult(result);",
                 """
-   var late = calls.read(Calls.TIMEOUT, run -> 0);
-   for (int i = result.toString().hashCode() & 63; i > 0; i--) late = late.thenCompose(any -> calls.read(Calls.TIMEOUT, run -> 0));
+   var late = reads.read(run -> 0, threads);
+   for (int i = result.toString().hashCode() & 63; i > 0; i--) late = late.thenCompose(any -> reads.read(run -> 0, threads));
    late.whenComplete((any, thrown) -> runStep(listener::onResult, result));
    """),
             "Out of order"),

@@ -49,6 +49,7 @@ record Program(Mode mode, List<Operation> operations, boolean fails) {
   enum Mode {
     TRANSACT,
     READ,
+    READ_STALE,
     WATCH
   }
 
@@ -147,6 +148,10 @@ record Program(Mode mode, List<Operation> operations, boolean fails) {
   private static Program of(Mode preferred, List<Operation> operations, boolean fails) {
     Mode mode = operations.stream().anyMatch(Operation::writes) ? Mode.TRANSACT : preferred;
     return new Program(mode, operations, fails && mode != Mode.WATCH);
+  }
+
+  Program in(Mode other) {
+    return new Program(other, operations, fails);
   }
 
   boolean writes() {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Iterables;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.Codec;
+import io.pawl.core.Database;
 import io.pawl.core.Ledger;
 import io.pawl.core.Table;
 import io.pawl.core.Transaction;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitrary;
 
@@ -42,7 +44,7 @@ import net.jqwik.api.Arbitrary;
  * nothing.
  *
  * <p>Reads and watches must see states of that order too. A watch's states must never go back, and
- * its last one must be the latest.
+ * its last one must be the latest. A stale read need only follow the earlier reads of its node.
  */
 final class SerialModel {
   /** About as long as a write takes. */
@@ -57,6 +59,7 @@ final class SerialModel {
   private final Map<Integer, Run> runs = new HashMap<>();
 
   private final List<Watched> watches = new ArrayList<>();
+  private final Map<Database, Caller> callers = new HashMap<>();
   private int runsStarted;
 
   /** The committed runs in the order of the log, by the envelopes of their markers. */
@@ -70,10 +73,19 @@ final class SerialModel {
     }
   }
 
+  /** A process of a node. A clone counts as another node. */
+  private record Caller(SimulatedNode node, boolean isClone) {
+    boolean sharesNodeWith(Caller other) {
+      return equals(other)
+          || (!isClone && !other.isClone && node.self().node().equals(other.node.self().node()));
+    }
+  }
+
   private static final class Call {
     final Program program;
+    final Caller caller;
 
-    /** The calls that had reported their result when this one started. */
+    /** The calls that this one must follow. They had reported their result when it started. */
     final List<Call> predecessors;
 
     Outcome outcome = Outcome.IN_DOUBT;
@@ -84,8 +96,9 @@ final class SerialModel {
     /** Commit n is at 2n, and a call that only observes its result is at 2n + 1. */
     int position;
 
-    Call(Program program, List<Call> predecessors) {
+    Call(Program program, Caller caller, List<Call> predecessors) {
       this.program = program;
+      this.caller = caller;
       this.predecessors = predecessors;
     }
 
@@ -119,7 +132,7 @@ final class SerialModel {
     List<String> timeline = new ArrayList<>();
     Simulation.of(members)
         .expecting(Failure.class)
-        .onStart(node -> node.onApplied(proposal -> model.observe(node, proposal)))
+        .onStart(model::addCaller)
         .onceSettled(cluster -> model.verifyWatches())
         .drive(
             scenario,
@@ -135,19 +148,32 @@ final class SerialModel {
     return timeline;
   }
 
+  private void addCaller(SimulatedNode node) {
+    boolean isClone =
+        callers.values().stream()
+            .filter(it -> !it.isClone() && it.node().isRunning())
+            .anyMatch(it -> it.node().self().equals(node.self()));
+    callers.put(node.database(), new Caller(node, isClone));
+    node.onApplied(proposal -> observe(node, proposal));
+  }
+
   /** A read that starts right after an acknowledgment is the most likely to be stale. */
   private void startAndRead(SimulatedCluster cluster, Program program) {
     if (program.mode() == Program.Mode.WATCH) {
       watch(cluster, program);
     } else {
-      var unused = start(cluster, program).thenCompose(ended -> start(cluster, Program.READ_ALL));
+      Program check =
+          Program.READ_ALL.in(
+              cluster.random().nextBoolean() ? Program.Mode.READ : Program.Mode.TRANSACT);
+      var unused = start(cluster, program).thenCompose(ended -> start(cluster, check));
+      unused = start(cluster, Program.READ_ALL.in(Program.Mode.READ_STALE));
     }
   }
 
   private void watch(SimulatedCluster cluster, Program program) {
     SimulatedNode node = cluster.anyNode();
     if (node.isRunning()) {
-      Call call = newCall(program);
+      Call call = newCall(program, node.database());
       List<Run> results = new ArrayList<>();
       watches.add(
           new Watched(
@@ -157,23 +183,41 @@ final class SerialModel {
     }
   }
 
-  private Call newCall(Program program) {
-    return new Call(program, calls.stream().filter(it -> it.reported.isPresent()).toList());
+  private Call newCall(Program program, Database database) {
+    Caller caller = requireNonNull(callers.get(database));
+    Predicate<Call> isPredecessor =
+        program.mode() == Program.Mode.READ_STALE
+            ? it -> !it.program.writes() && it.caller.sharesNodeWith(caller)
+            : it -> true;
+    return new Call(
+        program,
+        caller,
+        calls.stream().filter(it -> it.reported.isPresent()).filter(isPredecessor).toList());
   }
 
   private CompletableFuture<Outcome> start(SimulatedCluster cluster, Program program) {
-    Call call = newCall(program);
-    calls.add(call);
+    List<Call> started = new ArrayList<>();
     return cluster
         .start(
-            db ->
-                (program.mode() == Program.Mode.READ
-                        ? db.read(view -> run(cluster, call, view))
-                        : db.transact(tx -> run(cluster, call, tx)))
-                    .whenComplete(
-                        (run, thrown) ->
-                            call.reported = thrown == null ? Optional.of(run) : thrower(thrown)))
-        .thenApply(outcome -> call.outcome = outcome);
+            db -> {
+              Call call = newCall(program, db);
+              calls.add(call);
+              started.add(call);
+              return submit(cluster, call, db)
+                  .whenComplete(
+                      (run, thrown) ->
+                          call.reported = thrown == null ? Optional.of(run) : thrower(thrown));
+            })
+        .thenApply(outcome -> started.get(0).outcome = outcome);
+  }
+
+  private CompletableFuture<Run> submit(SimulatedCluster cluster, Call call, Database database) {
+    return switch (call.program.mode()) {
+      case TRANSACT -> database.transact(tx -> run(cluster, call, tx));
+      case READ -> database.read(view -> run(cluster, call, view));
+      case READ_STALE -> database.readStale(view -> run(cluster, call, view));
+      case WATCH -> throw new IllegalArgumentException("A watch has no single result.");
+    };
   }
 
   private Run run(SimulatedCluster cluster, Call call, View view) throws Failure {

@@ -13,7 +13,7 @@ import io.pawl.core.internal.replica.clock.ClockComparison;
 import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.core.internal.replica.keys.StoreEraser;
-import io.pawl.core.internal.replica.store.OrderedKeys;
+import io.pawl.core.internal.replica.store.PlainStore;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.ClusterId;
@@ -109,7 +109,7 @@ public final class InMemoryMember {
                   StoreEraser.NONE,
                   () -> {},
                   failure -> {});
-          return Replica.open(settings, store, OrderedKeys.byScanning(store), startLog);
+          return Replica.open(settings, new PlainStore(store), startLog);
         });
   }
 

@@ -19,7 +19,8 @@ import io.pawl.core.internal.node.repair.Scrubber;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.cluster.ClockMonitor;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
-import io.pawl.core.internal.replica.store.CachedStore;
+import io.pawl.core.internal.replica.store.LayeredStore;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.core.internal.replica.store.MonitoredStore;
 import io.pawl.core.internal.replica.store.RewritableStore;
 import io.pawl.domain.fault.CoreError;
@@ -111,9 +112,9 @@ final class RunningMember implements AutoCloseable {
             frontend.newShortagePolicy(),
             node.wording());
     monitored = new MonitoredStore(store, failure::complete, node.scheduler()::nanos);
-    replica =
-        closeables.add(
-            Replica.open(settings, new CachedStore(monitored), store.secretKeys(), this::startLog));
+    LocalStore layered =
+        new LayeredStore(store, monitored, node.settings().limits().maxCacheBytes());
+    replica = closeables.add(Replica.open(settings, layered, this::startLog));
     log = replica.log();
     node.directory().filesOf(identity).deleteOtherStores();
 

@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import com.google.common.base.Throwables;
 import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.cluster.ClusterView;
+import io.pawl.core.internal.replica.cluster.Freshness;
 import io.pawl.core.internal.replica.jobs.Job;
 import io.pawl.core.internal.replica.jobs.LeaderLoop;
 import io.pawl.core.internal.replica.jobs.ResultExpiry;
@@ -25,7 +26,7 @@ import io.pawl.core.internal.replica.keys.StorageCipher;
 import io.pawl.core.internal.replica.keys.StoreEraser;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.keys.WriterSessions;
-import io.pawl.core.internal.replica.store.OrderedKeys;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.core.internal.replica.transaction.LocalTransactions;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
@@ -52,7 +53,6 @@ import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Peers;
-import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.system.Entropy;
 import io.pawl.ports.system.Scheduler;
@@ -96,6 +96,7 @@ public final class Replica implements AutoCloseable {
 
   private final RaftCipher raftCipher;
   private final RunningLog log;
+  private final Freshness freshness;
   private final WriterSessions sessions;
   private final StorageCipher cipher;
   private final ClusterView cluster;
@@ -151,31 +152,26 @@ public final class Replica implements AutoCloseable {
    * @throws Fault if the keys cannot be unwrapped, or the log cannot start
    */
   public static Replica open(
-      Settings settings,
-      WriterRegistryStore store,
-      OrderedKeys rowKeys,
-      Function<LogContext, RunningLog> startLog) {
-    return ResourceStack.ownedBy(
-        closeables -> new Replica(settings, closeables.add(store), rowKeys, startLog, closeables));
+      Settings settings, LocalStore store, Function<LogContext, RunningLog> startLog) {
+    return ResourceStack.ownedBy(closeables -> new Replica(settings, store, startLog, closeables));
   }
 
   private Replica(
       Settings settings,
-      WriterRegistryStore store,
-      OrderedKeys rowKeys,
+      LocalStore store,
       Function<LogContext, RunningLog> startLog,
       ResourceStack closeables) {
     this.closeables = closeables;
+    closeables.add(store.rows());
     catalog = settings.catalog();
     ports = settings.ports();
     onJobFailure = settings.onJobFailure();
-    stored = settings.catalog().state(store);
+    stored = settings.catalog().state(store.rows());
     keys = closeables.add(new UnwrappedKeys(ports.kek(), new Keystore(settings.cluster())));
     Optional<KeyRing> ring = KeyTable.ring(stored);
     ring.ifPresent(keys::load);
     generator = new KeyGenerator(settings.name(), keys, ports.entropy(), ports.clock()::millis);
-    transactions =
-        closeables.add(new LocalTransactions(store, rowKeys, settings.name(), ports.scheduler()));
+    transactions = closeables.add(new LocalTransactions(store, settings.name(), ports.scheduler()));
     applier =
         new StoreApplier(
             settings.catalog(),
@@ -198,6 +194,7 @@ public final class Replica implements AutoCloseable {
         closeables.add(
             startLog.apply(
                 new LogContext(applier, raftCipher, stored, bootstraps, this::notReadyReason)));
+    freshness = new Freshness(log, applier::revision, ports.scheduler());
     sessions = new WriterSessions(settings.name(), keys.keystore(), log, state(), ports.entropy());
     cipher = new StorageCipher(state(), keys, sessions, settings.onDamage());
     cluster = new ClusterView(log, log, ports.peers(), settings.status(), applier::digestAt);
@@ -292,14 +289,17 @@ public final class Replica implements AutoCloseable {
     return new Proposal(ports.entropy().requestId(state().revision()), command);
   }
 
-  /** Creates the jobs that expire results and maintain the keys. Call this once. */
+  /** Creates the periodic tasks, which expire results and maintain the keys. Call this once. */
   public List<Task> jobs() {
-    return Stream.of(
+    Stream<Job> ofLeader =
+        Stream.of(
             new ResultExpiry(ports.scheduler()::nanos),
             new KekRecording(generator),
             new RingRotation(generator),
-            new Reencryption(cipher))
-        .map(job -> onLeader(JOB_INTERVAL, job))
+            new Reencryption(cipher));
+    return Stream.concat(
+            ofLeader.map(job -> onLeader(JOB_INTERVAL, job)),
+            Stream.of(new Task(JOB_INTERVAL, freshness::observeLog)))
         .toList();
   }
 
@@ -318,18 +318,13 @@ public final class Replica implements AutoCloseable {
             ::start);
   }
 
-  /**
-   * Completes once this member has applied every acknowledged write, or fails with {@code
-   * NO_LEADER}.
-   */
+  /** See {@link Freshness#catchUp}. */
   public CompletableFuture<Void> catchUp() {
-    return log.readBarrier()
-        .thenAccept(
-            isCurrent -> {
-              if (!isCurrent) {
-                throw LogError.NO_LEADER.fault("This member cannot catch up with a quorum.");
-              }
-            });
+    return freshness.catchUp();
+  }
+
+  public Freshness freshness() {
+    return freshness;
   }
 
   private boolean isLeader() {

@@ -6,7 +6,10 @@ import static java.util.Objects.requireNonNull;
 import io.pawl.core.internal.replica.snapshot.KeyUnwrapper;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.core.internal.replica.store.BatchWriter;
+import io.pawl.core.internal.replica.store.LocalStore;
+import io.pawl.core.internal.replica.store.PlainStore;
 import io.pawl.core.internal.replica.transaction.ApplyListener;
+import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
@@ -54,6 +57,7 @@ public final class StoreApplier implements Applier {
 
   private final Catalog catalog;
   private final ClusterId cluster;
+  private final LocalStore local;
   private final WriterRegistryStore store;
   private final KeyUnwrapper snapshotKeys;
   private final long reservedBytes;
@@ -81,7 +85,14 @@ public final class StoreApplier implements Applier {
 
   public StoreApplier(
       Catalog catalog, ClusterId cluster, WriterRegistryStore store, KeyUnwrapper snapshotKeys) {
-    this(catalog, cluster, store, snapshotKeys, 0, version -> {}, ApplyListener.NONE);
+    this(
+        catalog,
+        cluster,
+        new PlainStore(store),
+        snapshotKeys,
+        0,
+        version -> {},
+        ApplyListener.NONE);
   }
 
   /**
@@ -95,14 +106,15 @@ public final class StoreApplier implements Applier {
   public StoreApplier(
       Catalog catalog,
       ClusterId cluster,
-      WriterRegistryStore store,
+      LocalStore local,
       KeyUnwrapper snapshotKeys,
       long reservedBytes,
       Consumer<ClusterVersion> beforeUpgrade,
       ApplyListener listener) {
     this.catalog = catalog;
     this.cluster = cluster;
-    this.store = store;
+    this.local = local;
+    this.store = local.rows();
     this.snapshotKeys = snapshotKeys;
     this.reservedBytes = reservedBytes;
     this.beforeUpgrade = beforeUpgrade;
@@ -207,7 +219,15 @@ public final class StoreApplier implements Applier {
 
   @Override
   public LogPosition writeSnapshot(Path file) {
-    LogPosition position = SnapshotFile.write(file, cluster, store, snapshotKeys, reservedBytes);
+    // An application's keys are all secret, so their order would cost a lookup for each row.
+    boolean mayBeUnordered =
+        !ClusterVersion.V6.isAfter(clusterVersion)
+            && !catalog.slices().implementing(CommitSlice.class).isEmpty();
+    SnapshotFile.Source rows =
+        mayBeUnordered
+            ? new SnapshotFile.Source(store::get, local::forEachRow)
+            : SnapshotFile.Source.inOrder(store);
+    LogPosition position = SnapshotFile.write(file, cluster, rows, snapshotKeys, reservedBytes);
     store.sync();
     return position;
   }
@@ -228,7 +248,9 @@ public final class StoreApplier implements Applier {
             super.scan(from, isIncluded.negate().or(visitor));
           }
         };
-    var unused = SnapshotFile.write(file, cluster, filtered, snapshotKeys, freeBytes);
+    var unused =
+        SnapshotFile.write(
+            file, cluster, SnapshotFile.Source.inOrder(filtered), snapshotKeys, freeBytes);
   }
 
   @Override

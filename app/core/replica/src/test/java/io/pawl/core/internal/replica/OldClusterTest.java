@@ -45,7 +45,9 @@ final class OldClusterTest {
   @Test
   void its_snapshot_is_not_installed(@TempDir Path directory) {
     Path snapshot = directory.resolve("snapshot");
-    var unused = SnapshotFile.write(snapshot, TestStates.CLUSTER, oldStore(), KEK::unwrap, 0);
+    var unused =
+        SnapshotFile.write(
+            snapshot, TestStates.CLUSTER, SnapshotFile.Source.inOrder(oldStore()), KEK::unwrap, 0);
 
     assertTooOld(() -> applierOf(store).readSnapshot(snapshot));
 

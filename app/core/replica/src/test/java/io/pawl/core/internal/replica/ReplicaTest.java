@@ -11,7 +11,7 @@ import com.google.common.reflect.Reflection;
 import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.keys.StoreEraser;
-import io.pawl.core.internal.replica.store.OrderedKeys;
+import io.pawl.core.internal.replica.store.PlainStore;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -158,8 +158,7 @@ final class ReplicaTest {
     InMemoryStore store = new InMemoryStore();
     return Replica.open(
         settings,
-        store,
-        OrderedKeys.byScanning(store),
+        new PlainStore(store),
         context ->
             synchronous(
                 cluster.start(

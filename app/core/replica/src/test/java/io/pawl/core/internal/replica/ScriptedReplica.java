@@ -11,7 +11,7 @@ import io.pawl.core.internal.replica.clock.ClockComparison;
 import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.core.internal.replica.keys.StoreEraser;
-import io.pawl.core.internal.replica.store.OrderedKeys;
+import io.pawl.core.internal.replica.store.PlainStore;
 import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyTable;
@@ -91,8 +91,7 @@ public final class ScriptedReplica {
     replica =
         Replica.open(
             settings,
-            store,
-            OrderedKeys.byScanning(store),
+            new PlainStore(store),
             started -> {
               context = started;
               return log.deliverTo(started.applier());

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.pawl.core.internal.replica.store.PlainStore;
 import io.pawl.core.internal.replica.transaction.ApplyListener;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -197,7 +198,7 @@ final class StoreApplierTest {
         new StoreApplier(
             TestStates.CATALOG,
             CLUSTER,
-            source,
+            new PlainStore(source),
             KEK::unwrap,
             Long.MAX_VALUE,
             version -> {},
@@ -360,7 +361,7 @@ final class StoreApplierTest {
             new StoreApplier(
                 TestStates.CATALOG,
                 CLUSTER,
-                source,
+                new PlainStore(source),
                 KEK::unwrap,
                 0,
                 version -> announced.add(stored.clusterVersion() + " to " + version),

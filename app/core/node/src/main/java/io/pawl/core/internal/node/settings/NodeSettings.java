@@ -7,6 +7,7 @@ import com.google.common.net.HostAndPort;
 import io.pawl.core.internal.node.backup.BackupSchedule;
 import io.pawl.core.internal.node.capacity.CapacityCheck;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
+import io.pawl.core.internal.replica.store.CachedStore;
 import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.registry.NodeName;
 import io.pawl.ports.log.Member;
@@ -52,9 +53,15 @@ public record NodeSettings(
    * @param probation how long a member must run undamaged before its repairs no longer count
    * @param scrubInterval the pause between two background checks of the member's files
    * @param maxRows lowers the row limit that follows from the size of the heap
+   * @param maxCacheBytes the most heap for cached rows
    */
   public record Limits(
-      long snapshotEvery, long reserve, Duration probation, Duration scrubInterval, long maxRows) {
+      long snapshotEvery,
+      long reserve,
+      Duration probation,
+      Duration scrubInterval,
+      long maxRows,
+      long maxCacheBytes) {
     public static final long DEFAULT_SNAPSHOT_EVERY = 200_000;
     public static final Limits DEFAULT = new Limits(DEFAULT_SNAPSHOT_EVERY, -1);
 
@@ -62,25 +69,35 @@ public record NodeSettings(
       checkArgument(!scrubInterval.isZero(), "The scrub interval must not be zero.");
     }
 
-    /** Creates limits with a probation of one day, and a scrub every 15 minutes. */
+    /** Creates limits with a probation of one day, a scrub every 15 minutes, and a small cache. */
     public Limits(long snapshotEvery, long reserve) {
-      this(snapshotEvery, reserve, Duration.ofDays(1), Duration.ofMinutes(15), Long.MAX_VALUE);
+      this(
+          snapshotEvery,
+          reserve,
+          Duration.ofDays(1),
+          Duration.ofMinutes(15),
+          Long.MAX_VALUE,
+          CachedStore.BASE_BYTES);
     }
 
     public Limits scrubbingEvery(Duration interval) {
-      return new Limits(snapshotEvery, reserve, probation, interval, maxRows);
+      return new Limits(snapshotEvery, reserve, probation, interval, maxRows, maxCacheBytes);
     }
 
     public Limits snapshottingEvery(long entries) {
-      return new Limits(entries, reserve, probation, scrubInterval, maxRows);
+      return new Limits(entries, reserve, probation, scrubInterval, maxRows, maxCacheBytes);
     }
 
     public Limits withReserve(long bytes) {
-      return new Limits(snapshotEvery, bytes, probation, scrubInterval, maxRows);
+      return new Limits(snapshotEvery, bytes, probation, scrubInterval, maxRows, maxCacheBytes);
+    }
+
+    public Limits withMaxCache(long bytes) {
+      return new Limits(snapshotEvery, reserve, probation, scrubInterval, maxRows, bytes);
     }
 
     public Limits withMaxRows(long rows) {
-      return new Limits(snapshotEvery, reserve, probation, scrubInterval, rows);
+      return new Limits(snapshotEvery, reserve, probation, scrubInterval, rows, maxCacheBytes);
     }
   }
 

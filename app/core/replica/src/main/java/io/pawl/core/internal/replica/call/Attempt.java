@@ -13,11 +13,12 @@ import io.pawl.domain.machine.StateMachine;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** One attempt at a {@link Call}, on a replica that has passed a read barrier. Thread-safe. */
+/** One attempt at a {@link Call}, on one replica. Thread-safe. */
 final class Attempt implements Proposer {
   private final Call<?> call;
   private final Replica replica;
   private final Call.Host host;
+  private volatile boolean hasCaughtUp;
 
   Attempt(Call<?> call, Replica replica, Call.Host host) {
     this.call = call;
@@ -25,8 +26,29 @@ final class Attempt implements Proposer {
     this.host = host;
   }
 
+  /** Passes a read barrier. Completes on a thread that must not block. */
+  CompletableFuture<Void> catchUp() {
+    waitFor("This member is still waiting for the leader.");
+    return replica.catchUp().thenRun(() -> hasCaughtUp = true);
+  }
+
+  /** Whether the replica has applied every write that was acknowledged before the call. */
+  boolean hasCaughtUp() {
+    return hasCaughtUp;
+  }
+
+  /** Whether this failure would end the call, and tell its caller that it has had no effect. */
+  boolean wouldReportNoEffect(Throwable failure) {
+    return !call.retries().policy().isTransient(failure) && call.doubts().equals(Doubts.NONE);
+  }
+
   @Override
   public CompletableFuture<Result> propose(Command command) {
+    return resume(submit(command));
+  }
+
+  /** Like {@link #propose}, but completes on a thread that must not block. */
+  CompletableFuture<Result> submit(Command command) {
     RequestId id =
         call.doubts().proposal().orElseGet(() -> host.entropy().requestId(state().revision()));
     waitFor("The leader has not responded.");
@@ -39,12 +61,11 @@ final class Attempt implements Proposer {
             .flatMap(earlier -> StateMachine.earlierResult(state(), earlier))
             .map(CompletableFuture::completedFuture)
             .orElseGet(() -> replica.propose(new Proposal(id, command)));
-    return resume(response)
-        .thenApply(
-            result -> {
-              call.afterChange(doubts -> doubts.afterResponse(result, before));
-              return result;
-            });
+    return response.thenApply(
+        result -> {
+          call.afterChange(doubts -> doubts.afterResponse(result, before));
+          return result;
+        });
   }
 
   /** Takes a step of a membership change, which may take effect even if it times out. */

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Runs one of an application's calls. Attempts run one at a time, and each starts with a read
+ * Runs one of an application's calls. Attempts run one at a time, and normally start with a read
  * barrier. This class has the timers, whereas {@link Retries} and {@link Doubts} make the
  * decisions. Thread-safe.
  */
@@ -55,6 +55,11 @@ final class Call<T> {
    */
   interface Body<T> {
     CompletableFuture<T> run(Replica replica, Attempt attempt);
+
+    /** Whether an attempt starts with a read barrier. Without one, it starts on any thread. */
+    default boolean needsBarrier(Replica replica, boolean isRetry) {
+      return true;
+    }
   }
 
   Call(Host host, Retries.Policy policy, Body<T> body) {
@@ -88,16 +93,16 @@ final class Call<T> {
 
   private CompletableFuture<T> attempt() {
     requireNotEnded();
-    waitFor("This member is still waiting for the leader.");
     // A repair may have replaced the replica since the previous attempt.
     Replica replica = host.serving().get();
-    return replica
-        .catchUp()
+    Attempt attempt = new Attempt(this, replica, host);
+    boolean isRetry = retries().lastFailure().isPresent();
+    return (body.needsBarrier(replica, isRetry) ? attempt.catchUp() : completedFuture(null))
         .thenCompose(
             current -> {
               requireNotEnded();
               waitFor("The call is stuck. Check the disk and the KEK.");
-              return body.run(replica, new Attempt(this, replica, host));
+              return body.run(replica, attempt);
             });
   }
 

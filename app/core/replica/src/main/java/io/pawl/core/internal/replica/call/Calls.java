@@ -9,7 +9,6 @@ import com.google.common.collect.Comparators;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.transaction.Run;
-import io.pawl.core.internal.replica.transaction.StackReserve;
 import io.pawl.core.internal.replica.transaction.TransactionCounts;
 import io.pawl.core.internal.replica.transaction.TransactionMemory;
 import io.pawl.domain.fault.CoreError;
@@ -17,6 +16,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.Wording;
+import io.pawl.ports.support.StackReserve;
 import io.pawl.ports.system.Entropy;
 import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
@@ -84,27 +84,32 @@ public final class Calls {
 
   /** Runs a function until one of its runs commits, or the timeout passes. */
   public <T> CompletableFuture<T> transact(Duration timeout, Run.Function<T> function) {
-    return start(Run.Access.READ_WRITE, timeout, function);
+    return start(CallMode.TRANSACT, timeout, function);
   }
 
   /** Runs a function that only reads. */
   public <T> CompletableFuture<T> read(Duration timeout, Run.Function<T> function) {
-    return start(Run.Access.READ_ONLY, timeout, function);
+    return start(CallMode.READ, timeout, function);
+  }
+
+  /** Like {@link #read}, but on whichever state the member has. */
+  public <T> CompletableFuture<T> readStale(Duration timeout, Run.Function<T> function) {
+    return start(CallMode.READ_STALE, timeout, function);
   }
 
   private <T> CompletableFuture<T> start(
-      Run.Access access, Duration timeout, Run.Function<T> function) {
+      CallMode mode, Duration timeout, Run.Function<T> function) {
     requireMayCall();
     return admit(
-        slot -> start(newCall(access, timeout, function, slot.heldOn(threads.functions())), slot));
+        slot -> start(newCall(mode, timeout, function, slot.heldOn(threads.functions())), slot));
   }
 
   /**
-   * Like {@link #transact} or {@link #read}, but runs the function on this thread, and waits.
+   * Runs a function on this thread, and waits for the outcome of its call.
    *
    * @throws Exception what the function has thrown, or a {@link Fault} with this thread's stack
    */
-  public <T> T runAndWait(Run.Access access, Duration timeout, Run.Function<T> function)
+  public <T> T runAndWait(CallMode mode, Duration timeout, Run.Function<T> function)
       throws Exception {
     requireMayCall();
     try {
@@ -116,10 +121,7 @@ public final class Calls {
                           caller -> {
                             Call<T> call =
                                 newCall(
-                                    access,
-                                    timeout,
-                                    ApplicationException.wrapping(function),
-                                    caller);
+                                    mode, timeout, ApplicationException.wrapping(function), caller);
                             call.onEnd(slot::release);
                             return start(call, caller);
                           }))
@@ -155,7 +157,7 @@ public final class Calls {
   private final class WatchReads implements Watches.Reads {
     @Override
     public <T> CompletableFuture<T> read(Run.Function<T> function, Executor watchThreads) {
-      return start(newCall(Run.Access.READ_ONLY, TIMEOUT, function, watchThreads), Runnable::run);
+      return start(newCall(CallMode.READ, TIMEOUT, function, watchThreads), Runnable::run);
     }
 
     @Override
@@ -169,20 +171,20 @@ public final class Calls {
 
   private static void requireMayCall() {
     Run.requireNoneOnThisThread();
-    // This thread starts a read barrier that other calls share, so its stack must not overflow.
-    StackReserve.require();
+    // This thread uses timers and queues that other calls share, so its stack must not overflow.
+    StackReserve.SMALL.require();
   }
 
   private <T> Call<T> newCall(
-      Run.Access access, Duration timeout, Run.Function<T> function, Executor functionThreads) {
+      CallMode mode, Duration timeout, Run.Function<T> function, Executor functionThreads) {
     Retries.Policy policy =
         new Retries.Policy(
-            access == Run.Access.READ_WRITE ? RETRIED_IN_TRANSACTIONS : Set.of(),
+            mode == CallMode.TRANSACT ? RETRIED_IN_TRANSACTIONS : Set.of(),
             Comparators.min(timeout, MAX_TIMEOUT),
             Duration.ZERO,
             CoreError.TRANSACTION_TIMED_OUT);
     TransactionAttempts<T> attempts =
-        new TransactionAttempts<>(access, function, functionThreads, memory.newShare(), counts);
+        new TransactionAttempts<>(mode, function, functionThreads, memory.newShare(), counts);
     Call<T> call = new Call<>(host, policy, attempts);
     call.onEnd(attempts::close);
     return call;

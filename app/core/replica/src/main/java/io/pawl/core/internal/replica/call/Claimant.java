@@ -13,7 +13,6 @@ import io.pawl.domain.commit.Footprint;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.Result;
-import io.pawl.domain.machine.StateMachine;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -59,8 +58,9 @@ final class Claimant {
   }
 
   /**
-   * Returns the keys with which to queue up, if an earlier claim holds these changes back. They are
-   * never widened. Otherwise, large transactions on different rows could keep each other queueing.
+   * Returns the keys with which to queue up, if an earlier claim holds these changes back. They may
+   * be narrowed, but are never widened. Otherwise, large transactions on different rows could keep
+   * each other queueing.
    */
   Optional<Wanted> keysIfHeldBack(Changes changes, Replica replica) {
     ClaimQueue queue = replica.transactions().claims();
@@ -95,7 +95,7 @@ final class Claimant {
     // A function that would outlast its turn would only hold up the others.
     if (lastRun.compareTo(ClaimQueue.MAX_TURN) >= 0
         || !queue.hasRoom()
-        || StateMachine.refusalIfTooNew(replica.state(), claim).isPresent()) {
+        || claim.since().isAfter(replica.applier().clusterVersion())) {
       return failedFuture(conflict());
     }
     attempt.waitFor("Other transactions have claimed the same rows, and go first.");

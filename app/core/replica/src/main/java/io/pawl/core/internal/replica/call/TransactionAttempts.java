@@ -3,6 +3,7 @@ package io.pawl.core.internal.replica.call;
 
 import static com.google.common.base.Preconditions.checkState;
 import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.jobs.Threads;
@@ -12,7 +13,9 @@ import io.pawl.core.internal.replica.transaction.TransactionCounts;
 import io.pawl.core.internal.replica.transaction.TransactionMemory;
 import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.registry.DekId;
 import io.pawl.domain.seal.Sealer;
@@ -25,12 +28,17 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The attempts at one transaction. The function runs again only once its last run is certain never
- * to commit. After a lost response, an election or a key rotation, that run is proposed again under
- * the same request id, so the caller gets the value of the run that has committed.
+ * The attempts at one transaction or read. The function runs again only once its last run is
+ * certain never to commit. After a lost response, an election or a key rotation, that run is
+ * proposed again under the same request id, so the caller gets the value of the run that has
+ * committed.
+ *
+ * <p>A transaction's first attempt usually skips the read barrier (ADR 0112). Its run is then
+ * <em>unconfirmed</em>, because it may have read stale rows. A commit confirms it, since the commit
+ * rule checks every read. Any other outcome needs a barrier before it may reach the caller.
  */
 final class TransactionAttempts<T> implements Call.Body<T> {
-  private final Run.Access access;
+  private final CallMode mode;
   private final Run.Function<T> function;
   private final Executor applicationThreads;
   private final TransactionMemory.Share memory;
@@ -43,12 +51,14 @@ final class TransactionAttempts<T> implements Call.Body<T> {
   private static final class Pending<T> {
     final CompletableFuture<T> result;
     final Changes changes;
+    final boolean isConfirmed;
     private @Nullable Commit encrypted;
     private @Nullable DekId storageKey;
 
-    Pending(CompletableFuture<T> result, Changes changes) {
+    Pending(CompletableFuture<T> result, Changes changes, boolean isConfirmed) {
       this.result = result;
       this.changes = changes;
+      this.isConfirmed = isConfirmed;
     }
 
     /** Encrypts again only after a rotation, so that retries add little to an overloaded node. */
@@ -62,16 +72,25 @@ final class TransactionAttempts<T> implements Call.Body<T> {
   }
 
   TransactionAttempts(
-      Run.Access access,
+      CallMode mode,
       Run.Function<T> function,
       Executor applicationThreads,
       TransactionMemory.Share memory,
       TransactionCounts counts) {
-    this.access = access;
+    this.mode = mode;
     this.function = function;
     this.applicationThreads = applicationThreads;
     this.memory = memory;
     this.counts = counts;
+  }
+
+  @Override
+  public boolean needsBarrier(Replica replica, boolean isRetry) {
+    return switch (mode) {
+      case TRANSACT -> isRetry || !replica.freshness().isProbablyCurrent();
+      case READ -> true;
+      case READ_STALE -> !replica.freshness().hasRegainedState();
+    };
   }
 
   @Override
@@ -84,35 +103,78 @@ final class TransactionAttempts<T> implements Call.Body<T> {
 
   private CompletableFuture<T> runAndCommit(Replica replica, Attempt attempt) {
     attempt.waitFor("The function is still running.");
-    // Call conclude() on the function's thread too. If the function has thrown, a future calls the
-    // exception's toString(), which is application code and may block.
-    return CompletableFuture.supplyAsync(
-            () -> conclude(runFunction(replica, attempt), replica, attempt), applicationThreads)
+    return CompletableFuture.supplyAsync(() -> runAndConclude(replica, attempt), applicationThreads)
         .thenCompose(outcome -> outcome)
         .whenComplete((value, thrown) -> releaseUnlessPending());
   }
 
-  private Run.Finished<T> runFunction(Replica replica, Attempt attempt) {
+  /**
+   * Concludes on the function's thread too. If the function has thrown, a future calls the
+   * exception's {@code toString}, which is application code and may block.
+   */
+  private CompletableFuture<T> runAndConclude(Replica replica, Attempt attempt) {
+    if (mode != CallMode.TRANSACT || attempt.hasCaughtUp()) {
+      Run.Finished<T> run = runFunction(replica, attempt, Optional.empty());
+      return run.toCommit().isEmpty() ? deliver(run, attempt) : tryCommit(run, replica, attempt);
+    }
+    CompletableFuture<Void> change = new CompletableFuture<>();
+    Run.Finished<T> run;
+    try {
+      run = runFunction(replica, attempt, Optional.of(change));
+    } catch (Fault fault) {
+      throw attempt.wouldReportNoEffect(fault) ? mayBeStale() : fault;
+    }
+    return run.toCommit().isEmpty()
+        ? confirm(run, change, attempt)
+        : tryCommit(run, replica, attempt);
+  }
+
+  private Run.Finished<T> runFunction(
+      Replica replica, Attempt attempt, Optional<CompletableFuture<Void>> change) {
     Scheduler clock = replica.ports().scheduler();
     long start = clock.nanos();
     Run.Finished<T> run =
         Run.of(
             function,
             new Run.Context(
-                access, replica.transactions(), replica.cipher(), memory, attempt::hasCallEnded));
+                mode.access,
+                replica.transactions(),
+                replica.cipher(),
+                memory,
+                attempt::hasCallEnded,
+                change));
     claimant.recordRun(Duration.ofNanos(clock.nanos() - start));
     return run;
   }
 
-  private CompletableFuture<T> conclude(Run.Finished<T> run, Replica replica, Attempt attempt) {
-    if (run.toCommit().isEmpty()) {
-      // The function's own exception is final, even if it looks like one that Pawl retries.
-      return run.result()
-          .whenComplete(
-              (value, thrown) ->
-                  Optional.ofNullable(thrown).map(Threads::causeOf).ifPresent(attempt::failCall));
-    }
-    Changes changes = run.toCommit().get();
+  /** Delivers a run's outcome if its rows are still the same once the member has caught up. */
+  private CompletableFuture<T> confirm(
+      Run.Finished<T> run, CompletableFuture<Void> change, Attempt attempt) {
+    Executor threads = run.result().isCompletedExceptionally() ? applicationThreads : Runnable::run;
+    // Start the barrier inside a future, so that the trigger is removed whatever fails.
+    return CompletableFuture.runAsync(memory::startWait, Runnable::run)
+        .thenCompose(counted -> attempt.catchUp())
+        .thenApply(caughtUp -> change.isDone())
+        .whenComplete((hasChanged, thrown) -> change.complete(null))
+        .thenComposeAsync(
+            hasChanged -> hasChanged ? failedFuture(mayBeStale()) : deliver(run, attempt), threads);
+  }
+
+  /** Makes the call start over, with a read barrier. */
+  private static Fault mayBeStale() {
+    return ClusterError.NODE_NOT_READY.fault("The function may have read stale rows.");
+  }
+
+  /** The function's own exception is final, even if it looks like one that Pawl retries. */
+  private CompletableFuture<T> deliver(Run.Finished<T> run, Attempt attempt) {
+    return run.result()
+        .whenComplete(
+            (value, thrown) ->
+                Optional.ofNullable(thrown).map(Threads::causeOf).ifPresent(attempt::failCall));
+  }
+
+  private CompletableFuture<T> tryCommit(Run.Finished<T> run, Replica replica, Attempt attempt) {
+    Changes changes = run.toCommit().orElseThrow();
     Optional<Claimant.Wanted> heldBack = claimant.keysIfHeldBack(changes, replica);
     if (heldBack.isPresent()) {
       return runAgainAfter(claimant.awaitTurn(heldBack.get(), replica, attempt), replica, attempt);
@@ -123,7 +185,7 @@ final class TransactionAttempts<T> implements Call.Body<T> {
     // Count the writes toward the memory limit at once. Otherwise, any number of finished runs
     // could hold uncounted memory while they wait to be proposed.
     memory.startCommit(changes.commitBytes());
-    pending.set(new Pending<>(run.result(), changes));
+    pending.set(new Pending<>(run.result(), changes, attempt.hasCaughtUp()));
     return commit(replica, attempt);
   }
 
@@ -154,18 +216,32 @@ final class TransactionAttempts<T> implements Call.Body<T> {
         .cipher()
         .sealer(attempt)
         .thenApply(sealer -> pendingRun().toCommit(sealer, claimant.claimId()))
-        .thenCompose(attempt::propose)
-        .thenCompose(
-            result -> {
-              if (isConflict(result)) {
-                return runAgainAfter(
-                    claimant.afterLoss(pendingRun().changes, replica, attempt), replica, attempt);
-              }
-              result.orThrow();
-              claimant.recordCommit();
-              counts.countCommit();
-              return pendingRun().result;
-            });
+        .thenCompose(attempt::submit)
+        .thenCompose(result -> afterResponse(result, replica, attempt));
+  }
+
+  /** Runs on the log's thread, so that a successful commit needs no further change of threads. */
+  private CompletableFuture<T> afterResponse(Result result, Replica replica, Attempt attempt) {
+    if (isConflict(result)) {
+      return attempt.inBackground(
+          () ->
+              runAgainAfter(
+                  claimant.afterLoss(pendingRun().changes, replica, attempt), replica, attempt));
+    }
+    try {
+      replica.freshness().recordAcknowledged(result.orThrow().revision());
+    } catch (Fault refusal) {
+      // On the current rows, the function might not write what a full store has refused.
+      if (!pendingRun().isConfirmed && attempt.wouldReportNoEffect(refusal)) {
+        pending.set(null);
+        memory.release();
+        throw mayBeStale();
+      }
+      throw refusal;
+    }
+    claimant.recordCommit();
+    counts.countCommit();
+    return pendingRun().result;
   }
 
   private Pending<T> pendingRun() {

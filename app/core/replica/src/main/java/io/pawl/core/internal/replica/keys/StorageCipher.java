@@ -45,7 +45,12 @@ public record StorageCipher(
   /** A sealer for the active storage key, to encrypt a batch or a plaintext that must be zeroed. */
   public CompletableFuture<Sealer> sealer(Threads threads) {
     DekId key = KeyTable.activeStorageKey(state).orElseThrow(StorageCipher::noKeys);
-    return load(key, threads).thenCompose(loaded -> threads.resume(sessions.sealer(key)));
+    return load(key, threads)
+        .thenCompose(
+            loaded -> {
+              CompletableFuture<Sealer> session = sessions.sealer(key);
+              return session.isDone() ? session : threads.resume(session);
+            });
   }
 
   /**

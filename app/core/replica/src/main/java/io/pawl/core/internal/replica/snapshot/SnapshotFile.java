@@ -36,6 +36,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 
 /**
@@ -45,9 +47,12 @@ import java.util.function.LongConsumer;
  * <p>A {@link SnapshotHeader} is followed by a {@link StreamingCipher} stream with this plaintext:
  *
  * <pre>
- * rows in the order of their keys, each: key_len u32 | key | row_len u32 | row
+ * rows, each: key_len u32 | key | row_len u32 | row
  *   | 0 u32
  * </pre>
+ *
+ * <p>The rows are in the order of their keys, except in the snapshots that an application's members
+ * write for their logs from cluster version 6.
  */
 public final class SnapshotFile {
   /** The magic number at the start of every snapshot. */
@@ -59,6 +64,27 @@ public final class SnapshotFile {
   private ClusterVersion clusterVersion = ClusterVersion.INITIAL;
   private AppliedEntry lastApplied = AppliedEntry.NONE;
   private Optional<Bytes> encodedRing = Optional.empty();
+
+  /**
+   * The rows to write.
+   *
+   * @param scan passes all rows of one state to a visitor
+   */
+  public record Source(
+      Function<Bytes, Optional<Bytes>> lookup, Consumer<BiConsumer<Bytes, Bytes>> scan) {
+
+    public static Source inOrder(OrderedBytes rows) {
+      return new Source(
+          rows::get,
+          visitor ->
+              rows.scan(
+                  Bytes.EMPTY,
+                  (key, row) -> {
+                    visitor.accept(key, row);
+                    return true;
+                  }));
+    }
+  }
 
   private SnapshotFile(Path file, SnapshotHeader header, StreamingCipher cipher) {
     this.file = file;
@@ -153,8 +179,8 @@ public final class SnapshotFile {
   }
 
   /**
-   * Passes every row to the visitor, in order. The rows are authenticated again, because the file
-   * may have changed since it was verified.
+   * Passes every row to the visitor. The rows are authenticated again, because the file may have
+   * changed since it was verified.
    */
   public void forEachRow(BiConsumer<Bytes, Bytes> visitor) {
     forEachRow(visitor, bytes -> {});
@@ -205,9 +231,10 @@ public final class SnapshotFile {
    * @return the position of the last entry that the snapshot includes
    */
   public static LogPosition write(
-      Path file, ClusterId cluster, OrderedBytes rows, KeyUnwrapper keys, long reservedBytes) {
+      Path file, ClusterId cluster, Source rows, KeyUnwrapper keys, long reservedBytes) {
     while (true) {
-      SnapshotHeader header = SnapshotHeader.of(cluster, requireRing(rows.get(KeyRingCodec.KEY)));
+      SnapshotHeader header =
+          SnapshotHeader.of(cluster, requireRing(rows.lookup().apply(KeyRingCodec.KEY)));
       try {
         Map<Bytes, Bytes> written = write(file, header, rows, keys, reservedBytes);
         KeyRing ring = requireRing(Optional.ofNullable(written.get(KeyRingCodec.KEY)));
@@ -225,7 +252,7 @@ public final class SnapshotFile {
 
   /** Returns the two rows that describe the snapshot: its position and its key ring. */
   private static Map<Bytes, Bytes> write(
-      Path file, SnapshotHeader header, OrderedBytes rows, KeyUnwrapper keys, long reservedBytes)
+      Path file, SnapshotHeader header, Source rows, KeyUnwrapper keys, long reservedBytes)
       throws IOException {
     StreamingCipher cipher = header.cipher(file.toString(), keys);
     Map<Bytes, Bytes> description = new HashMap<>();
@@ -236,16 +263,15 @@ public final class SnapshotFile {
       // Not closed after a failure, so that an incomplete snapshot never gets its last segment.
       DataOutputStream out =
           new DataOutputStream(new BufferedOutputStream(cipher.encrypt(ciphertext)));
-      rows.scan(
-          Bytes.EMPTY,
-          (key, row) -> {
-            if (key.equals(State.APPLIED) || key.equals(KeyRingCodec.KEY)) {
-              description.put(key, row);
-            }
-            write(out, key);
-            write(out, row);
-            return true;
-          });
+      rows.scan()
+          .accept(
+              (key, row) -> {
+                if (key.equals(State.APPLIED) || key.equals(KeyRingCodec.KEY)) {
+                  description.put(key, row);
+                }
+                write(out, key);
+                write(out, row);
+              });
       write(out, Bytes.EMPTY);
       out.close();
     }

@@ -2,6 +2,7 @@
 package io.pawl.core.internal.replica.store;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import io.pawl.domain.machine.StateMachine;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.StampedLock;
 import java.util.function.BiPredicate;
 import java.util.function.IntConsumer;
+import java.util.function.LongSupplier;
 
 /**
  * A bounded cache of rows in front of any engine. Every request reads the same few, such as the key
@@ -24,17 +26,38 @@ import java.util.function.IntConsumer;
  * commit is atomic.
  */
 public final class CachedStore implements WriterRegistryStore {
-  private static final long MAX_BYTES = 16 << 20;
+  /** The size of a cache that the row limit leaves room for, even in a full store. */
+  public static final long BASE_BYTES = 16 << 20;
+
+  private static final int RESIZE_STEP_BYTES = 1 << 20;
   private static final int MAX_ROW_BYTES = 64 << 10;
   private static final int ROW_OVERHEAD = 56;
 
   private final WriterRegistryStore store;
   private final StampedLock commits = new StampedLock();
-  private final Cache<Bytes, Optional<Bytes>> rows =
-      Caches.limitedTo(MAX_BYTES, CachedStore::weight).build();
+  private final LongSupplier maxBytes;
+  private final Cache<Bytes, Optional<Bytes>> rows;
+
+  /** Confined to the thread that commits. */
+  private long limit;
 
   public CachedStore(WriterRegistryStore store) {
+    this(store, () -> BASE_BYTES);
+  }
+
+  /**
+   * @param maxBytes is asked again after each commit
+   */
+  CachedStore(WriterRegistryStore store, LongSupplier maxBytes) {
     this.store = store;
+    this.maxBytes = maxBytes;
+    this.limit = maxBytes.getAsLong();
+    this.rows = Caches.limitedTo(limit, CachedStore::weight).build();
+  }
+
+  /** Returns a row if it exists, and is in the cache. */
+  Optional<Bytes> getIfCached(Bytes key) {
+    return requireNonNullElse(rows.getIfPresent(key), Optional.empty());
   }
 
   @Override
@@ -71,9 +94,19 @@ public final class CachedStore implements WriterRegistryStore {
         }
       }
       store.commit(changes);
+      resize();
       evicted.forEach(key -> cache(key, requireNonNull(changes.get(key))));
     } finally {
       commits.unlockWrite(stamp);
+    }
+  }
+
+  /** Changes the limit only in steps, because each change resets what the cache has learned. */
+  private void resize() {
+    long wanted = maxBytes.getAsLong();
+    if (Math.abs(wanted - limit) >= RESIZE_STEP_BYTES) {
+      limit = wanted;
+      rows.policy().eviction().orElseThrow().setMaximum(wanted);
     }
   }
 

@@ -16,9 +16,12 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
@@ -96,7 +99,7 @@ public final class EncryptedStore implements WriterRegistryStore {
   /** Verifies every row of a store that has the cipher's layout, and fills the index. */
   static EncryptedStore open(WriterRegistryStore store, RowCipher cipher, Path scratch) {
     EncryptedStore opened = new EncryptedStore(store, cipher, cipher.layout(), scratch);
-    opened.verify(opened::addToIndex);
+    opened.loadIndex();
     return opened;
   }
 
@@ -111,38 +114,62 @@ public final class EncryptedStore implements WriterRegistryStore {
   void copyFrom(WriterRegistryStore source, RowCipher sourceCipher) {
     BatchWriter writer = new BatchWriter(this);
     new EncryptedStore(source, sourceCipher, layoutOf(source), scratch)
-        .verify(
-            (storedKey, storedRow, fingerprint) -> {
-              Bytes key = sourceCipher.decryptKey(storedKey);
-              writer.put(key, Optional.of(sourceCipher.decryptRow(key, storedRow)));
-            });
+        .forEachRow((key, row) -> writer.put(key, Optional.of(row)));
     writer.commit();
   }
 
-  private interface StoredRowVisitor {
-    void visit(Bytes storedKey, Bytes storedRow, long fingerprint);
+  /**
+   * Visits the rows of one state in the engine's order, and then checks them against the digest.
+   * Unlike {@link #scan}, this needs no lookup for each secret key, and never delays a commit.
+   */
+  void forEachRow(BiConsumer<Bytes, Bytes> visitor) {
+    LongAdder sum = new LongAdder();
+    Optional<Long> expectedSum =
+        scanStored(
+            (storedKey, storedRow) -> {
+              sum.add(cipher.fingerprint(storedKey, storedRow));
+              Bytes key = cipher.decryptKey(storedKey);
+              visitor.accept(key, cipher.decryptRow(key, storedRow));
+            });
+    requireDigest(expectedSum, sum.sum());
   }
 
-  /** Visits the state's rows in the engine's order, and then checks them against the digest. */
-  private void verify(StoredRowVisitor visitor) {
-    Optional<Long> expectedSum = store.get(DIGEST).map(this::readDigest);
-    BiConsumer<Bytes, Bytes> summing =
+  /** Visits the state's rows as the engine has them, and returns the digest of the same commit. */
+  private Optional<Long> scanStored(BiConsumer<Bytes, Bytes> visitor) {
+    AtomicReference<Bytes> digestRow = new AtomicReference<>();
+    store.scan(
+        Bytes.EMPTY,
+        (storedKey, storedRow) -> {
+          if (storedKey.equals(DIGEST)) {
+            digestRow.set(storedRow);
+          } else if (belongsToState(storedKey)) {
+            visitor.accept(storedKey, storedRow);
+          }
+          return true;
+        });
+    return Optional.ofNullable(digestRow.get()).map(this::readDigest);
+  }
+
+  private void loadIndex() {
+    List<Bytes> secret = new ArrayList<>();
+    BiConsumer<Bytes, Bytes> indexing =
         (storedKey, storedRow) -> {
           long fingerprint = cipher.fingerprint(storedKey, storedRow);
           digest += fingerprint;
-          visitor.visit(storedKey, storedRow, fingerprint);
+          Bytes key = cipher.decryptKey(storedKey);
+          if (updateIndex(key, cipher.hashKey(storedKey), fingerprint)) {
+            secret.add(key);
+          }
         };
-    try (RowPipe rows = new RowPipe(summing)) {
-      store.scan(
-          Bytes.EMPTY,
-          (storedKey, storedRow) -> {
-            if (belongsToState(storedKey)) {
-              rows.add(storedKey, storedRow);
-            }
-            return true;
-          });
+    Optional<Long> expectedSum;
+    try (RowPipe rows = new RowPipe(indexing)) {
+      expectedSum = scanStored(rows::add);
     }
     requireDigest(expectedSum, digest);
+    // The engine's order is random. In ascending order, each insertion finds its path in the CPU's
+    // cache.
+    secret.sort(Comparator.naturalOrder());
+    secret.forEach(key -> secretKeys.update(key, /* exists= */ true));
   }
 
   static boolean belongsToState(Bytes storedKey) {
@@ -163,17 +190,12 @@ public final class EncryptedStore implements WriterRegistryStore {
     }
   }
 
-  private void addToIndex(Bytes storedKey, Bytes storedRow, long fingerprint) {
-    updateIndex(cipher.decryptKey(storedKey), cipher.hashKey(storedKey), fingerprint);
-  }
-
-  private void updateIndex(Bytes key, long keyHash, long fingerprint) {
+  /** Returns whether a row with a secret key was added or removed. */
+  private boolean updateIndex(Bytes key, long keyHash, long fingerprint) {
     TableSpec table = cipher.tableOf(key).orElse(UNDECLARED);
     boolean isAddedOrRemoved =
         index.put(keyHash, fingerprint, table.weightOf(key), isOverhead(table.content()));
-    if (isAddedOrRemoved && table.hasSecretKeys()) {
-      secretKeys.update(key, /* exists= */ fingerprint != RowIndex.ABSENT);
-    }
+    return isAddedOrRemoved && table.hasSecretKeys();
   }
 
   private Optional<Bytes> digestRow(long sum) {
@@ -253,7 +275,7 @@ public final class EncryptedStore implements WriterRegistryStore {
     }
   }
 
-  /** See {@link OrderedKeys#first}. This finds only the keys of secret tables. */
+  /** See {@link LocalStore#firstKey}. This finds only the keys of secret tables. */
   Optional<Bytes> firstSecretKey(Range<Bytes> range, Direction direction) {
     return secretKeys.first(range, direction);
   }
@@ -306,7 +328,11 @@ public final class EncryptedStore implements WriterRegistryStore {
           () -> {
             isCommitting = true;
             store.commit(encrypted);
-            indexed.forEach(row -> updateIndex(row.key(), row.keyHash(), row.fingerprint()));
+            for (Indexed row : indexed) {
+              if (updateIndex(row.key(), row.keyHash(), row.fingerprint())) {
+                secretKeys.update(row.key(), /* exists= */ row.fingerprint() != RowIndex.ABSENT);
+              }
+            }
             isCommitting = false;
           });
     } finally {
@@ -374,6 +400,11 @@ public final class EncryptedStore implements WriterRegistryStore {
   /** The number of data rows whose fingerprints fit in memory. The store does not enforce it. */
   public long rowLimit() {
     return index.limit();
+  }
+
+  /** See {@link RowIndex#spareBytes}. */
+  long spareHeapBytes() {
+    return index.spareBytes();
   }
 
   @Override

@@ -44,6 +44,11 @@ public final class MonitoredStore extends InterceptedStore {
         : Optional.empty();
   }
 
+  /** Runs an operation of the underlying store that the port does not have. */
+  void observe(Runnable operation) {
+    intercept(operation);
+  }
+
   @Override
   protected <T> T intercept(Supplier<T> operation) {
     try {

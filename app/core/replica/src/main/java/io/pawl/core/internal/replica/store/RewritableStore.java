@@ -2,6 +2,7 @@
 package io.pawl.core.internal.replica.store;
 
 import com.google.common.base.Stopwatch;
+import com.google.common.collect.Range;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.core.internal.replica.keys.KekChoice;
 import io.pawl.domain.fault.Fault;
@@ -23,6 +24,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -313,9 +315,19 @@ public final class RewritableStore implements WriterRegistryStore {
     run(store -> store.verifyFiles(pace));
   }
 
-  /** The keys of the tables whose keys are secret, which include all of an application's tables. */
-  public OrderedKeys secretKeys() {
-    return (range, direction) -> current.firstSecretKey(range, direction);
+  /** See {@link EncryptedStore#firstSecretKey}. */
+  Optional<Bytes> firstSecretKey(Range<Bytes> range, Direction direction) {
+    return current.firstSecretKey(range, direction);
+  }
+
+  /** See {@link EncryptedStore#forEachRow}. */
+  void forEachRow(BiConsumer<Bytes, Bytes> visitor) {
+    run(store -> store.forEachRow(visitor));
+  }
+
+  /** See {@link RowIndex#spareBytes}. */
+  long spareHeapBytes() {
+    return current.spareHeapBytes();
   }
 
   /** See {@link EncryptedStore#dataRows}. */

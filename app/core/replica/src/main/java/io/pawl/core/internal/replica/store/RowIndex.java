@@ -105,4 +105,9 @@ final class RowIndex {
   long limit() {
     return limit;
   }
+
+  /** The heap that further data rows would take, up to the {@link #limit}. */
+  synchronized long spareBytes() {
+    return (long) (Math.max(0, limit - dataRows) * SLOT_BYTES / LOAD_AT_LIMIT);
+  }
 }

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.transaction;
 
-import io.pawl.core.internal.replica.store.OrderedKeys;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.commit.Claim;
 import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.Write;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.registry.NodeId;
@@ -30,10 +29,9 @@ public final class LocalTransactions implements ApplyListener, AutoCloseable {
   private final Triggers triggers = new Triggers();
   private final ClaimQueue claims;
 
-  public LocalTransactions(
-      OrderedBytes store, OrderedKeys keys, NodeName name, Scheduler scheduler) {
+  public LocalTransactions(LocalStore store, NodeName name, Scheduler scheduler) {
     this.node = NodeId.of(name);
-    this.history = new RowHistory(store, keys);
+    this.history = new RowHistory(store);
     this.claims = new ClaimQueue(scheduler);
   }
 

@@ -84,8 +84,10 @@ final class ReadWriteSet implements RunRecord {
 
   private void scanOneRow(RowHistory.Reader reader, Range<Bytes> gap, Direction direction) {
     Optional<Bytes> key = reader.firstKey(gap, direction);
+    // Load the row first. If that overflows the stack, its range must not count as scanned.
+    Optional<Bytes> envelope = key.flatMap(reader::get);
     addScanned(key.map(it -> direction.covered(it, gap)).orElse(gap));
-    key.ifPresent(it -> addScannedRow(it, reader.get(it).orElseThrow()));
+    key.ifPresent(it -> addScannedRow(it, envelope.orElseThrow()));
   }
 
   /** Adds a range that has not been scanned yet. It absorbs the ranges that it touches. */

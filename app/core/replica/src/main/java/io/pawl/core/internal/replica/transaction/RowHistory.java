@@ -4,11 +4,12 @@ package io.pawl.core.internal.replica.transaction;
 import com.google.common.collect.Range;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.core.internal.replica.store.Direction;
-import io.pawl.core.internal.replica.store.OrderedKeys;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.machine.OrderedBytes;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.support.StackReserve;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -41,8 +43,7 @@ public final class RowHistory {
   /** Limits how many rows are being loaded at once, and so the memory that they take. */
   private static final int MAX_CONCURRENT_LOADS = 8;
 
-  private final OrderedBytes store;
-  private final OrderedKeys storedKeys;
+  private final LocalStore store;
   private final Semaphore loads = new Semaphore(MAX_CONCURRENT_LOADS);
 
   /**
@@ -72,28 +73,32 @@ public final class RowHistory {
 
   private record Saved(Bytes key, long replacedBy, int bytes) {}
 
-  RowHistory(OrderedBytes store, OrderedKeys storedKeys) {
+  RowHistory(LocalStore store) {
     this.store = store;
-    this.storedKeys = storedKeys;
   }
 
   /** Saves the rows that the applier is about to change. */
   void save(Set<Bytes> keys) {
     long next = latest + 1;
     for (Bytes key : keys) {
-      Optional<Bytes> row = store.get(key);
+      Optional<Bytes> row = store.rows().get(key);
       versions.computeIfAbsent(key, any -> new ConcurrentSkipListMap<>()).putIfAbsent(next, row);
       int bytes = OVERHEAD_BYTES + key.length() + row.map(Bytes::length).orElse(0);
       saved.add(new Saved(key, next, bytes));
       savedBytes += bytes;
+      // The rows may have grown since the transaction has counted them.
+      dropWhile(oldest -> savedBytes > MAX_BYTES);
     }
   }
 
   /** Gives new readers the state that the applier has just committed, and drops old versions. */
   void advance() {
     long oldestNeeded = publish();
-    while (!saved.isEmpty()
-        && (saved.element().replacedBy() <= oldestNeeded || savedBytes > MAX_BYTES)) {
+    dropWhile(oldest -> oldest.replacedBy() <= oldestNeeded);
+  }
+
+  private void dropWhile(Predicate<Saved> condition) {
+    while (!saved.isEmpty() && condition.test(saved.element())) {
       drop(saved.remove());
     }
   }
@@ -151,16 +156,17 @@ public final class RowHistory {
     }
 
     Optional<Bytes> get(Bytes key) {
-      Optional<Bytes> current = load(key);
+      Optional<Bytes> current = store.cachedRow(key).or(() -> load(key));
       Optional<Bytes> row = replacedVersionOf(key).map(Map.Entry::getValue).orElse(current);
       requireIntact();
       return row;
     }
 
     private Optional<Bytes> load(Bytes key) {
+      StackReserve.LARGE.require();
       loads.acquireUninterruptibly();
       try {
-        return store.get(key);
+        return store.rows().get(key);
       } finally {
         loads.release();
       }
@@ -170,7 +176,7 @@ public final class RowHistory {
     Optional<Bytes> firstKey(Range<Bytes> range, Direction direction) {
       Range<Bytes> rest = range;
       while (true) {
-        Optional<Bytes> current = storedKeys.first(rest, direction);
+        Optional<Bytes> current = store.firstKey(rest, direction);
         Optional<Bytes> changed = direction.firstOf(versions.navigableKeySet(), rest);
         Optional<Bytes> key =
             Stream.concat(current.stream(), changed.stream()).min(direction.order());
@@ -210,6 +216,9 @@ public final class RowHistory {
       if (state < oldestValid) {
         throw ClusterError.NODE_NOT_READY.fault(
             "This member has installed a snapshot, or is being repaired.");
+      }
+      if (state < oldestKept && state == latest) {
+        throw LogError.OVERLOADED.fault("This member is applying a very large entry.");
       }
       if (state < oldestKept) {
         throw CoreError.READ_EXPIRED.fault(

@@ -16,6 +16,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.support.StackReserve;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -58,13 +59,18 @@ public final class Run {
     READ_WRITE
   }
 
-  /** What a run needs from its member and its call. */
+  /**
+   * What a run needs from its member and its call.
+   *
+   * @param trigger if the run has nothing to commit, it passes this to {@link #fireOnChange}
+   */
   public record Context(
       Access access,
       LocalTransactions transactions,
       StorageCipher cipher,
       TransactionMemory.Share memory,
-      BooleanSupplier hasCallEnded) {}
+      BooleanSupplier hasCallEnded,
+      Optional<CompletableFuture<Void>> trigger) {}
 
   /**
    * A run that has seen a consistent state.
@@ -138,6 +144,7 @@ public final class Run {
     }
     if (result.isCompletedExceptionally() || recorded.writes().isEmpty()) {
       // There is nothing to commit. In the serial order, the run takes place at its first read.
+      context.trigger().ifPresent(this::addTrigger);
       return new Finished<>(result, Optional.empty(), /* isDoomed= */ false);
     }
     return new Finished<>(
@@ -252,6 +259,10 @@ public final class Run {
    */
   public synchronized void fireOnChange(CompletableFuture<Void> trigger) {
     requireActive();
+    addTrigger(trigger);
+  }
+
+  private void addTrigger(CompletableFuture<Void> trigger) {
     // Add the trigger first, so that no change falls between it and the check.
     context.transactions().triggers().add(Footprint.of(recorded.keysRead()).widened(), trigger);
     if (!reader().isCurrentIn(recorded.keysRead())) {
@@ -334,7 +345,7 @@ public final class Run {
   }
 
   private synchronized void requireActive() {
-    StackReserve.require();
+    StackReserve.SMALL.require();
     checkState(
         !hasReturned,
         "The transaction's function has returned. Finish all reads and writes inside it, including those of streams and futures.");

@@ -22,8 +22,8 @@ public final class TransactionMemory {
   private final Semaphore runBytes = new Semaphore(2 * LARGEST_RUN);
 
   /**
-   * Limits the total size of the commits that are waiting for the log. Small runs count too,
-   * because any number of them can be waiting.
+   * Limits the total size of the runs that are waiting for the log. Small runs count too, because
+   * any number of them can be waiting.
    */
   private final Semaphore pendingBytes = new Semaphore(4 * TransactionLimits.MAX_COMMIT_BYTES);
 
@@ -40,6 +40,9 @@ public final class TransactionMemory {
    * What the current run of one call holds. A method that finds no room throws {@code OVERLOADED}.
    */
   public final class Share {
+    /** What the run needs, whether or not it has had to reserve it. */
+    private int used;
+
     private int running;
     private int pending;
     private int reservedAtStart;
@@ -64,6 +67,7 @@ public final class TransactionMemory {
         reservedAtStart = Math.min(LARGEST_RUN, 4 * needed);
         throw overloaded();
       }
+      used = needed;
     }
 
     private boolean tryGrowTo(int needed) {
@@ -92,9 +96,19 @@ public final class TransactionMemory {
       running = kept;
     }
 
+    /** Counts what a run without a commit has read, while its result waits for a read barrier. */
+    public synchronized void startWait() {
+      int uncounted = Math.max(0, used - running);
+      if (isClosed || !pendingBytes.tryAcquire(uncounted)) {
+        throw LogError.OVERLOADED.fault("Too many transactions are waiting for the log.");
+      }
+      pending = uncounted;
+    }
+
     public synchronized void release() {
       runBytes.release(running);
       pendingBytes.release(pending);
+      used = 0;
       running = 0;
       pending = 0;
     }

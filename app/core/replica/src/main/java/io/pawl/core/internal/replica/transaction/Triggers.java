@@ -19,7 +19,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Tells watches when a row that they have read changes. A trigger fires once. Thread-safe.
+ * Tells a watch, or a run that awaits confirmation, when a row that it has read changes. A trigger
+ * fires once. Thread-safe.
  *
  * <p>Every key in a range starts with the common prefix of the range's bounds. The ranges are
  * indexed by that prefix, so a change looks only at the ranges near its keys.

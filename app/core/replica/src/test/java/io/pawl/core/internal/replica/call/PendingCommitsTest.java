@@ -42,11 +42,7 @@ final class PendingCommitsTest {
             new Call.Host(() -> member.replica, member.time, TestStates.ENTROPY, Wording.NONE),
             policy,
             new TransactionAttempts<>(
-                Run.Access.READ_WRITE,
-                PUT,
-                functions::add,
-                memory.newShare(),
-                new TransactionCounts()))
+                CallMode.TRANSACT, PUT, functions::add, memory.newShare(), new TransactionCounts()))
         .start();
     member.time.runUntil(() -> !functions.isEmpty());
 

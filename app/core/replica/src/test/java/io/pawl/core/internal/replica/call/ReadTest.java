@@ -42,13 +42,13 @@ final class ReadTest {
 
   @ParameterizedTest
   @EnumSource
-  void writes_neither_show_nor_restart_it(Run.Access access) throws Exception {
+  void writes_neither_show_nor_restart_it(CallMode mode) throws Exception {
     rows.set("a", "1");
     rows.set("b", "2");
 
     List<Object> seen =
         call(
-            access,
+            mode,
             run -> {
               String first = get(run, "a");
               rows.set("a", "changed");
@@ -74,7 +74,7 @@ final class ReadTest {
 
     String last =
         call(
-            Run.Access.READ_ONLY,
+            CallMode.READ,
             run -> {
               var unused = get(run, "k0");
               DekId old = member.rotate(Purpose.STORAGE);
@@ -102,10 +102,10 @@ final class ReadTest {
           return get(run, "b");
         };
 
-    assertThatThrownBy(() -> call(Run.Access.READ_ONLY, outlastsHistory))
+    assertThatThrownBy(() -> call(CallMode.READ, outlastsHistory))
         .hasMessageStartingWith("READ_EXPIRED");
     runs.set(0);
-    assertThat(call(Run.Access.READ_WRITE, outlastsHistory)).isEqualTo("none");
+    assertThat(call(CallMode.TRANSACT, outlastsHistory)).isEqualTo("none");
     assertThat(runs).hasValue(2);
   }
 
@@ -117,22 +117,21 @@ final class ReadTest {
     Run.Function<Integer> total =
         run -> keys.stream().mapToInt(key -> get(run, key).length()).sum();
 
-    assertThat(call(Run.Access.READ_ONLY, total)).isEqualTo(9 << 20);
-    assertThatThrownBy(() -> call(Run.Access.READ_WRITE, total))
+    assertThat(call(CallMode.READ, total)).isEqualTo(9 << 20);
+    assertThatThrownBy(() -> call(CallMode.TRANSACT, total))
         .hasMessageStartingWith("TRANSACTION_TOO_LARGE");
-    assertThatThrownBy(() -> call(Run.Access.READ_ONLY, run -> scan(run, ASCENDING, 8)))
+    assertThatThrownBy(() -> call(CallMode.READ, run -> scan(run, ASCENDING, 8)))
         .hasMessageContaining("smaller pages");
   }
 
   @ParameterizedTest
   @EnumSource
-  void a_repair_or_a_snapshot_restarts_it(Run.Access access, @TempDir Path directory)
-      throws Exception {
+  void a_repair_or_a_snapshot_restarts_it(CallMode mode, @TempDir Path directory) throws Exception {
     rows.set("a", "1");
 
     List<String> seen =
         call(
-            access,
+            mode,
             run -> {
               var unused = get(run, "a");
               if (runs.get() == 1) {
@@ -155,7 +154,7 @@ final class ReadTest {
 
     var unused =
         call(
-            Run.Access.READ_WRITE,
+            CallMode.TRANSACT,
             run -> {
               for (int i = 0; i < count; i++) {
                 assertThat(run.remove(run.scan(ScriptedRows.ALL, direction, 1).firstKey()))
@@ -164,7 +163,7 @@ final class ReadTest {
               return true;
             });
 
-    long left = call(Run.Access.READ_ONLY, run -> run.count(ScriptedRows.ALL));
+    long left = call(CallMode.READ, run -> run.count(ScriptedRows.ALL));
     assertThat(left).isZero();
   }
 
@@ -184,7 +183,7 @@ final class ReadTest {
 
     var unused =
         call(
-            Run.Access.READ_WRITE,
+            CallMode.TRANSACT,
             run -> {
               List<String> page = scan(run, direction, 1);
               if (runs.get() == 1) {
@@ -197,9 +196,9 @@ final class ReadTest {
     assertThat(runs).hasValue(expectedRuns);
   }
 
-  private <T> T call(Run.Access access, Run.Function<T> function) throws Exception {
+  private <T> T call(CallMode mode, Run.Function<T> function) throws Exception {
     return rows.calls.runAndWait(
-        access,
+        mode,
         Duration.ofHours(1),
         run -> {
           runs.incrementAndGet();

@@ -11,7 +11,7 @@ import io.pawl.core.internal.replica.clock.ClockComparison;
 import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.keys.StoreEraser;
-import io.pawl.core.internal.replica.store.OrderedKeys;
+import io.pawl.core.internal.replica.store.PlainStore;
 import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.Wording;
@@ -61,11 +61,7 @@ final class Follower implements AutoCloseable {
             failure -> {});
     InMemoryStore store = new InMemoryStore();
     replica =
-        Replica.open(
-            settings,
-            store,
-            OrderedKeys.byScanning(store),
-            context -> log.deliverTo(context.applier()));
+        Replica.open(settings, new PlainStore(store), context -> log.deliverTo(context.applier()));
     if (isFirstMember) {
       log.commitElsewhere(replica.generator().bootstrap(replica.state()));
     }

@@ -61,6 +61,8 @@ final class SteppedTransaction implements AutoCloseable {
 
   /** Starts the transaction, and returns once its function waits for the first step. */
   void start(Follower member) {
+    // After a pause, a transaction starts with a read barrier, and a stale run cannot interfere.
+    time.await(time.after(Duration.ofSeconds(1)));
     var unused =
         member
             .calls(this::runOnNewThread)

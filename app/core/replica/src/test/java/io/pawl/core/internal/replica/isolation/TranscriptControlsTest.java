@@ -87,7 +87,10 @@ final class TranscriptControlsTest {
             "phantom-read.txt"),
         argumentSet(
             "a transaction skips its read barrier",
-            Patch.of("Replica", "return log.readBarrier()", "return completedFuture(true)"),
+            Patch.of(
+                "Freshness",
+                "return log.readBarrier()",
+                "return CompletableFuture.completedFuture(true)"),
             "stale-read.txt"));
   }
 

@@ -116,7 +116,12 @@ final class SnapshotFileTest {
           }
         };
 
-    SnapshotFile.write(file, CLUSTER, racing, new KekReplacement(next, KEK)::unwrap, 0);
+    SnapshotFile.write(
+        file,
+        CLUSTER,
+        SnapshotFile.Source.inOrder(racing),
+        new KekReplacement(next, KEK)::unwrap,
+        0);
 
     assertThat(read(file, next)).isEqualTo(rows(store));
   }

@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
@@ -113,5 +114,20 @@ final class CachedStoreTest {
     cache.commit(Map.of());
 
     assertThat(engine.reads).isBetween(512, 600);
+  }
+
+  @Test
+  void the_cache_shrinks_at_the_commit_after_its_limit_has_fallen() {
+    AtomicLong limit = new AtomicLong(CachedStore.BASE_BYTES);
+    CachedStore shrinking = new CachedStore(engine, limit::get);
+    shrinking.commit(Map.of(A, Optional.of(B)));
+    assertThat(shrinking.getIfCached(A)).isEmpty();
+    assertThat(shrinking.get(A)).contains(B);
+    assertThat(shrinking.getIfCached(A)).contains(B);
+
+    limit.set(0);
+    shrinking.commit(Map.of());
+
+    assertThat(shrinking.getIfCached(A)).isEmpty();
   }
 }

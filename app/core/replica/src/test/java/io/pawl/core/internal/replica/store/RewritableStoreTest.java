@@ -69,6 +69,29 @@ final class RewritableStoreTest {
   }
 
   @Test
+  void an_unordered_scan_visits_one_state_and_lets_commits_pass() {
+    Map<Bytes, Bytes> before = TestStates.rows(store);
+    Map<Bytes, Bytes> visited = new TreeMap<>();
+
+    store.forEachRow(
+        (key, row) -> {
+          put("secret|" + visited.size(), Optional.empty());
+          assertThat(visited.put(key, row)).isNull();
+        });
+
+    assertThat(visited).isEqualTo(before);
+  }
+
+  @Test
+  void each_row_leaves_less_heap_to_the_cache() {
+    long before = store.spareHeapBytes();
+
+    put("secret|new", Optional.of("row"));
+
+    assertThat(before - store.spareHeapBytes()).isBetween(127L, 129L);
+  }
+
+  @Test
   void a_store_is_outdated_from_a_change_of_its_keys_until_a_rewrite_even_across_restarts()
       throws IOException {
     assertThat(store.isOutdated()).isFalse();

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.collect.Range;
 import com.google.common.primitives.Ints;
 import io.pawl.core.internal.replica.store.Direction;
-import io.pawl.core.internal.replica.store.OrderedKeys;
+import io.pawl.core.internal.replica.store.PlainStore;
 import io.pawl.domain.commit.Footprint;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.testkit.InMemoryStore;
@@ -35,7 +35,7 @@ final class RowHistoryProperties {
   private static final Range<Bytes> ALL = Range.closedOpen(key(0), key(KEYS));
 
   private final InMemoryStore store = new InMemoryStore();
-  private final RowHistory history = new RowHistory(store, OrderedKeys.byScanning(store));
+  private final RowHistory history = new RowHistory(new PlainStore(store));
 
   enum Action {
     PUT,
@@ -53,7 +53,7 @@ final class RowHistoryProperties {
   void a_reader_sees_its_state_before_during_and_after_each_change(
       @ForAll("steps") List<Step> steps) {
     InMemoryStore rows = new InMemoryStore();
-    RowHistory versions = new RowHistory(rows, OrderedKeys.byScanning(rows));
+    RowHistory versions = new RowHistory(new PlainStore(rows));
     NavigableMap<Bytes, Bytes> model = new TreeMap<>();
     List<Open> readers = new ArrayList<>();
     int writes = 0;

@@ -13,6 +13,7 @@ import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.commit.Footprint;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -48,7 +49,8 @@ final class TransactionMemoryTest {
             member.replica.transactions(),
             member.replica.cipher(),
             memory.newShare(),
-            () -> false);
+            () -> false,
+            Optional.empty());
     Range<Bytes> range = Footprint.rangeOf(RawLedger.storedKey("key"));
 
     Run.Finished<Integer> read =
