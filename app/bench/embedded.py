@@ -4,13 +4,14 @@ import collections
 import itertools
 import os
 import subprocess
+import time
 from pathlib import Path
 from typing import NamedTuple
 
 from clusters import MEMBERS, Cluster, Etcd, progress, url
 from load import HOST, MEMBERS_CA, Failure, Request, per_second, percentile_ms, run
 from report import Table
-from turns import alternate, take_turns
+from turns import alternate, settle, take_turns
 
 CHECKOUT = Path(__file__).resolve().parents[2]
 MODULE = "app/bench/embedded"
@@ -18,8 +19,12 @@ LAUNCHER = CHECKOUT / "app/pawl"
 JAVA = Path(os.environ["JAVA_HOME"], "bin/java") if "JAVA_HOME" in os.environ else "java"
 JAVA_OPTIONS = ["-Xmx512m", "-XX:+UseSerialGC", *os.environ.get("PAWL_JAVA_OPTS", "").split()]
 
+# Pawl's cache holds all of the first number of rows, and a twentieth of the second.
 ROWS = 200_000
+MANY_ROWS = 1_000_000
+
 OPERATIONS = {"read": "read", "read-modify-write": "increment", "blind write": "write"}
+COMMANDS = {**OPERATIONS, "stale read": "read_stale"}
 
 
 class Instances(Cluster):
@@ -28,6 +33,7 @@ class Instances(Cluster):
     def __init__(self, class_path):
         super().__init__()
         self.class_path = class_path
+        self.rows = 0
 
     def command(self, argument, **settings):
         command = [JAVA, *JAVA_OPTIONS, f"-Djava.io.tmpdir={self.directory}", "-cp", self.class_path]
@@ -35,8 +41,10 @@ class Instances(Cluster):
         return [*command, "io.pawl.app.bench.embedded.Application", argument]
 
     def spawn_instance(self, member, system, **settings):
+        self.spawn_command(member, self.command(system, **settings))
+
+    def spawn_command(self, member, command):
         name = f"{member}-application"
-        command = self.command(system, **settings)
         with self.path(name, ".out").open("a") as errors:
             self.processes[name] = subprocess.Popen(
                 command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=errors, text=True
@@ -60,9 +68,19 @@ class Instances(Cluster):
         for member in MEMBERS:
             self.ask(member, "role")
 
-    def fill_rows(self):
-        progress(f"Filling {self.name} to {ROWS:,} rows")
-        self.ask(self.member_with_role("leader"), "fill", 64, ROWS)
+    def fill_rows(self, rows=ROWS):
+        progress(f"Filling {self.name} to {rows:,} rows")
+        self.ask(self.member_with_role("leader"), "fill", 8, self.rows, rows)
+        self.rows = rows
+
+    def restart_instance(self, member):
+        """Returns the seconds from the launch until the instance is ready."""
+        process = self.processes[f"{member}-application"]
+        process.communicate()  # The end of its input makes it shut down.
+        began = time.monotonic()
+        self.spawn_command(member, process.args)
+        self.ask(member, "role")
+        return time.monotonic() - began
 
     def is_leader(self, member):
         return self.ask(member, "role") == ["leader"]
@@ -134,7 +152,7 @@ class Case(NamedTuple):
 
     def measure(self, cluster, seconds):
         member = cluster.member_with_role(self.role)
-        command = "run", self.callers, OPERATIONS[self.operation], self.rows, seconds
+        command = "run", self.callers, COMMANDS[self.operation], self.rows, seconds
         # A call's template is the number of its caller.
         calls = [Request(*map(int, line.split())) for line in cluster.ask(member, *command)]
         if cluster.member_with_role(self.role) != member:
@@ -147,7 +165,7 @@ def cases_for(arguments):
     cases = []
     for role in roles:
         cases += [Case(operation, role, ROWS, 64) for operation in OPERATIONS]
-        cases += [Case("read-modify-write", role, 1, 16)]
+        cases += [Case("stale read", role, ROWS, 64), Case("read-modify-write", role, 1, 16)]
     if not arguments.quick:
         cases += [Case(operation, "leader", ROWS, 1) for operation in OPERATIONS]
     return cases
@@ -182,6 +200,21 @@ def compare(clusters, arguments):
     for cluster in clusters:
         memory.add(cluster.name, sum(map(cluster.resident_mb, cluster.processes)), "after load")
     memory.print()
+    if not arguments.quick:
+        compare_many_rows(clusters, arguments)
+
+
+def compare_many_rows(clusters, arguments):
+    for cluster in clusters:
+        cluster.fill_rows(MANY_ROWS)
+    compare_calls(clusters, [Case("read", "leader", MANY_ROWS, 64)], arguments)
+    title = f"Seconds to restart a follower, median and range of {arguments.runs} runs"
+    table = Table(title, ["Rows"], ".1f", ratios=False)
+    pawl = clusters[0]
+    for _ in range(arguments.runs):
+        settle(clusters)
+        table.add(pawl.name, pawl.restart_instance(pawl.member_with_role("follower")), f"{MANY_ROWS:,}")
+    table.print()
 
 
 def compare_calls(clusters, cases, arguments):
@@ -205,8 +238,10 @@ def compare_calls(clusters, cases, arguments):
             if case.rows == 1:
                 share = slowest_share(calls, case.callers, arguments.seconds)
                 shares.add(cluster.name, share, *case.labels())
-    for table in (rates, p99, shares):
-        table.print()
+    rates.print()
+    p99.print()
+    if any(case.rows == 1 for case in cases):
+        shares.print()
 
 
 def compare_sustained_writes(clusters):

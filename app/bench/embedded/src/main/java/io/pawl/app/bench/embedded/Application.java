@@ -22,8 +22,8 @@ import java.util.Scanner;
  *
  * <pre>
  * role
- * fill CALLERS ROWS
- * run CALLERS read|write|increment ROWS SECONDS
+ * fill CALLERS FIRST END
+ * run CALLERS read|read_stale|write|increment ROWS SECONDS
  * </pre>
  *
  * <p>The response is {@code leader} or {@code follower}, or a line for each call with its caller,
@@ -72,13 +72,14 @@ public final class Application {
       String command = in.next();
       switch (command) {
         case "role" -> out.println(counters.isLeader() ? "leader" : "follower");
-        case "fill" -> print(new Load(counters, in.nextInt()).fill(in.nextInt()));
+        case "fill" -> new Load(counters, in.nextInt()).fill(in.nextInt(), in.nextInt());
         case "run" -> print(run(new Load(counters, in.nextInt())));
         default -> progress.orElseThrow().run(command, in).forEach(out::println);
       }
       out.println();
       out.flush();
     }
+    counters.close();
   }
 
   private List<Call> run(Load load) {

@@ -22,11 +22,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 
 /** Keeps the rows in etcd, through one of its members, and encrypts their values with Tink. */
 final class EtcdCounters implements Counters {
+  private static final GetOption SERIALIZABLE = GetOption.builder().withSerializable(true).build();
+
   private final String endpoint;
   private final Client client;
   private final KV kv;
@@ -46,8 +49,22 @@ final class EtcdCounters implements Counters {
   }
 
   @Override
+  public CompletableFuture<Long> readStale(int row) {
+    return kv.get(key(row), SERIALIZABLE).thenApply(found -> decrypt(row, found.getKvs().get(0)));
+  }
+
+  @Override
   public CompletableFuture<Void> write(int row, long count) {
     return kv.put(key(row), encrypt(row, count)).thenAccept(response -> {});
+  }
+
+  @Override
+  public CompletableFuture<Void> add(List<Integer> rows) {
+    Op[] puts =
+        rows.stream()
+            .map(row -> Op.put(key(row), encrypt(row, 0), PutOption.DEFAULT))
+            .toArray(Op[]::new);
+    return kv.txn().Then(puts).commit().thenAccept(response -> {});
   }
 
   @Override
@@ -97,5 +114,10 @@ final class EtcdCounters implements Counters {
   public boolean isLeader() {
     StatusResponse status = client.getMaintenanceClient().statusMember(endpoint).join();
     return status.getLeader() == status.getHeader().getMemberId();
+  }
+
+  @Override
+  public void close() {
+    client.close();
   }
 }

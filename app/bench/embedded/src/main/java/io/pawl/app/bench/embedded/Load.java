@@ -30,6 +30,7 @@ final class Load {
   /** Reading all rows again would take longer than the run itself. */
   private static final int ROWS_TO_READ_BACK = 500;
 
+  private static final int ROWS_PER_BATCH = 100;
   private static final int TIMEOUT_MINUTES = 15;
 
   private final Counters counters;
@@ -37,6 +38,7 @@ final class Load {
 
   enum Operation {
     READ,
+    READ_STALE,
     WRITE,
     INCREMENT
   }
@@ -54,9 +56,16 @@ final class Load {
     this.callers = callers;
   }
 
-  /** Writes each of the first {@code rows} rows once. */
-  List<Call> fill(int rows) {
-    return run(Operation.WRITE, IntStream.range(0, rows).iterator());
+  /** Adds the rows from {@code first} up to {@code end}, in batches. */
+  void fill(int first, int end) {
+    IntFunction<CompletableFuture<Long>> addBatch =
+        start ->
+            counters
+                .add(IntStream.range(start, Math.min(start + ROWS_PER_BATCH, end)).boxed().toList())
+                .thenApply(done -> 0L);
+    Iterator<Integer> starts =
+        IntStream.iterate(first, start -> start < end, start -> start + ROWS_PER_BATCH).iterator();
+    var unused = new Run(starts, addBatch).await();
   }
 
   /** Runs an operation on random rows among the first {@code rows}, until the time is up. */
@@ -75,6 +84,7 @@ final class Load {
     IntFunction<CompletableFuture<Long>> call =
         switch (operation) {
           case READ -> counters::read;
+          case READ_STALE -> counters::readStale;
           case WRITE -> row -> counters.write(row, written).thenApply(done -> written);
           case INCREMENT -> counters::increment;
         };

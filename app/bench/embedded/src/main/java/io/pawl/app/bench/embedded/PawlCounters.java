@@ -7,15 +7,16 @@ import io.pawl.core.KekSource;
 import io.pawl.core.Node;
 import io.pawl.core.NodeBuilder;
 import io.pawl.core.Table;
-import io.pawl.core.Transaction;
+import io.pawl.core.View;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 
 /** Keeps the rows in a node inside this process, with the default settings. */
 final class PawlCounters implements Counters {
-  static final Table<String, byte[]> COUNTERS = Table.of("counter", Codec.UTF_8, Codec.BYTES);
+  static final Table<String, byte[]> COUNTERS = Table.of("count", Codec.UTF_8, Codec.BYTES);
 
   private final Node node;
   private final Database database;
@@ -54,12 +55,23 @@ final class PawlCounters implements Counters {
 
   @Override
   public CompletableFuture<Long> read(int row) {
-    return database.transact(tx -> countOf(row, tx));
+    return database.read(view -> countOf(row, view));
+  }
+
+  @Override
+  public CompletableFuture<Long> readStale(int row) {
+    return database.readStale(view -> countOf(row, view));
   }
 
   @Override
   public CompletableFuture<Void> write(int row, long count) {
     return database.run(tx -> tx.put(COUNTERS, Rows.key(row), Rows.encode(row, count)));
+  }
+
+  @Override
+  public CompletableFuture<Void> add(List<Integer> rows) {
+    return database.run(
+        tx -> rows.forEach(row -> tx.put(COUNTERS, Rows.key(row), Rows.encode(row, 0))));
   }
 
   @Override
@@ -72,12 +84,17 @@ final class PawlCounters implements Counters {
         });
   }
 
-  private static long countOf(int row, Transaction tx) {
-    return Rows.decode(row, tx.get(COUNTERS, Rows.key(row)).orElseThrow());
+  private static long countOf(int row, View view) {
+    return Rows.decode(row, view.get(COUNTERS, Rows.key(row)).orElseThrow());
   }
 
   @Override
   public boolean isLeader() {
     return node.metrics().isLeader();
+  }
+
+  @Override
+  public void close() {
+    node.close();
   }
 }

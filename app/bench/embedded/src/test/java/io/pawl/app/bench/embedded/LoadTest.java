@@ -89,6 +89,19 @@ final class LoadTest {
     }
 
     @Override
+    public CompletableFuture<Long> readStale(int row) {
+      return read(row);
+    }
+
+    @Override
+    public CompletableFuture<Void> add(List<Integer> rows) {
+      return write(0, 0);
+    }
+
+    @Override
+    public void close() {}
+
+    @Override
     public boolean isLeader() {
       return true;
     }
