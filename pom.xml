@@ -517,6 +517,7 @@
             <excludedGroups>
               <excludedGroup>faults</excludedGroup>
               <excludedGroup>golden</excludedGroup>
+              <excludedGroup>long</excludedGroup>
               <excludedGroup>models</excludedGroup>
             </excludedGroups>
             <jvmArgs>

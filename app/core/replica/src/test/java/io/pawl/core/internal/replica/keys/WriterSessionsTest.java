@@ -88,6 +88,8 @@ final class WriterSessionsTest {
             new Registration(key, self, new LocalEpoch(LocalEpoch.MAX), new Incarnation(1, 1))));
 
     assertThatThrownBy(sessions.sealer(key)::join).hasMessageContaining("EPOCH_EXHAUSTED");
+    assertThat(sessions.isExhausted(key, member.state())).isTrue();
+    assertThat(sessions.isExhausted(member.ring().activeRaft(), member.state())).isFalse();
   }
 
   private void loseRaces(int count) {
