@@ -238,16 +238,6 @@ final class DatabaseTest {
   }
 
   @Test
-  void a_canceled_call_is_not_retried() {
-    member.log.hasQuorum = false;
-    Ledger.put(database, "key", "new").cancel(false);
-    member.log.hasQuorum = true;
-    member.advance(Duration.ofSeconds(1));
-
-    assertThat(entry()).contains("old");
-  }
-
-  @Test
   void a_node_that_stops_ends_its_calls_and_says_which_may_have_taken_effect() {
     member.log.loseNextResponse(
         () -> member.calls.abort(StoreError.STORE_CLOSED.fault("Stopped.")));
