@@ -24,7 +24,6 @@ import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
-import java.io.File;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -258,7 +257,7 @@ public final class SnapshotFile {
     Map<Bytes, Bytes> description = new HashMap<>();
     // Opening an existing path would write through a link that was planted there.
     Files.deleteIfExists(file);
-    try (OutputStream ciphertext = new SpaceLimitedStream(file, reservedBytes)) {
+    try (OutputStream ciphertext = new BackgroundStream(file, reservedBytes)) {
       ciphertext.write(header.encode().toArray());
       // Not closed after a failure, so that an incomplete snapshot never gets its last segment.
       DataOutputStream out =
@@ -296,25 +295,37 @@ public final class SnapshotFile {
     return StoreError.STORE_UNAVAILABLE.fault(cause, "%s could not be %s.", file, action);
   }
 
-  /** An output stream that fails rather than use up the reserved disk space. */
-  private static final class SpaceLimitedStream extends FilterOutputStream {
-    private final File file;
-    private final long reservedBytes;
+  /**
+   * Writes a file without hindering the log, which shares the disk. It fails rather than use up the
+   * reserved space, and it syncs as it goes: if the kernel flushed a whole snapshot at once, the
+   * log's syncs would wait behind it for most of a second.
+   */
+  private static final class BackgroundStream extends FilterOutputStream {
+    private static final int BYTES_PER_SYNC = 4 << 20;
 
-    SpaceLimitedStream(Path file, long reservedBytes) throws IOException {
+    private final Path file;
+    private final long reservedBytes;
+    private long unsyncedBytes;
+
+    BackgroundStream(Path file, long reservedBytes) throws IOException {
       super(OwnerOnly.newOutputStream(file));
-      this.file = file.toFile();
+      this.file = file;
       this.reservedBytes = reservedBytes;
     }
 
     /** Called once per segment, so checking the free space is cheap. */
     @Override
     public void write(byte[] bytes, int from, int length) throws IOException {
-      if (file.getUsableSpace() < reservedBytes) {
+      if (file.toFile().getUsableSpace() < reservedBytes) {
         throw StoreError.DISK_SPACE_LOW.fault(
             "%s does not fit, because %s bytes must stay free.", file, reservedBytes);
       }
       out.write(bytes, from, length);
+      unsyncedBytes += length;
+      if (unsyncedBytes >= BYTES_PER_SYNC) {
+        DurableFile.sync(file);
+        unsyncedBytes = 0;
+      }
     }
   }
 }
