@@ -12,10 +12,8 @@ import io.pawl.domain.commit.Footprint;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableSet;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -68,13 +66,17 @@ final class Triggers {
   }
 
   private synchronized List<Watched> affectedBy(NavigableSet<Bytes> changed) {
-    Set<Bytes> prefixes = new LinkedHashSet<>();
-    for (int length : prefixLengths.elementSet()) {
-      changed.forEach(key -> prefixes.add(key.prefix(length)));
-    }
     List<Watched> nearby = new ArrayList<>();
-    for (Bytes prefix : prefixes) {
-      nearby.addAll(byPrefix.get(prefix));
+    for (int length : prefixLengths.elementSet()) {
+      // Keys with the same prefix are adjacent, so only the last prefix needs to be remembered.
+      // Collecting them all could take more memory than the heap has.
+      Bytes previous = null;
+      for (Bytes key : changed) {
+        if (key.length() >= length && (previous == null || !key.startsWith(previous))) {
+          previous = key.prefix(length);
+          nearby.addAll(byPrefix.get(previous));
+        }
+      }
     }
     nearby.removeIf(watched -> Direction.ASCENDING.firstOf(changed, watched.range()).isEmpty());
     return nearby;
