@@ -73,7 +73,8 @@ final class CoreControlsTest {
         argumentSet("a read mixes two states", CoreBugs.MIXED_STATES, "Stale or inconsistent"),
         argumentSet(
             "a transaction returns a stale result",
-            Patch.of("TransactionAttempts", "caughtUp -> change.isDone()", "caughtUp -> false"),
+            Patch.of(
+                "TransactionAttempts", "caughtUp -> readRowsChanged.isDone()", "caughtUp -> false"),
             "Stale or inconsistent"),
         argumentSet(
             "a stale read mixes two states",

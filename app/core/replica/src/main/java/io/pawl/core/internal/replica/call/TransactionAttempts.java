@@ -16,6 +16,7 @@ import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.registry.DekId;
 import io.pawl.domain.seal.Sealer;
@@ -89,7 +90,7 @@ final class TransactionAttempts<T> implements Call.Body<T> {
     return switch (mode) {
       case TRANSACT -> isRetry || !replica.freshness().isProbablyCurrent();
       case READ -> true;
-      case READ_STALE -> !replica.freshness().hasRegainedState();
+      case READ_STALE -> false;
     };
   }
 
@@ -98,7 +99,20 @@ final class TransactionAttempts<T> implements Call.Body<T> {
     checkState(
         !replica.catalog().slices().implementing(CommitSlice.class).isEmpty(),
         "This node's catalog has no transactions.");
+    if (mode == CallMode.READ_STALE && !replica.freshness().canServeStaleReads()) {
+      return catchUpOnce(attempt).thenCompose(caughtUp -> runAndCommit(replica, attempt));
+    }
     return pending.get() == null ? runAndCommit(replica, attempt) : commit(replica, attempt);
+  }
+
+  private static CompletableFuture<Void> catchUpOnce(Attempt attempt) {
+    return attempt
+        .catchUp()
+        .exceptionally(
+            noQuorum -> {
+              throw LogError.NO_LEADER.fault(
+                  "This node may have lost rows that it has served before its restart or repair. Even a stale read therefore needs a quorum once.");
+            });
   }
 
   private CompletableFuture<T> runAndCommit(Replica replica, Attempt attempt) {
@@ -117,20 +131,20 @@ final class TransactionAttempts<T> implements Call.Body<T> {
       Run.Finished<T> run = runFunction(replica, attempt, Optional.empty());
       return run.toCommit().isEmpty() ? deliver(run, attempt) : tryCommit(run, replica, attempt);
     }
-    CompletableFuture<Void> change = new CompletableFuture<>();
+    CompletableFuture<Void> readRowsChanged = new CompletableFuture<>();
     Run.Finished<T> run;
     try {
-      run = runFunction(replica, attempt, Optional.of(change));
+      run = runFunction(replica, attempt, Optional.of(readRowsChanged));
     } catch (Fault fault) {
-      throw attempt.wouldReportNoEffect(fault) ? mayBeStale() : fault;
+      throw attempt.wouldReportNoEffect(fault) ? retryWithBarrier() : fault;
     }
     return run.toCommit().isEmpty()
-        ? confirm(run, change, attempt)
+        ? confirm(run, readRowsChanged, attempt)
         : tryCommit(run, replica, attempt);
   }
 
   private Run.Finished<T> runFunction(
-      Replica replica, Attempt attempt, Optional<CompletableFuture<Void>> change) {
+      Replica replica, Attempt attempt, Optional<CompletableFuture<Void>> readRowsChanged) {
     Scheduler clock = replica.ports().scheduler();
     long start = clock.nanos();
     Run.Finished<T> run =
@@ -142,26 +156,28 @@ final class TransactionAttempts<T> implements Call.Body<T> {
                 replica.cipher(),
                 memory,
                 attempt::hasCallEnded,
-                change));
+                readRowsChanged));
     claimant.recordRun(Duration.ofNanos(clock.nanos() - start));
     return run;
   }
 
   /** Delivers a run's outcome if its rows are still the same once the member has caught up. */
   private CompletableFuture<T> confirm(
-      Run.Finished<T> run, CompletableFuture<Void> change, Attempt attempt) {
+      Run.Finished<T> run, CompletableFuture<Void> readRowsChanged, Attempt attempt) {
     Executor threads = run.result().isCompletedExceptionally() ? applicationThreads : Runnable::run;
     // Start the barrier inside a future, so that the trigger is removed whatever fails.
     return CompletableFuture.runAsync(memory::startWait, Runnable::run)
         .thenCompose(counted -> attempt.catchUp())
-        .thenApply(caughtUp -> change.isDone())
-        .whenComplete((hasChanged, thrown) -> change.complete(null))
+        .thenApply(caughtUp -> readRowsChanged.isDone())
+        .whenComplete(
+            (hasChanged, thrown) -> readRowsChanged.complete(null)) // Removes the trigger.
         .thenComposeAsync(
-            hasChanged -> hasChanged ? failedFuture(mayBeStale()) : deliver(run, attempt), threads);
+            hasChanged -> hasChanged ? failedFuture(retryWithBarrier()) : deliver(run, attempt),
+            threads);
   }
 
   /** Makes the call start over, with a read barrier. */
-  private static Fault mayBeStale() {
+  private static Fault retryWithBarrier() {
     return ClusterError.NODE_NOT_READY.fault("The function may have read stale rows.");
   }
 
@@ -235,7 +251,7 @@ final class TransactionAttempts<T> implements Call.Body<T> {
       if (!pendingRun().isConfirmed && attempt.wouldReportNoEffect(refusal)) {
         pending.set(null);
         memory.release();
-        throw mayBeStale();
+        throw retryWithBarrier();
       }
       throw refusal;
     }

@@ -27,11 +27,11 @@ public final class Freshness {
   /** When a read barrier that has passed was started. */
   private volatile OptionalLong caughtUpAtNanos = OptionalLong.empty();
 
-  /** No earlier replica of this node has applied a change beyond this index. */
+  /** Before its last restart or repair, this node has applied no change beyond this index. */
   @GuardedBy("this")
-  private long earlierLimit = Long.MAX_VALUE;
+  private long previouslyAppliedBound = Long.MAX_VALUE;
 
-  private volatile boolean hasRegainedState;
+  private volatile boolean canServeStaleReads;
 
   public Freshness(ReplicatedLog log, LongSupplier appliedRevision, Scheduler scheduler) {
     this.log = log;
@@ -52,7 +52,7 @@ public final class Freshness {
                 throw LogError.NO_LEADER.fault("This member cannot catch up with a quorum.");
               }
               caughtUpAtNanos = OptionalLong.of(start);
-              hasRegainedState = true;
+              canServeStaleReads = true;
             });
   }
 
@@ -76,22 +76,23 @@ public final class Freshness {
    * Whether the state is at least as new as any that this node has had before. After a crash or a
    * repair, the store is behind until the log has been applied again.
    */
-  public boolean hasRegainedState() {
-    return hasRegainedState;
+  public boolean canServeStaleReads() {
+    return canServeStaleReads;
   }
 
   /**
-   * Finds out without a quorum whether the state has been regained. Call this periodically, on a
+   * Finds out without a quorum whether stale reads can be served. Call this periodically, on a
    * thread that may block.
    *
-   * <p>A member applies only entries that are durable in its log, and never removes those. If it
-   * has lost its log, it joins again, through an entry that is later than all it has applied.
+   * <p>A member applies only entries that are durable in its log, so the log's last change bounds
+   * what it has applied before. A member that has lost its log joins again, and the entry that adds
+   * it is later than any that it has applied.
    */
   public synchronized void observeLog() {
-    if (!hasRegainedState && log.status().role() != MemberRole.JOINING) {
-      earlierLimit = Math.min(earlierLimit, log.lastChangeIndex());
-      if (log.status().applied() >= earlierLimit) {
-        hasRegainedState = true;
+    if (!canServeStaleReads && log.status().role() != MemberRole.JOINING) {
+      previouslyAppliedBound = Math.min(previouslyAppliedBound, log.lastChangeIndex());
+      if (log.status().applied() >= previouslyAppliedBound) {
+        canServeStaleReads = true;
       }
     }
   }

@@ -257,7 +257,7 @@ public final class SnapshotFile {
     Map<Bytes, Bytes> description = new HashMap<>();
     // Opening an existing path would write through a link that was planted there.
     Files.deleteIfExists(file);
-    try (OutputStream ciphertext = new BackgroundStream(file, reservedBytes)) {
+    try (OutputStream ciphertext = new IncrementallySyncedStream(file, reservedBytes)) {
       ciphertext.write(header.encode().toArray());
       // Not closed after a failure, so that an incomplete snapshot never gets its last segment.
       DataOutputStream out =
@@ -300,14 +300,14 @@ public final class SnapshotFile {
    * reserved space, and it syncs as it goes: if the kernel flushed a whole snapshot at once, the
    * log's syncs would wait behind it for most of a second.
    */
-  private static final class BackgroundStream extends FilterOutputStream {
+  private static final class IncrementallySyncedStream extends FilterOutputStream {
     private static final int BYTES_PER_SYNC = 4 << 20;
 
     private final Path file;
     private final long reservedBytes;
     private long unsyncedBytes;
 
-    BackgroundStream(Path file, long reservedBytes) throws IOException {
+    IncrementallySyncedStream(Path file, long reservedBytes) throws IOException {
       super(OwnerOnly.newOutputStream(file));
       this.file = file;
       this.reservedBytes = reservedBytes;

@@ -36,36 +36,36 @@ final class FreshnessTest {
     log.last = 20;
 
     log.applied = 9;
-    assertThat(hasRegainedState()).isFalse();
+    assertThat(canServeStaleReads()).isFalse();
     log.applied = 10;
-    assertThat(hasRegainedState()).isTrue();
+    assertThat(canServeStaleReads()).isTrue();
   }
 
   @Test
   void a_barrier_regains_the_state_only_if_it_passes() {
     log.hasQuorum = false;
     assertThat(freshness.catchUp()).isCompletedExceptionally();
-    assertThat(hasRegainedState()).isFalse();
+    assertThat(canServeStaleReads()).isFalse();
     assertThat(freshness.isProbablyCurrent()).isFalse();
 
     log.hasQuorum = true;
     assertThat(freshness.catchUp()).isCompleted();
-    assertThat(hasRegainedState()).isTrue();
+    assertThat(canServeStaleReads()).isTrue();
   }
 
   @Test
   void a_node_that_joins_again_must_apply_the_entry_that_adds_it() {
     log.role = MemberRole.JOINING;
     log.applied = 10;
-    assertThat(hasRegainedState()).isFalse();
+    assertThat(canServeStaleReads()).isFalse();
 
     log.role = MemberRole.FOLLOWER;
     log.last = 11;
-    assertThat(hasRegainedState()).isFalse();
+    assertThat(canServeStaleReads()).isFalse();
   }
 
-  private boolean hasRegainedState() {
+  private boolean canServeStaleReads() {
     freshness.observeLog();
-    return freshness.hasRegainedState();
+    return freshness.canServeStaleReads();
   }
 }
